@@ -3,6 +3,7 @@ package dchat.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -99,12 +100,14 @@ final class TrainingRun {
   }
 
   /**
-   * Sends the most frequent requests. One of the three nodes accepts the messages; the others
-   * redirect.
+   * Sends the most frequent requests while readers listen. One of the three nodes accepts the
+   * messages; the others redirect.
    */
-  private void serve(int round) {
+  private void serve(int round) throws IOException {
     List<CompletableFuture<?>> answers = new ArrayList<>();
+    List<InputStream> streams = new ArrayList<>();
     for (URI node : urls) {
+      streams.add(eventStream(node));
       for (int i = 0; i < AT_ONCE; i++) {
         String line =
             "{\"type\":\"chat\",\"room\":\"general\",\"user\":\"user%d\",\"text\":\"line %d\"}"
@@ -120,6 +123,16 @@ final class TrainingRun {
       answers.add(send(HttpRequest.newBuilder(node.resolve("/v1/cluster"))));
     }
     answers.forEach(CompletableFuture::join);
+    for (InputStream stream : streams) {
+      stream.close();
+    }
+  }
+
+  /** Each stream takes a connection with it, so the JVM also sees how nodes accept new ones. */
+  private InputStream eventStream(URI node) {
+    HttpRequest request =
+        HttpRequest.newBuilder(node.resolve("/v1/events")).timeout(PATIENCE).build();
+    return http.sendAsync(request, HttpResponse.BodyHandlers.ofInputStream()).join().body();
   }
 
   private CompletableFuture<Integer> send(HttpRequest.Builder request) {
