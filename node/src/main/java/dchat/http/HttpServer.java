@@ -90,8 +90,11 @@ public final class HttpServer {
     long gatherNanos = settings.events().gatherFor().toNanos();
     return new EventFeed<>(
         history,
-        blocking,
-        CompletableFuture.delayedExecutor(gatherNanos, TimeUnit.NANOSECONDS, blocking),
+        new EventFeed.Threads(
+            blocking,
+            // Event streams run on this dispatcher, so the task is queued after those just woken.
+            task -> system.executionContext().execute(() -> blocking.execute(task)),
+            CompletableFuture.delayedExecutor(gatherNanos, TimeUnit.NANOSECONDS, blocking)),
         settings.events().feed(),
         EventFrames::event);
   }

@@ -459,8 +459,7 @@ class ErasureRulesTest {
     var feed =
         new EventFeed<String>(
             node.queries,
-            Runnable::run,
-            Runnable::run,
+            EventFeed.Threads.of(Runnable::run),
             EventFeed.Limits.DEFAULT,
             event -> event instanceof ChatEvent line ? line.text().orElse("") : "");
     node.open(feed);

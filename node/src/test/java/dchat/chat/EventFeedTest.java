@@ -59,7 +59,12 @@ class EventFeedTest {
   @Test
   void events_in_quick_succession_are_delivered_together() {
     var later = new ArrayDeque<Runnable>();
-    var feed = new EventFeed<Long>(node.queries, Runnable::run, later::add, SMALL, Event::index);
+    var feed =
+        new EventFeed<Long>(
+            node.queries,
+            new EventFeed.Threads(Runnable::run, Runnable::run, later::add),
+            SMALL,
+            Event::index);
     node.open(feed);
     CompletableFuture<Batch<Long>> first = feed.after(0, 10);
     node.commit(say("a", "general", "at once"));
@@ -80,12 +85,35 @@ class EventFeedTest {
   }
 
   @Test
+  void a_crowd_is_woken_in_groups_and_nobody_misses_what_is_posted_meanwhile() {
+    var turns = new ArrayDeque<Runnable>();
+    var later = new ArrayDeque<Runnable>();
+    var paced = new EventFeed.Threads(Runnable::run, turns::add, later::add);
+    var feed = new EventFeed<Long>(node.queries, paced, SMALL, Event::index);
+    node.open(feed);
+    List<CompletableFuture<Batch<Long>>> crowd = new ArrayList<>();
+    for (int i = 0; i <= EventFeed.GROUP; i++) {
+      crowd.add(feed.after(0, 10));
+    }
+    node.commit(say("a", "general", "one"));
+    assertThat(crowd).filteredOn(CompletableFuture::isDone).hasSize(EventFeed.GROUP);
+
+    CompletableFuture<Batch<Long>> askedAgain = feed.after(1, 10);
+    node.commit(say("b", "general", "two"));
+    turns.remove().run();
+    assertThat(crowd.getLast()).isCompletedWithValue(new Batch<>(List.of(1L, 2L), 2));
+    assertThat(turns).isEmpty();
+    assertThat(askedAgain).isNotDone();
+    later.remove().run();
+    assertThat(askedAgain).isCompletedWithValue(new Batch<>(List.of(2L), 2));
+  }
+
+  @Test
   void readers_get_the_events_after_one_that_cannot_be_rendered() throws Exception {
     var feed =
         new EventFeed<Long>(
             node.queries,
-            Runnable::run,
-            Runnable::run,
+            EventFeed.Threads.of(Runnable::run),
             SMALL,
             event -> {
               if (event.index() % 3 == 1) {
@@ -176,8 +204,7 @@ class EventFeedTest {
     var feed =
         new EventFeed<Long>(
             node.queries,
-            Runnable::run,
-            Runnable::run,
+            EventFeed.Threads.of(Runnable::run),
             SMALL,
             event -> {
               rendered.incrementAndGet();
@@ -207,7 +234,8 @@ class EventFeedTest {
   @Test
   void readers_of_every_speed_see_each_event_once_and_in_order_while_batches_are_applied()
       throws Exception {
-    var feed = new EventFeed<Long>(node.queries, threads, threads, SMALL, Event::index);
+    var feed =
+        new EventFeed<Long>(node.queries, EventFeed.Threads.of(threads), SMALL, Event::index);
     node.open(feed);
     int last = 600;
     var results = new ConcurrentHashMap<Integer, List<Long>>();
@@ -249,7 +277,8 @@ class EventFeedTest {
 
   private EventFeed<Long> feed(Limits limits) {
     var feed =
-        new EventFeed<Long>(node.queries, Runnable::run, Runnable::run, limits, Event::index);
+        new EventFeed<Long>(
+            node.queries, EventFeed.Threads.of(Runnable::run), limits, Event::index);
     node.open(feed);
     return feed;
   }

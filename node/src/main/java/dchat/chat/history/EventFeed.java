@@ -22,12 +22,32 @@ import org.slf4j.LoggerFactory;
  * Recent events come from a ring buffer in memory, older ones from the tables. If there are no new
  * events, the reader waits for the next one: it is delivered at once after a quiet moment, and
  * otherwise together with others, because waking a thousand readers costs as much for one event as
- * for five. Thread-safe.
+ * for five. A crowd of readers is woken in small groups. Thread-safe.
  *
  * @param <F> the rendered form of an event, created once for all readers; immutable
  */
 public final class EventFeed<F> implements ChatListener {
   private static final Logger LOG = LoggerFactory.getLogger(EventFeed.class);
+
+  /**
+   * How many readers are woken at once. Requests and messages between nodes share their threads,
+   * and each of their steps would otherwise wait until the whole crowd is served.
+   */
+  public static final int GROUP = 32;
+
+  /**
+   * Where and when the feed does its work.
+   *
+   * @param blocking reads the tables and answers readers
+   * @param afterReaders same as {@code blocking}, but once the woken readers have had their turn
+   * @param later same as {@code blocking}, but with a short delay in which more events may arrive
+   */
+  public record Threads(Executor blocking, Executor afterReaders, Executor later) {
+    /** Uses one executor for everything, without delays. */
+    public static Threads of(Executor executor) {
+      return new Threads(executor, executor, executor);
+    }
+  }
 
   /**
    * Limits of the shared memory.
@@ -49,8 +69,7 @@ public final class EventFeed<F> implements ChatListener {
   public record Batch<F>(List<F> frames, long cursor) {}
 
   private final PublicHistory queries;
-  private final Executor blocking;
-  private final Executor later;
+  private final Threads threads;
   private final Limits limits;
   private final Function<Event, Optional<F>> render;
 
@@ -77,19 +96,11 @@ public final class EventFeed<F> implements ChatListener {
   /**
    * Starts with the events that are stored now. Register it as the state machine's listener before
    * any further batch is applied.
-   *
-   * @param blocking reads the tables and answers readers
-   * @param later same as {@code blocking}, but with a short delay in which more events may arrive
    */
   public EventFeed(
-      PublicHistory queries,
-      Executor blocking,
-      Executor later,
-      Limits limits,
-      Function<Event, F> render) {
+      PublicHistory queries, Threads threads, Limits limits, Function<Event, F> render) {
     this.queries = queries;
-    this.blocking = blocking;
-    this.later = later;
+    this.threads = threads;
     this.limits = limits;
     this.render = event -> rendered(event, render);
     ring =
@@ -154,7 +165,7 @@ public final class EventFeed<F> implements ChatListener {
     }
     if (serve) {
       // Use another thread, so that a thousand readers don't delay the next batch.
-      serveWaitersOn(blocking);
+      runOn(threads.blocking(), this::serveWaiters);
     }
   }
 
@@ -166,7 +177,7 @@ public final class EventFeed<F> implements ChatListener {
       serve = beginsToServe();
     }
     if (serve) {
-      serveWaitersOn(blocking);
+      runOn(threads.blocking(), this::serveWaiters);
     }
   }
 
@@ -176,9 +187,9 @@ public final class EventFeed<F> implements ChatListener {
     return begins;
   }
 
-  private void serveWaitersOn(Executor executor) {
+  private static void runOn(Executor executor, Runnable task) {
     try {
-      executor.execute(this::serveWaiters);
+      executor.execute(task);
     } catch (RejectedExecutionException e) {
       // The node is stopping.
     }
@@ -197,10 +208,20 @@ public final class EventFeed<F> implements ChatListener {
       servingWaiters = !ready.isEmpty();
     }
     if (!ready.isEmpty()) {
-      try {
-        ready.forEach(this::serve);
-      } finally {
-        serveWaitersOn(later);
+      serveGroup(ready.iterator());
+    }
+  }
+
+  private void serveGroup(Iterator<Waiter<F>> ready) {
+    try {
+      for (int served = 0; served < GROUP && ready.hasNext(); served++) {
+        serve(ready.next());
+      }
+    } finally {
+      if (ready.hasNext()) {
+        runOn(threads.afterReaders(), () -> serveGroup(ready));
+      } else {
+        runOn(threads.later(), this::serveWaiters);
       }
     }
   }
@@ -243,7 +264,7 @@ public final class EventFeed<F> implements ChatListener {
 
   private void readTables(Waiter<F> waiter, long floor) {
     try {
-      blocking.execute(() -> serveFromTables(waiter, floor));
+      threads.blocking().execute(() -> serveFromTables(waiter, floor));
     } catch (RejectedExecutionException e) {
       waiter.answer.completeExceptionally(e);
     }

@@ -88,8 +88,7 @@ class EventStreamTest {
       var feed =
           new EventFeed<ByteString>(
               new PublicHistory(data.chat().reader()),
-              Runnable::run,
-              Runnable::run,
+              EventFeed.Threads.of(Runnable::run),
               EventFeed.Limits.DEFAULT,
               EventFrames::event);
       var presence = new Presence();
