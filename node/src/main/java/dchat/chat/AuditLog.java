@@ -3,6 +3,7 @@ package dchat.chat;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Records who did what to whom. It is part of the replicated state and never contains the texts of
@@ -10,11 +11,11 @@ import java.util.Optional;
  */
 final class AuditLog {
   private final Statements sql;
-  private final CommandBatch chat;
+  private final Consumer<Event> events;
 
-  AuditLog(Connection connection, CommandBatch chat) {
+  AuditLog(Connection connection, Consumer<Event> events) {
     sql = new Statements(connection);
-    this.chat = chat;
+    this.events = events;
   }
 
   /**
@@ -67,7 +68,7 @@ final class AuditLog {
         act.reason(),
         author.address(),
         act.room().map(Room::createdIndex).orElse(null));
-    chat.tell(
+    events.accept(
         new PersonalEvent.Audited(
             now.index(),
             author.name(),

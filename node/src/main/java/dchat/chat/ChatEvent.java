@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import dchat.chat.command.SessionRef;
 import java.util.Optional;
 
 /**
@@ -31,7 +32,11 @@ public record ChatEvent(
     /** Owns the account of this name. */
     MEMBER,
     /** Owned an account that was deleted. */
-    GONE
+    GONE;
+
+    static Standing of(Optional<SessionRef> session) {
+      return session.isPresent() ? MEMBER : GUEST;
+    }
   }
 
   /** Creates an event without details. */

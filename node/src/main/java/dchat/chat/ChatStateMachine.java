@@ -161,13 +161,9 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
       throws SQLException {
     Accounts.Draft draft = accounts.draft();
     var batch = new CommandBatch(open, view, draft, formatInUse);
-    var audit = new AuditLog(open.connection(), batch);
-    var retention = new Retention(open.connection(), batch::followsPresentRules);
-    var rooms = new RoomRules(open.rooms(), draft, batch, audit, retention);
-    var accountRules = new AccountRules(open, batch, draft, rooms);
-    var rules = new ModerationRules(open, draft, batch, accountRules, rooms, audit);
+    var rules = new Rules(batch);
     if (view.appliedIndex() == 0) {
-      batch.begin(entries.getFirst().timestampMillis());
+      rules.begin(entries.getFirst().timestampMillis());
     }
     List<byte[]> results = new ArrayList<>(entries.size());
     long atMillis = appliedAtMillis;
@@ -192,13 +188,13 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
     accounts.accept(draft);
     formatInUse = batch.highestFormat();
     appliedAtMillis = atMillis;
-    view = new ChatView(last.index(), last.term(), batch.rooms(), batch.permissions().moderation());
+    view = new ChatView(last.index(), last.term(), batch.rooms(), batch.moderation());
     listener.onApplied(last.index(), batch.events());
     return results;
   }
 
   private static byte[] apply(
-      LogEntry entry, Moment now, CommandBatch batch, ModerationRules rules, Set<Long> failing)
+      LogEntry entry, Moment now, CommandBatch batch, Rules rules, Set<Long> failing)
       throws SQLException {
     if (entry.kind() != LogEntry.Kind.COMMAND) {
       return NO_RESULT;

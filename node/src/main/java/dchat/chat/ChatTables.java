@@ -193,6 +193,10 @@ final class ChatTables implements AutoCloseable {
     return new RoomTables(connection);
   }
 
+  HookTables hooks() {
+    return new HookTables(connection);
+  }
+
   /** The tables of policy, roles, restrictions and codes. */
   ModerationTables moderation() {
     return new ModerationTables(connection);

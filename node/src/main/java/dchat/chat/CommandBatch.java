@@ -1,21 +1,15 @@
 package dchat.chat;
 
 import dchat.chat.MessageTables.Message;
-import dchat.chat.command.ChatCommand;
-import dchat.chat.command.ChatCommand.Chat;
-import dchat.chat.command.ChatCommand.RoomAdd;
-import dchat.chat.command.ChatCommand.RoomDelete;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
-import dchat.chat.command.ChatSyntax;
-import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
-import dchat.chat.command.Restriction;
+import dchat.chat.command.Policy;
+import dchat.chat.command.RequestIds;
 import dchat.chat.command.SessionRef;
-import dchat.chat.command.SharedFile;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -27,12 +21,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.function.Predicate;
 
 /**
- * Applies the commands of one batch within an open transaction. If the transaction fails, this
- * object must be dropped, too.
+ * What all rules share while they apply one batch of commands: the open transaction, the state in
+ * memory with the changes so far, and the events. If the transaction fails, this object must be
+ * dropped, too.
  */
 final class CommandBatch {
   private static final int DIGEST_BYTES = 16;
@@ -44,6 +37,8 @@ final class CommandBatch {
   private boolean roomsAreCopied;
   private final Accounts.Draft accounts;
   private final Permissions permissions;
+  private final AuditLog audit;
+  private final Retention retention;
   private int highestFormat;
 
   /**
@@ -56,6 +51,8 @@ final class CommandBatch {
     this.accounts = accounts;
     permissions =
         new Permissions(accounts, () -> rooms, view.moderation(), this::followsPresentRules);
+    audit = new AuditLog(tables.connection(), events::add);
+    retention = new Retention(tables.connection(), this::followsPresentRules);
     try {
       sha256 = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {
@@ -63,19 +60,40 @@ final class CommandBatch {
     }
   }
 
-  /** Returns the events so far. */
-  List<Event> events() {
-    return List.copyOf(events);
+  ChatTables tables() {
+    return tables;
   }
 
-  /** Returns the permissions, including changes by this batch. */
+  AuditLog audit() {
+    return audit;
+  }
+
+  Retention retention() {
+    return retention;
+  }
+
+  Accounts.Draft accounts() {
+    return accounts;
+  }
+
+  Optional<Account> account(long id) {
+    return accounts.withId(id);
+  }
+
   Permissions permissions() {
     return permissions;
   }
 
-  /** Returns the rooms, including changes by this batch. */
-  Map<String, Room> rooms() {
-    return roomsAreCopied ? Map.copyOf(rooms) : rooms;
+  Moderation moderation() {
+    return permissions.moderation();
+  }
+
+  Policy policy() {
+    return moderation().policy();
+  }
+
+  void change(Moderation moderation) {
+    permissions.change(moderation);
   }
 
   /** Records the format of the next command. */
@@ -92,76 +110,7 @@ final class CommandBatch {
     return highestFormat >= LogCommand.PRESENT_RULES;
   }
 
-  /** Sets the creation time of {@code general}. Called for the first log entry. */
-  void begin(long atMillis) throws SQLException {
-    var general = new Room(Room.GENERAL, 0, atMillis);
-    tables.setRoomTime(general);
-    changeableRooms().put(Room.GENERAL, general);
-  }
-
-  /**
-   * @param session the sender's session; empty for a guest
-   */
-  ChatResult apply(ChatCommand command, Optional<SessionRef> session, long index, long atMillis)
-      throws SQLException {
-    var noFiles = new FileRules.Attached(List.of(), content(command), Optional.empty());
-    return apply(command, session, noFiles, new Moment(index, atMillis));
-  }
-
-  /** The same for a message with files. */
-  ChatResult apply(
-      ChatCommand command, Optional<SessionRef> session, FileRules.Attached attached, Moment now)
-      throws SQLException {
-    Optional<Message> answered = answeredBy(command);
-    return once(
-        command.id(),
-        attached.content(),
-        obstacle(command, answered, session, now.atMillis()).or(attached::obstacle),
-        now.index(),
-        () -> takeEffect(command, answered, attached.files(), session, now));
-  }
-
-  /**
-   * Posts a message of the past, whatever its author may do now.
-   *
-   * @param author empty for a guest
-   * @param roomFits whether the room exists and may show the message
-   */
-  ChatResult recover(
-      Chat message, Optional<Account> author, boolean roomFits, long index, long writtenAtMillis)
-      throws SQLException {
-    Optional<Message> answered = answeredBy(message);
-    return once(
-        message.id(),
-        content(message),
-        roomFits ? obstacle(message, answered) : Optional.of(Reason.UNKNOWN_ROOM),
-        index,
-        () ->
-            takeEffect(
-                message,
-                answered,
-                List.of(),
-                author.map(account -> new SessionRef(account.id(), 0)),
-                new Moment(index, writtenAtMillis)));
-  }
-
-  private Optional<Message> answeredBy(ChatCommand command) throws SQLException {
-    return command instanceof Chat chat && chat.replyTo().isPresent()
-        ? readableMessage(chat.replyTo().get(), chat.room())
-        : Optional.empty();
-  }
-
-  /** Posts a message of a program without an account. It can be muted like a guest. */
-  ChatResult postFromProgram(Chat message, Moment now) throws SQLException {
-    var program = new Permissions.Person(message.user(), Optional.empty());
-    return once(
-        message.id(),
-        content(message),
-        permissions.restriction(
-            program, message.where().flatMap(Conversation::room), now.atMillis()),
-        now.index(),
-        () -> takeEffect(message, Optional.empty(), List.of(), Optional.empty(), now));
-  }
+  // --- repeated commands
 
   /** The effect of a command that is neither repeated nor rejected. */
   interface Effect {
@@ -210,6 +159,12 @@ final class CommandBatch {
     }
   }
 
+  /** Returns the index at which the command with this id was accepted, if it was. */
+  OptionalLong accepted(String id) throws SQLException {
+    Optional<ChatTables.AcceptedCommand> found = tables.findAccepted(id);
+    return found.isPresent() ? OptionalLong.of(found.get().index()) : OptionalLong.empty();
+  }
+
   /** Returns the outcome of an accepted command for its repetition. */
   private Optional<ChatResult> repeated(String id, byte[] digest) throws SQLException {
     return tables
@@ -221,201 +176,20 @@ final class CommandBatch {
                     : new Rejected(Reason.ID_REUSED));
   }
 
-  /**
-   * Returns why the sender may not use this name, or empty if that is allowed. Once a name is
-   * registered, only its owner may use it.
-   */
-  private Optional<Reason> authority(
-      ChatCommand command, Optional<SessionRef> session, long atMillis) {
-    Optional<Account> holder = accounts.named(command.user());
-    if (session.isEmpty()) {
-      return holder.map(registered -> Reason.NAME_REGISTERED);
-    }
-    return holder.filter(account -> account.isSession(session.get(), atMillis)).isPresent()
-        ? Optional.empty()
-        : Optional.of(Reason.SESSION_ENDED);
+  private byte[] digest(String content) {
+    return Arrays.copyOf(sha256.digest(content.getBytes(StandardCharsets.UTF_8)), DIGEST_BYTES);
   }
 
-  private Optional<Reason> obstacle(
-      ChatCommand command, Optional<Message> answered, Optional<SessionRef> session, long atMillis)
-      throws SQLException {
-    Optional<Reason> obstacle =
-        authority(command, session, atMillis)
-            .or(() -> permissions.refusal(command, session, atMillis))
-            .or(() -> obstacle(command, answered));
-    return obstacle.isEmpty() && command instanceof Chat chat && isTooSoon(chat, session, atMillis)
-        ? Optional.of(Reason.SLOW_MODE)
-        : obstacle;
-  }
+  // --- events
 
-  private boolean isTooSoon(Chat chat, Optional<SessionRef> session, long atMillis)
-      throws SQLException {
-    long pauseMillis = 1_000L * permissions.slowModeSeconds(chat, session);
-    if (pauseMillis == 0) {
-      return false;
-    }
-    storeEvents();
-    return tables.rooms().hasPosted(chat.room(), chat.user(), atMillis - pauseMillis);
+  /** Returns the events so far. */
+  List<Event> events() {
+    return List.copyOf(events);
   }
 
   /** Writes the events so far to the tables, so that later commands of this batch can read them. */
   void storeEvents() throws SQLException {
     tables.insertWaiting();
-  }
-
-  private Optional<Reason> obstacle(ChatCommand command, Optional<Message> answered) {
-    boolean roomExists = rooms.containsKey(command.room());
-    return switch (command) {
-      case Chat chat when !roomExists -> Optional.of(Reason.UNKNOWN_ROOM);
-      case Chat chat ->
-          chat.replyTo().isPresent() && answered.isEmpty()
-              ? Optional.of(Reason.UNKNOWN_MESSAGE)
-              : Optional.empty();
-      case RoomAdd add -> obstacleToAdd(add.room());
-      case RoomDelete delete -> {
-        if (delete.room().equals(Room.GENERAL)) {
-          yield Optional.of(Reason.ROOM_PROTECTED);
-        }
-        yield roomExists ? Optional.empty() : Optional.of(Reason.UNKNOWN_ROOM);
-      }
-    };
-  }
-
-  /**
-   * Returns why a room can't get this name, or empty if it can. Names may not differ only in case,
-   * because people would mistake one room for the other.
-   */
-  Optional<Reason> obstacleToAdd(String name) {
-    if (rooms.containsKey(name)) {
-      return Optional.of(Reason.ROOM_EXISTS);
-    }
-    if (!followsPresentRules()) {
-      return Optional.empty();
-    }
-    if (ChatSyntax.isDotSegment(name)) {
-      return Optional.of(Reason.NAME_RESERVED);
-    }
-    return rooms.keySet().stream().anyMatch(name::equalsIgnoreCase)
-        ? Optional.of(Reason.NAME_TAKEN)
-        : Optional.empty();
-  }
-
-  private void takeEffect(
-      ChatCommand command,
-      Optional<Message> answered,
-      List<SharedFile> files,
-      Optional<SessionRef> session,
-      Moment now)
-      throws SQLException {
-    long index = now.index();
-    long atMillis = now.atMillis();
-    switch (command) {
-      case Chat chat -> {
-        MessageDetails details = MessageDetails.NONE;
-        if (answered.isPresent()) {
-          tables.conversations().refer(index, answered.get());
-          details = MessageDetails.about(answered.get().quoted());
-        }
-        details = details.with(files);
-        addEvent(
-            chat, ChatEvent.Type.CHAT, Optional.of(chat.text()), session, index, atMillis, details);
-      }
-      case RoomAdd add -> {
-        var owner =
-            new Room.Owner(
-                session.map(ref -> OptionalLong.of(ref.account())).orElseGet(OptionalLong::empty),
-                add.user());
-        var room = new Room(add.room(), index, atMillis).ownedBy(owner);
-        add(room);
-        addEvent(add, ChatEvent.Type.ROOM_ADD, session, index, atMillis);
-      }
-      case RoomDelete delete -> {
-        Room room = rooms.get(delete.room());
-        // Record the event while the room still exists: if it is private, only its members may see
-        // the event.
-        ChatEvent deletion = addEvent(delete, ChatEvent.Type.ROOM_DELETE, session, index, atMillis);
-        if (permissions.areInForce()) {
-          if (room.isPrivate()) {
-            // The event itself is hidden together with the messages.
-            tables.rooms().notice(deletion, room, RoomTables.MEMBERS);
-          }
-          recordDeletion(delete, room, session, new Moment(index, atMillis));
-          tables.rooms().delete(room, index, atMillis);
-          tell(new PersonalEvent.RoomHidden(index, room.name(), room.createdIndex() + 1, Set.of()));
-        } else {
-          tables.deleteRoom(room.name());
-        }
-        forget(room);
-      }
-    }
-  }
-
-  /** Creates a room. */
-  void add(Room room) throws SQLException {
-    tables.insert(room);
-    liftRestrictions(room.name());
-    changeableRooms().put(room.name(), room);
-  }
-
-  /** Bans from a deleted room of the same name must not apply to a new one. */
-  void liftRestrictions(String room) throws SQLException {
-    Predicate<Restriction> there = restriction -> restriction.room().equals(Optional.of(room));
-    Moderation moderation = permissions.moderation();
-    List<Restriction> lifted = moderation.restrictions().values().stream().filter(there).toList();
-    if (lifted.isEmpty()) {
-      return;
-    }
-    for (Restriction restriction : lifted) {
-      tables.moderation().delete(restriction);
-    }
-    permissions.change(moderation.without(there));
-  }
-
-  /**
-   * Records a deletion in the audit log, without an address, because these commands contain none.
-   */
-  private void recordDeletion(
-      RoomDelete delete, Room room, Optional<SessionRef> session, Moment now) throws SQLException {
-    var author =
-        session
-            .map(ref -> new AuditLog.Author(ref.account(), delete.user(), ""))
-            .orElseGet(() -> new AuditLog.Author(0, "~" + delete.user(), ""));
-    new AuditLog(tables.connection(), this)
-        .record(author, AuditLog.Act.of("room-delete", room.name()).in(room), now);
-  }
-
-  private ChatEvent addEvent(
-      ChatCommand command,
-      ChatEvent.Type type,
-      Optional<SessionRef> session,
-      long index,
-      long atMillis)
-      throws SQLException {
-    return addEvent(command, type, Optional.empty(), session, index, atMillis, MessageDetails.NONE);
-  }
-
-  private ChatEvent addEvent(
-      ChatCommand command,
-      ChatEvent.Type type,
-      Optional<String> text,
-      Optional<SessionRef> session,
-      long index,
-      long atMillis,
-      MessageDetails details)
-      throws SQLException {
-    var event =
-        new ChatEvent(
-            index,
-            type,
-            command.id(),
-            command.user(),
-            command.room(),
-            text,
-            atMillis,
-            session.isPresent() ? ChatEvent.Standing.MEMBER : ChatEvent.Standing.GUEST,
-            details);
-    addEvent(event, session);
-    return event;
   }
 
   /** Records a public event. */
@@ -437,13 +211,45 @@ final class CommandBatch {
             : Optional.empty());
   }
 
+  /** Records an event in a direct conversation. */
+  void addEvent(PersonalEvent.Direct event) throws SQLException {
+    tables.conversations().insert(event);
+    events.add(event);
+  }
+
+  /** Records that any earlier event may have been erased, or can be read again. */
+  void historyChanged(Moment now) {
+    events.add(new PersonalEvent.HistoryChanged(now.index(), now.index() - 1));
+  }
+
   /** Records an event that only some accounts may see. */
   void tell(PersonalEvent event) {
     events.add(event);
   }
 
+  // --- rooms
+
+  /** Returns the rooms, including changes by this batch. */
+  Map<String, Room> rooms() {
+    return roomsAreCopied ? Map.copyOf(rooms) : rooms;
+  }
+
+  /** Returns the rooms in an order that is the same on all replicas. */
+  List<Room> roomsByAge() {
+    return rooms.values().stream().sorted(Room.BY_AGE).toList();
+  }
+
+  boolean hasRoom(String name) {
+    return rooms.containsKey(name);
+  }
+
   Optional<Room> room(String name) {
     return Optional.ofNullable(rooms.get(name));
+  }
+
+  /** Returns the room if {@code actor} may know that it exists. */
+  Optional<Room> visibleRoom(Actor actor, String name) {
+    return room(name).filter(room -> room.isVisibleTo(actor.person().id()));
   }
 
   /** Returns the room that was created at this index, unless it is deleted. */
@@ -460,11 +266,15 @@ final class CommandBatch {
     changeableRooms().remove(room.name());
   }
 
-  /** Returns the index at which the command with this id was accepted, if it was. */
-  OptionalLong accepted(String id) throws SQLException {
-    Optional<ChatTables.AcceptedCommand> found = tables.findAccepted(id);
-    return found.isPresent() ? OptionalLong.of(found.get().index()) : OptionalLong.empty();
+  private Map<String, Room> changeableRooms() {
+    if (!roomsAreCopied) {
+      rooms = new HashMap<>(rooms);
+      roomsAreCopied = true;
+    }
+    return rooms;
   }
+
+  // --- messages
 
   /**
    * Returns the message with this id if it was posted in this room. Ignores messages of a deleted
@@ -489,34 +299,22 @@ final class CommandBatch {
         : found;
   }
 
-  private Map<String, Room> changeableRooms() {
-    if (!roomsAreCopied) {
-      rooms = new HashMap<>(rooms);
-      roomsAreCopied = true;
-    }
-    return rooms;
-  }
-
   /**
-   * Returns everything except the id. Doesn't depend on the encoding, because a retry may arrive
-   * through a node with a different version. Unambiguous, because names contain no NUL and the text
-   * comes last.
+   * Returns the direct message with this id between two accounts. Both may have used the same id,
+   * so tries the first account's message first.
    */
-  private static String content(ChatCommand command) {
-    return switch (command) {
-      case Chat chat ->
-          chat.replyTo().map(id -> "reply\0" + id + '\0').orElse("chat\0")
-              + chat.user()
-              + '\0'
-              + chat.room()
-              + '\0'
-              + chat.text();
-      case RoomAdd add -> "room_add\0" + add.user() + '\0' + add.room();
-      case RoomDelete delete -> "room_delete\0" + delete.user() + '\0' + delete.room();
-    };
-  }
-
-  private byte[] digest(String content) {
-    return Arrays.copyOf(sha256.digest(content.getBytes(StandardCharsets.UTF_8)), DIGEST_BYTES);
+  Optional<Message> directMessage(String messageId, long account, long partner)
+      throws SQLException {
+    for (long sender : List.of(account, partner)) {
+      OptionalLong sent = accepted(RequestIds.direct(sender, messageId));
+      Optional<Message> found =
+          sent.isPresent()
+              ? tables.conversations().direct(sent.getAsLong(), account, partner)
+              : Optional.empty();
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
   }
 }

@@ -6,7 +6,6 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.ModerationCommand.EraseAccount;
 import dchat.chat.command.ModerationCommand.EraseGuest;
-import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
 import java.sql.SQLException;
 import java.util.Comparator;
@@ -30,52 +29,39 @@ final class ErasureRules {
   /** The number of accounts whose expired sessions one command removes. */
   private static final int MAX_ACCOUNTS = 50;
 
+  private final CommandBatch batch;
   private final ErasureTables tables;
-  private final Accounts.Draft accounts;
-  private final CommandBatch chat;
-  private final AccountRules accountRules;
-  private final AccountTables accountTables;
-  private final ModerationTables moderationTables;
   private final FileTables files;
   private final RoomTables roomTables;
-  private final PolicyRules policyRules;
-  private final AuditLog audit;
   private final LogTime time;
-  private final Retention retention;
+  private final AccountRules accountRules;
+  private final PolicyRules policyRules;
+  private final RoomRules rooms;
 
   ErasureRules(
-      ChatTables chatTables,
-      Accounts.Draft accounts,
-      CommandBatch chat,
-      AccountRules accountRules,
-      PolicyRules policy,
-      AuditLog audit) {
-    tables = new ErasureTables(chatTables.connection(), chat::followsPresentRules);
-    accountTables = chatTables.accounts();
-    moderationTables = chatTables.moderation();
-    files = chatTables.files();
-    roomTables = chatTables.rooms();
-    time = new LogTime(chatTables.connection());
-    retention = new Retention(chatTables.connection(), chat::followsPresentRules);
-    this.accounts = accounts;
-    this.chat = chat;
+      CommandBatch batch, AccountRules accountRules, PolicyRules policyRules, RoomRules rooms) {
+    this.batch = batch;
     this.accountRules = accountRules;
-    policyRules = policy;
-    this.audit = audit;
+    this.policyRules = policyRules;
+    this.rooms = rooms;
+    tables = new ErasureTables(batch.tables().connection(), batch::followsPresentRules);
+    files = batch.tables().files();
+    roomTables = batch.tables().rooms();
+    time = new LogTime(batch.tables().connection());
   }
 
   ChatResult erase(Actor actor, EraseAccount command, Moment now) throws SQLException {
     if (!actor.role().includes(Role.OWNER)) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    Optional<Account> account = accounts.withId(command.account());
+    Optional<Account> account = batch.account(command.account());
     if (account.isEmpty() && !isFormer(command)) {
       return new Rejected(Reason.UNKNOWN_ACCOUNT);
     }
-    if (account.isPresent() && chat.permissions().isLastOwner(command.account())) {
+    if (account.isPresent() && batch.permissions().isLastOwner(command.account())) {
       return new Rejected(Reason.LAST_OWNER);
     }
-    boolean returns = chat.followsPresentRules() && !command.messages();
+    boolean returns = batch.followsPresentRules() && !command.messages();
     if (account.isPresent()) {
       if (!returns) {
         policyRules.set(account.get(), Role.MEMBER);
@@ -84,15 +70,17 @@ final class ErasureRules {
     }
     if (returns) {
       // An owner can bring the account back, so everything else stays.
-      audit.record(
-          actor,
-          new AuditLog.Act(
-              "erase-account",
-              command.account(),
-              "account " + account.orElseThrow().name(),
-              "",
-              Optional.empty()),
-          now);
+      batch
+          .audit()
+          .record(
+              actor,
+              new AuditLog.Act(
+                  "erase-account",
+                  command.account(),
+                  "account " + account.orElseThrow().name(),
+                  "",
+                  Optional.empty()),
+              now);
       return new Accepted(now.index(), false);
     }
     forgetRestrictions(command.account());
@@ -100,11 +88,13 @@ final class ErasureRules {
     if (command.messages()) {
       tables.eraseMessagesLater(command.account(), now.index());
     }
-    audit.record(
-        actor,
-        // Don't record the name, because it is erased as well.
-        AuditLog.Act.of("erase-account", "account " + command.account()),
-        now);
+    batch
+        .audit()
+        .record(
+            actor,
+            // Don't record the name, because it is erased as well.
+            AuditLog.Act.of("erase-account", "account " + command.account()),
+            now);
     return new Accepted(now.index(), false);
   }
 
@@ -114,18 +104,17 @@ final class ErasureRules {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     tables.eraseGuestLater(command.name(), now.index());
-    audit.record(actor, AuditLog.Act.of("erase-guest", "~" + command.name()), now);
+    batch.audit().record(actor, AuditLog.Act.of("erase-guest", "~" + command.name()), now);
     return new Accepted(now.index(), false);
   }
 
   /** People can ask for the erasure of what they wrote after they have deleted the account. */
   private boolean isFormer(EraseAccount command) throws SQLException {
-    return chat.followsPresentRules() && command.messages() && tables.isFormer(command.account());
+    return batch.followsPresentRules() && command.messages() && tables.isFormer(command.account());
   }
 
   private void forgetRestrictions(long account) {
-    Moderation moderation = chat.permissions().moderation();
-    chat.permissions().change(moderation.without(r -> r.subject().account() == account));
+    batch.change(batch.moderation().without(r -> r.subject().account() == account));
   }
 
   /**
@@ -133,9 +122,9 @@ final class ErasureRules {
    * old messages, then what has ended.
    */
   ChatResult cleanUp(Moment now) throws SQLException {
-    chat.storeEvents();
+    batch.storeEvents();
     boolean erased =
-        chat.followsPresentRules()
+        batch.followsPresentRules()
             ? eraseMessages(now) || eraseWhatIsDue(now)
             : eraseMessages(now) || eraseRoom(now, now.atMillis()) || eraseAsBefore(now);
     return new Accepted(now.index(), !erased);
@@ -150,7 +139,7 @@ final class ErasureRules {
       return true;
     }
     long dueAt = confirmed.getAsLong();
-    retention.begin(dueAt);
+    batch.retention().begin(dueAt);
     return eraseRoom(now, dueAt)
         || eraseOldMessages(now, dueAt)
         || eraseOldDirectMessages(now, dueAt)
@@ -161,12 +150,12 @@ final class ErasureRules {
   }
 
   private boolean eraseOldFiles(Moment now, long dueAt) throws SQLException {
-    OptionalInt days = retention.fileDays(policy());
+    OptionalInt days = batch.retention().fileDays(batch.policy());
     OptionalLong last =
         days.isPresent()
             ? files.eraseBefore(dueAt - days.getAsInt() * DAY_MILLIS)
             : OptionalLong.empty();
-    last.ifPresent(index -> chat.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
+    last.ifPresent(index -> batch.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
     return last.isPresent();
   }
 
@@ -174,19 +163,19 @@ final class ErasureRules {
     Optional<ErasureTables.Task> task = tables.firstTask();
     if (task.isPresent() && tables.proceed(task.get())) {
       reloadNames();
-      chat.tell(new PersonalEvent.HistoryChanged(now.index(), now.index() - 1));
+      batch.historyChanged(now);
     }
     return task.isPresent();
   }
 
   /** The name is erased, too, so nothing in memory may contain it any longer. */
   private void reloadNames() throws SQLException {
-    accounts.setDeletedNames(accountTables.loadDeletedNames());
-    roomTables.load().values().forEach(chat::change);
+    batch.accounts().setDeletedNames(batch.tables().accounts().loadDeletedNames());
+    roomTables.load().values().forEach(batch::change);
   }
 
   private boolean eraseRoom(Moment now, long dueAt) throws SQLException {
-    long days = retention.deletedRoomDays(policy());
+    long days = batch.retention().deletedRoomDays(batch.policy());
     List<RoomTables.Deleted> due = roomTables.deletedBefore(dueAt - days * DAY_MILLIS);
     if (due.isEmpty()) {
       return false;
@@ -194,13 +183,13 @@ final class ErasureRules {
     RoomTables.Deleted room = due.getFirst();
     boolean isLast = tables.eraseRoom(room);
     if (isLast
-        && chat.followsPresentRules()
-        && chat.room(room.name()).isEmpty()
+        && batch.followsPresentRules()
+        && batch.room(room.name()).isEmpty()
         && roomTables.lastDeleted(room.name()).isEmpty()) {
       tables.forgetReaders(room.name());
-      chat.liftRestrictions(room.name());
+      rooms.liftRestrictions(room.name());
     }
-    chat.tell(new PersonalEvent.HistoryChanged(now.index(), room.deletedIndex()));
+    batch.tell(new PersonalEvent.HistoryChanged(now.index(), room.deletedIndex()));
     return true;
   }
 
@@ -208,8 +197,8 @@ final class ErasureRules {
     Map<String, Long> oldest = Map.of();
     int rest = ErasureTables.PART;
     long last = 0;
-    for (Room room : chat.rooms().values().stream().sorted(Room.BY_AGE).toList()) {
-      OptionalInt days = retention.days(room, policy());
+    for (Room room : batch.roomsByAge()) {
+      OptionalInt days = batch.retention().days(room, batch.policy());
       if (days.isEmpty() || rest <= 0) {
         continue;
       }
@@ -224,35 +213,31 @@ final class ErasureRules {
       }
     }
     if (last > 0) {
-      chat.tell(new PersonalEvent.HistoryChanged(now.index(), last));
+      batch.tell(new PersonalEvent.HistoryChanged(now.index(), last));
     }
     return last > 0;
   }
 
-  private Policy policy() {
-    return chat.permissions().moderation().policy();
-  }
-
   private boolean eraseOldDirectMessages(Moment now, long dueAt) throws SQLException {
-    OptionalInt days = retention.days(policy());
+    OptionalInt days = batch.retention().days(batch.policy());
     OptionalLong last =
         days.isPresent()
             ? tables.eraseOldestDirect(dueAt - days.getAsInt() * DAY_MILLIS)
             : OptionalLong.empty();
-    last.ifPresent(index -> chat.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
+    last.ifPresent(index -> batch.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
     return last.isPresent();
   }
 
   /** Nodes of earlier versions search every room and ignore direct messages. */
   private boolean eraseAsBefore(Moment now) throws SQLException {
-    for (Room room : chat.rooms().values().stream().sorted(Room.BY_AGE).toList()) {
-      OptionalInt days = retention.days(room, policy());
+    for (Room room : batch.roomsByAge()) {
+      OptionalInt days = batch.retention().days(room, batch.policy());
       OptionalLong last =
           days.isPresent()
               ? tables.eraseBefore(room, now.atMillis() - days.getAsInt() * DAY_MILLIS)
               : OptionalLong.empty();
       if (last.isPresent()) {
-        chat.tell(new PersonalEvent.HistoryChanged(now.index(), last.getAsLong()));
+        batch.tell(new PersonalEvent.HistoryChanged(now.index(), last.getAsLong()));
         return true;
       }
     }
@@ -261,14 +246,15 @@ final class ErasureRules {
 
   /** Forgets sessions, restrictions, invitations and codes that have ended. */
   private boolean forgetWhatHasEnded(long dueAt) throws SQLException {
-    Moderation moderation = chat.permissions().moderation();
+    Moderation moderation = batch.moderation();
     if (moderation.restrictions().values().stream().anyMatch(r -> !r.appliesAt(dueAt))) {
-      chat.permissions().change(moderation.without(r -> !r.appliesAt(dueAt)));
+      batch.change(moderation.without(r -> !r.appliesAt(dueAt)));
     }
-    moderationTables.forgetWhatHasEnded(dueAt);
+    batch.tables().moderation().forgetWhatHasEnded(dueAt);
     tables.freeNamesDeletedBefore(dueAt - Accounts.RESERVED_AFTER_DELETION_MILLIS);
     List<Account> expired =
-        accounts
+        batch
+            .accounts()
             .all()
             .filter(account -> account.hasExpiredSession(dueAt))
             .sorted(Comparator.comparingLong(Account::id))
@@ -282,11 +268,11 @@ final class ErasureRules {
 
   /** Nothing may lie in the future after the log's time was corrected. */
   void timeWentBack(Moment now) throws SQLException {
-    chat.storeEvents();
+    batch.storeEvents();
     time.correct(now.atMillis());
-    accountTables.load().forEach(accounts::put);
-    chat.permissions().change(moderationTables.load());
+    batch.tables().accounts().load().forEach(batch.accounts()::put);
+    batch.change(batch.tables().moderation().load());
     reloadNames();
-    chat.tell(new PersonalEvent.HistoryChanged(now.index(), now.index() - 1));
+    batch.historyChanged(now);
   }
 }

@@ -2,6 +2,7 @@ package dchat.chat;
 
 import dchat.chat.FileTables.Stored;
 import dchat.chat.Permissions.Person;
+import dchat.chat.PostingRules.Attached;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
@@ -23,14 +24,14 @@ import java.util.stream.Collectors;
 
 /** The rules for files. The caller has already checked the session. */
 final class FileRules {
+  private final CommandBatch batch;
   private final FileTables tables;
-  private final CommandBatch chat;
-  private final MessageRules messages;
+  private final PostingRules posting;
 
-  FileRules(FileTables tables, CommandBatch chat, MessageRules messages) {
-    this.tables = tables;
-    this.chat = chat;
-    this.messages = messages;
+  FileRules(CommandBatch batch, PostingRules posting) {
+    this.batch = batch;
+    this.posting = posting;
+    tables = batch.tables().files();
   }
 
   ChatResult add(AddFile command, Account author, Moment now) throws SQLException {
@@ -57,7 +58,7 @@ final class FileRules {
   }
 
   ChatResult setPicture(SetPicture command, Account author, Moment now) throws SQLException {
-    Permissions permissions = chat.permissions();
+    Permissions permissions = batch.permissions();
     if (command.account() != author.id()
         && (command.file().isPresent()
             || !permissions.moderation().role(author.id()).includes(Role.MODERATOR)
@@ -77,12 +78,9 @@ final class FileRules {
       }
     }
     tables.setPicture(command.account(), file);
-    chat.tell(new PersonalEvent.PeopleChanged(now.index()));
+    batch.tell(new PersonalEvent.PeopleChanged(now.index()));
     return new Accepted(now.index(), false);
   }
-
-  /** The files of a new message, and what distinguishes it from another one with the same id. */
-  record Attached(List<SharedFile> files, String content, Optional<Reason> obstacle) {}
 
   ChatResult post(PostFiles command, Account author, Optional<Reason> refusal, Moment now)
       throws SQLException {
@@ -105,15 +103,14 @@ final class FileRules {
     ChatResult result =
         switch (command.conversation()) {
           case Conversation.InRoom(String room) ->
-              chat.apply(
+              posting.post(
                   new Chat(command.id(), author.name(), text, room, command.replyTo()),
                   Optional.of(command.session()),
                   attached,
                   now);
           case Conversation.With(long partner, String name) ->
-              messages.sendDirect(
+              posting.send(
                   new SendDirect(command.id(), command.session(), partner, text, command.replyTo()),
-                  Optional.of(author),
                   refusal,
                   attached,
                   now);

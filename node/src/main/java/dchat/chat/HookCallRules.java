@@ -25,26 +25,28 @@ final class HookCallRules {
   /** Makes all failures of a program repetitions of each other. */
   private static final Delivery FAILURE = new Delivery("failure", "failure", "");
 
+  private final CommandBatch batch;
   private final HookTables tables;
-  private final CommandBatch chat;
+  private final PostingRules posting;
 
-  HookCallRules(HookTables tables, CommandBatch chat) {
-    this.tables = tables;
-    this.chat = chat;
+  HookCallRules(CommandBatch batch, PostingRules posting) {
+    this.batch = batch;
+    this.posting = posting;
+    tables = batch.tables().hooks();
   }
 
   /** Notes which programs get the message that a member has just posted, if it is one. */
   void posted(MemberCommand command, Moment now) throws SQLException {
-    if (chat.permissions().moderation().hooks().isEmpty()) {
+    if (batch.moderation().hooks().isEmpty()) {
       return;
     }
     switch (command) {
       case AsMember(SessionRef by, Chat message) ->
-          posted(by.account(), chat.room(message.room()), message.text(), now);
+          posted(by.account(), batch.room(message.room()), message.text(), now);
       case PostFiles post ->
           posted(
               post.session().account(),
-              post.conversation().room().flatMap(chat::room),
+              post.conversation().room().flatMap(batch::room),
               post.text(),
               now);
       default -> {
@@ -56,10 +58,10 @@ final class HookCallRules {
   /** Bots don't call programs, and neither do guests, so that two programs can't talk forever. */
   private void posted(long author, Optional<Room> room, String text, Moment now)
       throws SQLException {
-    if (room.isEmpty() || chat.permissions().moderation().role(author) == Role.BOT) {
+    if (room.isEmpty() || batch.moderation().role(author) == Role.BOT) {
       return;
     }
-    for (Hook hook : chat.permissions().moderation().hooks().values()) {
+    for (Hook hook : batch.moderation().hooks().values()) {
       if (hook.target().isPresent()
           && !hook.isStopped()
           && hook.room() == room.get().createdIndex()
@@ -68,7 +70,7 @@ final class HookCallRules {
           && hook.target().get().waiting().size() < MAX_WAITING) {
         var call = new Hook.Call(now.index(), author, now.atMillis());
         tables.save(hook, call);
-        change(hook.to(hook.target().get().with(call)));
+        batch.change(batch.moderation().with(hook.to(hook.target().get().with(call))));
       }
     }
   }
@@ -81,7 +83,7 @@ final class HookCallRules {
 
   /** Posts the answer to a message, unless another leader was faster. */
   ChatResult end(EndHookCall command, Moment now) throws SQLException {
-    Optional<Hook> found = chat.permissions().moderation().hook(command.hook());
+    Optional<Hook> found = batch.moderation().hook(command.hook());
     Optional<Hook.Call> call = found.flatMap(hook -> hook.call(command.message()));
     if (call.isEmpty()) {
       return new Accepted(now.index(), true);
@@ -90,10 +92,10 @@ final class HookCallRules {
     tables.delete(before, call.get());
     Hook hook = before.to(before.target().orElseThrow().without(call.get())).usedAt(now.atMillis());
     tables.save(hook);
-    change(hook);
-    Optional<Room> room = chat.roomMadeAt(hook.room());
+    batch.change(batch.moderation().with(hook));
+    Optional<Room> room = batch.roomMadeAt(hook.room());
     if (room.isPresent() && !command.text().isEmpty() && !isRepeatedFailure(hook, command, now)) {
-      chat.postFromProgram(
+      posting.postFromProgram(
           new Chat(command.id(), hook.name(), command.text(), room.get().name()), now);
       if (command.failed()) {
         tables.delivered(hook, FAILURE, now);
@@ -105,9 +107,5 @@ final class HookCallRules {
   private boolean isRepeatedFailure(Hook hook, EndHookCall command, Moment now)
       throws SQLException {
     return command.failed() && tables.repeated(hook, FAILURE, now.atMillis()).isPresent();
-  }
-
-  private void change(Hook hook) {
-    chat.permissions().change(chat.permissions().moderation().with(hook));
   }
 }

@@ -16,22 +16,19 @@ import java.util.Optional;
 
 /** The rules for webhooks. */
 final class HookRules {
+  private final CommandBatch batch;
   private final HookTables tables;
-  private final Accounts.Draft accounts;
-  private final CommandBatch chat;
-  private final AuditLog audit;
+  private final PostingRules posting;
 
-  HookRules(HookTables tables, Accounts.Draft accounts, CommandBatch chat, AuditLog audit) {
-    this.tables = tables;
-    this.accounts = accounts;
-    this.chat = chat;
-    this.audit = audit;
+  HookRules(CommandBatch batch, PostingRules posting) {
+    this.batch = batch;
+    this.posting = posting;
+    tables = batch.tables().hooks();
   }
 
   ChatResult add(Actor actor, AddHook command, Moment now) throws SQLException {
-    Optional<Room> room =
-        chat.room(command.room()).filter(found -> found.isVisibleTo(actor.person().id()));
-    Optional<Hook> earlier = chat.permissions().moderation().hook(command.name());
+    Optional<Room> room = batch.visibleRoom(actor, command.room());
+    Optional<Hook> earlier = batch.moderation().hook(command.name());
     if (!actor.role().includes(Role.MODERATOR)) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
@@ -43,10 +40,10 @@ final class HookRules {
       tables.saveHolder(earlier.get(), accountOf(actor));
       return new Accepted(now.index(), true);
     }
-    if (earlier.isPresent() || accounts.named(command.name()).isPresent()) {
+    if (earlier.isPresent() || batch.accounts().named(command.name()).isPresent()) {
       return new Rejected(Reason.NAME_TAKEN);
     }
-    if (chat.permissions().isReserved(command.name(), now.atMillis())) {
+    if (batch.permissions().isReserved(command.name(), now.atMillis())) {
       return new Rejected(Reason.NAME_RESERVED);
     }
     Hook hook =
@@ -80,7 +77,7 @@ final class HookRules {
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
-    Hook hook = chat.permissions().moderation().hook(command.name()).orElseThrow();
+    Hook hook = batch.moderation().hook(command.name()).orElseThrow();
     if (hook.tokenHash().equals(command.tokenHash())) {
       return new Accepted(now.index(), true);
     }
@@ -88,7 +85,7 @@ final class HookRules {
     Hook renewed = hook.isStopped() ? hook.takenOverBy(accountOf(actor)) : hook;
     save(renewed.withToken(command.tokenHash(), ""));
     tables.saveHolder(hook, accountOf(actor));
-    audit(actor, "hook-renew", hook.name(), chat.roomMadeAt(hook.room()), now);
+    audit(actor, "hook-renew", hook.name(), batch.roomMadeAt(hook.room()), now);
     return new Accepted(now.index(), false);
   }
 
@@ -97,10 +94,10 @@ final class HookRules {
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
-    Hook hook = chat.permissions().moderation().hook(command.name()).orElseThrow();
+    Hook hook = batch.moderation().hook(command.name()).orElseThrow();
     tables.delete(hook);
-    chat.permissions().change(chat.permissions().moderation().without(hook));
-    audit(actor, "hook-remove", hook.name(), chat.roomMadeAt(hook.room()), now);
+    batch.change(batch.moderation().without(hook));
+    audit(actor, "hook-remove", hook.name(), batch.roomMadeAt(hook.room()), now);
     return new Accepted(now.index(), false);
   }
 
@@ -111,20 +108,20 @@ final class HookRules {
    * @return false if there is no other one
    */
   boolean announceNextStopped(Moment now) throws SQLException {
-    Optional<Hook> stopped = tables.nextToAnnounce().flatMap(chat.permissions().moderation()::hook);
+    Optional<Hook> stopped = tables.nextToAnnounce().flatMap(batch.moderation()::hook);
     if (stopped.isEmpty()) {
       return false;
     }
     String name = stopped.get().name();
     tables.deleteHolder(stopped.get());
-    Optional<Room> room = chat.roomMadeAt(stopped.get().room());
+    Optional<Room> room = batch.roomMadeAt(stopped.get().room());
     audit(new Actor(Optional.empty(), Role.OWNER, ""), "hook-stop", name, room, now);
     if (room.isPresent()) {
       String text =
           "This webhook has stopped, because the access of somebody who set it up has changed."
               + " A moderator can start it again: dchat hook renew "
               + name;
-      chat.postFromProgram(
+      posting.postFromProgram(
           new Chat("hook-stop-" + now.index(), name, text, room.get().name()), now);
     }
     return true;
@@ -135,9 +132,9 @@ final class HookRules {
     if (!actor.role().includes(Role.MODERATOR)) {
       return Optional.of(Reason.NOT_ALLOWED);
     }
-    Optional<Hook> hook = chat.permissions().moderation().hook(name);
+    Optional<Hook> hook = batch.moderation().hook(name);
     boolean hidden =
-        hook.flatMap(found -> chat.roomMadeAt(found.room()))
+        hook.flatMap(found -> batch.roomMadeAt(found.room()))
             .filter(room -> !room.isVisibleTo(actor.person().id()))
             .isPresent();
     return hook.isEmpty() || hidden ? Optional.of(Reason.UNKNOWN_HOOK) : Optional.empty();
@@ -145,25 +142,25 @@ final class HookRules {
 
   private void save(Hook hook) throws SQLException {
     tables.save(hook);
-    chat.permissions().change(chat.permissions().moderation().with(hook));
+    batch.change(batch.moderation().with(hook));
   }
 
   private void audit(Actor actor, String action, String name, Optional<Room> room, Moment now)
       throws SQLException {
     AuditLog.Act act = AuditLog.Act.of(action, name + room.map(r -> " for " + r.name()).orElse(""));
-    audit.record(actor, room.map(act::in).orElse(act), now);
+    batch.audit().record(actor, room.map(act::in).orElse(act), now);
   }
 
   ChatResult post(PostByHook command, Moment now) throws SQLException {
     Optional<Hook> found =
-        chat.permissions().moderation().hooks().values().stream()
+        batch.moderation().hooks().values().stream()
             .filter(hook -> !hook.isStopped() && hook.tokenHash().equals(command.tokenHash()))
             .findAny();
     if (found.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_HOOK);
     }
     Hook hook = found.get();
-    Optional<Room> room = chat.roomMadeAt(hook.room());
+    Optional<Room> room = batch.roomMadeAt(hook.room());
     if (room.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);
     }
@@ -174,7 +171,7 @@ final class HookRules {
     String author =
         command.user().filter(name -> isFree(name, now.atMillis())).orElseGet(hook::name);
     ChatResult result =
-        chat.postFromProgram(
+        posting.postFromProgram(
             new Chat(command.id(), author, command.text(), room.get().name()), now);
     if (result instanceof Accepted(long index, boolean replayed) && !replayed) {
       tables.delivered(hook, command.delivery(), now);
@@ -185,6 +182,7 @@ final class HookRules {
 
   /** A program can't speak for people with an account, or for another webhook. */
   private boolean isFree(String name, long atMillis) {
-    return accounts.named(name).isEmpty() && !chat.permissions().isReserved(name, atMillis);
+    return batch.accounts().named(name).isEmpty()
+        && !batch.permissions().isReserved(name, atMillis);
   }
 }

@@ -29,27 +29,18 @@ final class ImportRules {
   /** The mark of imported messages. */
   static final String IMPORTED = "imported";
 
+  private final CommandBatch batch;
   private final ChatTables tables;
   private final MessageTables messages;
   private final ImportTables imports;
-  private final Accounts.Draft accounts;
-  private final CommandBatch chat;
   private final RoomRules rooms;
-  private final AuditLog audit;
 
-  ImportRules(
-      ChatTables tables,
-      Accounts.Draft accounts,
-      CommandBatch chat,
-      RoomRules rooms,
-      AuditLog audit) {
-    this.tables = tables;
+  ImportRules(CommandBatch batch, RoomRules rooms) {
+    this.batch = batch;
+    this.rooms = rooms;
+    tables = batch.tables();
     messages = tables.conversations();
     imports = new ImportTables(tables.connection());
-    this.accounts = accounts;
-    this.chat = chat;
-    this.rooms = rooms;
-    this.audit = audit;
   }
 
   ChatResult begin(Actor actor, ImportRoom command, Moment now) throws SQLException {
@@ -57,28 +48,29 @@ final class ImportRules {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     String id = RequestIds.importedRoom(command.id());
-    OptionalLong known = chat.accepted(id);
+    OptionalLong known = batch.accepted(id);
     if (known.isPresent()) {
       keepAll(known.getAsLong(), command.retention());
       return new Accepted(now.index(), true);
     }
-    chat.storeEvents();
+    batch.storeEvents();
     // Everyone who moves to a new chat wants to find the old messages in general.
     boolean isGeneral = command.room().equals(Room.GENERAL) && !imports.hasMessages(Room.GENERAL);
-    Optional<Reason> obstacle = isGeneral ? Optional.empty() : chat.obstacleToAdd(command.room());
+    Optional<Reason> obstacle =
+        isGeneral ? Optional.empty() : batch.permissions().toNameRoom(command.room());
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
     Room room;
     if (isGeneral) {
-      Room general = chat.room(Room.GENERAL).orElseThrow();
+      Room general = batch.room(Room.GENERAL).orElseThrow();
       room = general.topic().isEmpty() ? general.about(command.topic()) : general;
     } else {
       room = hidden(actor, command, now);
-      chat.add(room);
+      rooms.create(room);
       tables.rooms().hide(room);
     }
-    messages.setTopic(room);
+    tables.rooms().setTopic(room);
     if (command.retention().isPresent()) {
       room = room.keeping(command.retention());
     }
@@ -88,25 +80,23 @@ final class ImportRules {
           .saveSettings(
               room, isGeneral ? Optional.empty() : actor.account().map(owner -> owner.id()));
     }
-    chat.change(room);
-    chat.remember(id, room.createdIndex());
+    batch.change(room);
+    batch.remember(id, room.createdIndex());
     return new Accepted(now.index(), false);
   }
 
   /** Somebody who imports again may have decided to keep old messages. */
   private void keepAll(long created, Optional<String> retention) throws SQLException {
-    Optional<Room> room = imported(OptionalLong.of(created));
+    Optional<Room> room = batch.roomMadeAt(created);
     if (room.isPresent() && retention.equals(Optional.of(Policy.FOREVER))) {
       Room changed = room.get().keeping(retention);
       tables.rooms().saveSettings(changed, Optional.empty());
-      chat.change(changed);
+      batch.change(changed);
     }
   }
 
   private Optional<Room> imported(OptionalLong created) {
-    return chat.rooms().values().stream()
-        .filter(found -> created.equals(OptionalLong.of(found.createdIndex())))
-        .findFirst();
+    return created.isPresent() ? batch.roomMadeAt(created.getAsLong()) : Optional.empty();
   }
 
   private static Room hidden(Actor actor, ImportRoom command, Moment now) {
@@ -125,11 +115,11 @@ final class ImportRules {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     Optional<Room> room =
-        chat.room(command.room()).filter(found -> found.createdIndex() == command.created());
-    Optional<Account> author = command.account().flatMap(accounts::withId);
+        batch.room(command.room()).filter(found -> found.createdIndex() == command.created());
+    Optional<Account> author = command.account().flatMap(batch::account);
     List<FileTables.Stored> files = files(actor, command);
     ChatResult result =
-        chat.once(
+        batch.once(
             command.id(),
             // The other chat's message may have been edited since.
             "import\0" + command.created(),
@@ -180,7 +170,7 @@ final class ImportRules {
     long index = now.index();
     Optional<Message> answered =
         command.replyTo().isPresent()
-            ? chat.message(command.replyTo().get(), command.room())
+            ? batch.message(command.replyTo().get(), command.room())
             : Optional.empty();
     tables.insert(
         new ChatEvent(
@@ -213,7 +203,7 @@ final class ImportRules {
         continue;
       }
       for (long account : reaction.getValue()) {
-        if (accounts.withId(account).isPresent()) {
+        if (batch.account(account).isPresent()) {
           messages.addReaction(message, reaction.getKey(), account, now.index());
         }
       }
@@ -224,11 +214,11 @@ final class ImportRules {
     if (!actor.role().includes(Role.OWNER)) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    Optional<Room> room = imported(chat.accepted(RequestIds.importedRoom(command.id())));
+    Optional<Room> room = imported(batch.accepted(RequestIds.importedRoom(command.id())));
     if (room.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);
     }
-    chat.storeEvents();
+    batch.storeEvents();
     boolean isHidden = room.get().settings().members().filter(Set::isEmpty).isPresent();
     Optional<Set<Long>> members = command.members().map(this::existing);
     if (isHidden) {
@@ -237,22 +227,24 @@ final class ImportRules {
         return new Rejected(Reason.UNKNOWN_ACCOUNT);
       }
       rooms.show(actor, room.get(), members, now);
-      audit.record(
-          actor,
-          AuditLog.Act.of("import", room.get().name()).in(chat.room(room.get().name()).get()),
-          now);
+      batch
+          .audit()
+          .record(
+              actor,
+              AuditLog.Act.of("import", room.get().name()).in(batch.room(room.get().name()).get()),
+              now);
     } else {
       // Clients that show the room have to read it again.
-      chat.addEvent(
+      batch.addEvent(
           RoomVisibility.event(ChatEvent.Type.ROOM_CHANGE, actor, room.get(), now), actor);
     }
-    chat.tell(new PersonalEvent.HistoryChanged(now.index(), now.index() - 1));
+    batch.historyChanged(now);
     return new Accepted(now.index(), !isHidden);
   }
 
   private Set<Long> existing(List<Long> members) {
     return members.stream()
-        .filter(member -> accounts.withId(member).isPresent())
+        .filter(member -> batch.account(member).isPresent())
         .collect(Collectors.toSet());
   }
 }

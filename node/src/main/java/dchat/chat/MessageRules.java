@@ -15,17 +15,14 @@ import dchat.chat.command.MemberCommand.MoveMarker;
 import dchat.chat.command.MemberCommand.Pin;
 import dchat.chat.command.MemberCommand.React;
 import dchat.chat.command.MemberCommand.RestrictPins;
-import dchat.chat.command.MemberCommand.SendDirect;
-import dchat.chat.command.MemberCommand.SetTopic;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.SessionRef;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The rules for direct messages, for changing messages and for read markers. The caller has already
+ * The rules for changing and deleting messages, and for read markers. The caller has already
  * checked the session.
  */
 final class MessageRules {
@@ -35,187 +32,71 @@ final class MessageRules {
   /** The mark of a room in which only the owner and moderators pin messages. */
   private static final String PINS_RESTRICTED = "pins-restricted";
 
+  private final CommandBatch batch;
   private final MessageTables tables;
-  private final CommandBatch chat;
-  private final Accounts.Draft accounts;
 
-  MessageRules(MessageTables tables, CommandBatch chat, Accounts.Draft accounts) {
-    this.tables = tables;
-    this.chat = chat;
-    this.accounts = accounts;
+  MessageRules(CommandBatch batch) {
+    this.batch = batch;
+    tables = batch.tables().conversations();
   }
 
-  ChatResult setTopic(
-      SetTopic command,
-      Optional<Account> author,
-      Optional<Reason> refusal,
-      long index,
-      long atMillis)
-      throws SQLException {
-    Optional<Room> room = chat.room(command.room());
-    return chat.once(
-        RequestIds.topic(command.session().account(), command.id()),
-        command.room() + '\0' + command.topic(),
-        refusal.or(() -> room.isEmpty() ? Optional.of(Reason.UNKNOWN_ROOM) : Optional.empty()),
-        index,
-        () -> {
-          Room changed = room.orElseThrow().about(command.topic());
-          if (chat.followsPresentRules()) {
-            chat.storeEvents();
-            tables.forgetTopics(changed);
-            chat.tell(new PersonalEvent.HistoryChanged(index, index - 1));
-          }
-          tables.setTopic(changed);
-          chat.change(changed);
-          addEvent(
-              ChatEvent.Type.ROOM_TOPIC,
-              command.id(),
-              author.orElseThrow(),
-              command.session(),
-              command.room(),
-              command.topic(),
-              index,
-              atMillis);
-        });
-  }
-
-  ChatResult deleteMessage(DeleteMessage command, Account author, long index, long atMillis)
-      throws SQLException {
-    Optional<Message> found = chat.message(command.messageId(), command.room());
+  ChatResult deleteMessage(DeleteMessage command, Account author, Moment now) throws SQLException {
+    Optional<Message> found = batch.message(command.messageId(), command.room());
     if (found.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_MESSAGE);
     }
     Message message = found.get();
-    if (!message.isOf(author) && !chat.permissions().mayModerate(command.room(), author)) {
+    if (!message.isOf(author) && !batch.permissions().mayModerate(command.room(), author)) {
       return new Rejected(Reason.NOT_YOURS);
     }
     if (message.text().isEmpty()) {
       return new Accepted(message.index(), true);
     }
     tables.deleteText(message.index());
-    addEvent(
-        ChatEvent.Type.MESSAGE_DELETE,
-        "delete-" + index,
-        author,
-        command.session(),
-        command.room(),
-        command.messageId(),
-        index,
-        atMillis);
-    return new Accepted(index, false);
-  }
-
-  /**
-   * Returns the direct message with this id between two accounts. Both may have used the same id,
-   * so tries the first account's message first.
-   */
-  private Optional<Message> direct(String messageId, long account, long partner)
-      throws SQLException {
-    for (long sender : List.of(account, partner)) {
-      OptionalLong sent = chat.accepted(RequestIds.direct(sender, messageId));
-      Optional<Message> found =
-          sent.isPresent() ? tables.direct(sent.getAsLong(), account, partner) : Optional.empty();
-      if (found.isPresent()) {
-        return found;
-      }
-    }
-    return Optional.empty();
-  }
-
-  ChatResult sendDirect(
-      SendDirect command,
-      Optional<Account> author,
-      Optional<Reason> refusal,
-      long index,
-      long atMillis)
-      throws SQLException {
-    var noFiles = new FileRules.Attached(List.of(), content(command), Optional.empty());
-    return sendDirect(command, author, refusal, noFiles, new Moment(index, atMillis));
-  }
-
-  /** The same for a message with files. */
-  ChatResult sendDirect(
-      SendDirect command,
-      Optional<Account> author,
-      Optional<Reason> refusal,
-      FileRules.Attached attached,
-      Moment now)
-      throws SQLException {
-    long index = now.index();
-    Optional<Account> to = accounts.withId(command.to());
-    Optional<Message> answered =
-        command.replyTo().isPresent()
-            ? direct(command.replyTo().get(), command.session().account(), command.to())
-            : Optional.empty();
-    return chat.once(
-        RequestIds.direct(command.session().account(), command.id()),
-        attached.content(),
-        refusal
-            .or(attached::obstacle)
-            .or(() -> to.isEmpty() ? Optional.of(Reason.UNKNOWN_ACCOUNT) : Optional.empty())
-            .or(
-                () ->
-                    command.replyTo().isPresent() && answered.isEmpty()
-                        ? Optional.of(Reason.UNKNOWN_MESSAGE)
-                        : Optional.empty()),
-        index,
-        () -> {
-          if (answered.isPresent()) {
-            tables.refer(index, answered.get());
-          }
-          addEvent(
-              new Direct(
-                  index,
-                  Direct.Type.MESSAGE,
-                  command.id(),
-                  parties(author.orElseThrow(), to.orElseThrow()),
-                  Optional.of(command.text()),
-                  now.atMillis(),
-                  answered
-                      .map(message -> MessageDetails.about(message.quoted()))
-                      .orElse(MessageDetails.NONE)
-                      .with(attached.files())));
-        });
-  }
-
-  private static String content(SendDirect command) {
-    return command.replyTo().map(id -> "reply\0" + id + '\0').orElse("dm\0")
-        + command.to()
-        + '\0'
-        + command.text();
+    batch.addEvent(
+        new ChatEvent(
+            now.index(),
+            ChatEvent.Type.MESSAGE_DELETE,
+            "delete-" + now.index(),
+            author.name(),
+            command.room(),
+            Optional.of(command.messageId()),
+            now.atMillis(),
+            ChatEvent.Standing.MEMBER),
+        Optional.of(command.session()));
+    return new Accepted(now.index(), false);
   }
 
   /** Succeeds if the message is already deleted, because the request may be a repetition. */
-  ChatResult deleteDirect(DeleteDirect command, Account author, long index, long atMillis)
-      throws SQLException {
-    OptionalLong sent = chat.accepted(RequestIds.direct(author.id(), command.messageId()));
+  ChatResult deleteDirect(DeleteDirect command, Account author, Moment now) throws SQLException {
+    OptionalLong sent = batch.accepted(RequestIds.direct(author.id(), command.messageId()));
     if (sent.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_MESSAGE);
     }
     if (tables.direct(sent.getAsLong(), author.id(), command.to()).isEmpty()) {
-      return new Accepted(index, true);
+      return new Accepted(now.index(), true);
     }
     tables.deleteDirect(sent.getAsLong());
-    addEvent(
+    batch.addEvent(
         new Direct(
-            index,
+            now.index(),
             Direct.Type.DELETE,
             command.messageId(),
             parties(author, command.to()),
             Optional.of(command.messageId()),
-            atMillis,
+            now.atMillis(),
             MessageDetails.NONE));
-    return new Accepted(index, false);
+    return new Accepted(now.index(), false);
   }
 
-  ChatResult change(MemberCommand.Change command, Account author, long index, long atMillis)
-      throws SQLException {
-    var change = new Change(author, command.session(), command.conversation(), index, atMillis);
+  ChatResult change(MemberCommand.Change command, Account author, Moment now) throws SQLException {
+    var change =
+        new Change(author, command.session(), command.conversation(), now.index(), now.atMillis());
     return switch (command) {
       case EditMessage edit -> edit(edit, change);
       case React react -> react(react, change);
       case Pin pin -> pin(pin, change);
-      case RestrictPins restrict -> restrictPins(restrict, index);
+      case RestrictPins restrict -> restrictPins(restrict, now.index());
     };
   }
 
@@ -273,17 +154,17 @@ final class MessageRules {
     if (found.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_MESSAGE);
     }
-    Optional<Room> room = change.where().room().flatMap(chat::room);
+    Optional<Room> room = change.where().room().flatMap(batch::room);
     if (room.isPresent()
         && tables.isMarked(room.get().createdIndex(), PINS_RESTRICTED)
-        && !chat.permissions().mayModerate(room.get().name(), change.author())) {
+        && !batch.permissions().mayModerate(room.get().name(), change.author())) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     return mark(found.get(), "pinned", command.pinned(), change);
   }
 
   private ChatResult restrictPins(RestrictPins command, long index) throws SQLException {
-    Optional<Room> room = command.conversation().room().flatMap(chat::room);
+    Optional<Room> room = command.conversation().room().flatMap(batch::room);
     return room.isEmpty()
         ? new Rejected(Reason.UNKNOWN_ROOM)
         : new Accepted(
@@ -314,9 +195,9 @@ final class MessageRules {
   private Optional<Message> readable(Change change, String messageId) throws SQLException {
     Optional<Message> found =
         switch (change.where()) {
-          case Conversation.InRoom(String room) -> chat.readableMessage(messageId, room);
+          case Conversation.InRoom(String room) -> batch.readableMessage(messageId, room);
           case Conversation.With(long partner, String name) ->
-              direct(messageId, change.author().id(), partner);
+              batch.directMessage(messageId, change.author().id(), partner);
         };
     return found.filter(message -> message.text().isPresent());
   }
@@ -339,7 +220,7 @@ final class MessageRules {
     tables.refer(index, message);
     switch (change.where()) {
       case Conversation.InRoom(String room) ->
-          chat.addEvent(
+          batch.addEvent(
               new ChatEvent(
                   index,
                   inRoom,
@@ -352,7 +233,7 @@ final class MessageRules {
                   about),
               Optional.of(change.session()));
       case Conversation.With(long partner, String name) ->
-          addEvent(
+          batch.addEvent(
               new Direct(
                   index,
                   direct,
@@ -364,24 +245,15 @@ final class MessageRules {
     }
   }
 
-  private void addEvent(Direct event) throws SQLException {
-    tables.insert(event);
-    chat.tell(event);
-  }
-
-  private static PersonalEvent.Parties parties(Account from, Account to) {
-    return new PersonalEvent.Parties(from.id(), from.name(), to.id(), to.name());
-  }
-
   /** The other account may be deleted. */
   private PersonalEvent.Parties parties(Account from, long to) {
     return new PersonalEvent.Parties(
-        from.id(), from.name(), to, accounts.withId(to).map(Account::name).orElse(""));
+        from.id(), from.name(), to, batch.account(to).map(Account::name).orElse(""));
   }
 
   ChatResult moveMarker(MoveMarker command, long index) throws SQLException {
     if (command.conversation() instanceof Conversation.InRoom(String room)
-        && chat.room(room).isEmpty()) {
+        && batch.room(room).isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);
     }
     // A marker can't be beyond the last entry.
@@ -391,31 +263,8 @@ final class MessageRules {
             index, command.session().account(), command.conversation(), marker);
     boolean further = tables.moveMarker(moved);
     if (further) {
-      chat.tell(moved);
+      batch.tell(moved);
     }
     return new Accepted(index, !further);
-  }
-
-  private void addEvent(
-      ChatEvent.Type type,
-      String id,
-      Account author,
-      SessionRef session,
-      String room,
-      String text,
-      long index,
-      long atMillis)
-      throws SQLException {
-    chat.addEvent(
-        new ChatEvent(
-            index,
-            type,
-            id,
-            author.name(),
-            room,
-            Optional.of(text),
-            atMillis,
-            ChatEvent.Standing.MEMBER),
-        Optional.of(session));
   }
 }

@@ -19,18 +19,6 @@ final class MessageTables {
     this.connection = connection;
   }
 
-  /** Erases the topics that a room had, because one of them may be a password. */
-  void forgetTopics(Room room) throws SQLException {
-    update(
-        "DELETE FROM chat_event WHERE type = 'room_topic' AND room = ? AND log_index > ?",
-        room.name(),
-        room.createdIndex());
-  }
-
-  void setTopic(Room room) throws SQLException {
-    update("UPDATE chat_room SET topic = ? WHERE name = ?", room.topic(), room.name());
-  }
-
   /**
    * A message, public or between two people.
    *

@@ -4,6 +4,7 @@ import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatCommand.RoomDelete;
 import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
@@ -91,13 +92,11 @@ final class Permissions {
     return role(person).filter(r -> r.includes(role)).isPresent();
   }
 
-  /**
-   * Returns why the sender may not do this, or empty if it is allowed. The caller has already
-   * checked the session.
-   */
+  /** Returns why the sender may not do this, or empty if it is allowed. */
   Optional<Reason> refusal(ChatCommand command, Optional<SessionRef> session, long atMillis) {
-    if (!areInForce()) {
-      return Optional.empty();
+    Optional<Reason> wrongName = toUseName(command.user(), session, atMillis);
+    if (wrongName.isPresent() || !areInForce()) {
+      return wrongName;
     }
     var person = new Person(command.user(), session.flatMap(ref -> accounts.withId(ref.account())));
     // Nobody can delete this room. A later check gives that better reason.
@@ -106,7 +105,7 @@ final class Permissions {
         .filter(reason -> !isProtected || reason != Reason.NOT_ALLOWED);
   }
 
-  /** The same for commands that need a session. */
+  /** The same for commands that need a session, which the caller checks. */
   Optional<Reason> refusal(MemberCommand command, long atMillis) {
     return areInForce() && !(command instanceof AsMember)
         ? command
@@ -126,6 +125,20 @@ final class Permissions {
       case CHANGE_ROOM ->
           toWrite(person, room, atMillis).or(() -> toChange(person, room.orElseThrow()));
     };
+  }
+
+  /**
+   * Returns why the sender may not use this name, or empty if that is allowed. Once a name is
+   * registered, only its owner may use it.
+   */
+  private Optional<Reason> toUseName(String name, Optional<SessionRef> session, long atMillis) {
+    Optional<Account> holder = accounts.named(name);
+    if (session.isEmpty()) {
+      return holder.map(registered -> Reason.NAME_REGISTERED);
+    }
+    return holder.filter(account -> account.isSession(session.get(), atMillis)).isPresent()
+        ? Optional.empty()
+        : Optional.of(Reason.SESSION_ENDED);
   }
 
   /**
@@ -179,6 +192,25 @@ final class Permissions {
   }
 
   /**
+   * Returns why a room can't get this name, or empty if it can. Names may not differ only in case,
+   * because people would mistake one room for the other.
+   */
+  Optional<Reason> toNameRoom(String name) {
+    if (rooms.get().containsKey(name)) {
+      return Optional.of(Reason.ROOM_EXISTS);
+    }
+    if (!followsPresentRules.getAsBoolean()) {
+      return Optional.empty();
+    }
+    if (ChatSyntax.isDotSegment(name)) {
+      return Optional.of(Reason.NAME_RESERVED);
+    }
+    return rooms.get().keySet().stream().anyMatch(name::equalsIgnoreCase)
+        ? Optional.of(Reason.NAME_TAKEN)
+        : Optional.empty();
+  }
+
+  /**
    * Returns why a person may not change or delete a room, or empty if they may or the room doesn't
    * exist.
    */
@@ -195,6 +227,11 @@ final class Permissions {
   boolean moderates(Person person, Room room) {
     return room.isVisibleTo(person.id())
         && (isAtLeast(Role.MODERATOR, person) || owns(person, room));
+  }
+
+  /** The same, but administrators moderate all rooms. */
+  boolean moderates(Actor actor, Room room) {
+    return actor.account().isEmpty() || moderates(actor.person(), room);
   }
 
   /** Returns why this name can't be registered at the moment, or empty if it can. */

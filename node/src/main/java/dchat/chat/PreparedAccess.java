@@ -1,6 +1,5 @@
 package dchat.chat;
 
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -14,10 +13,10 @@ final class PreparedAccess {
   private final HookTables hooks;
   private final Permissions permissions;
 
-  PreparedAccess(Connection connection, Permissions permissions) {
-    sql = new Statements(connection);
-    hooks = new HookTables(connection);
-    this.permissions = permissions;
+  PreparedAccess(CommandBatch batch) {
+    sql = new Statements(batch.tables().connection());
+    hooks = batch.tables().hooks();
+    permissions = batch.permissions();
   }
 
   void revokeAllFrom(Account maker) throws SQLException {

@@ -16,25 +16,23 @@ import java.util.Optional;
  * even as the owner of the room or as a moderator.
  */
 final class ReportRules {
+  private final CommandBatch batch;
   private final ReportTables tables;
-  private final CommandBatch chat;
-  private final AuditLog audit;
 
-  ReportRules(ChatTables chatTables, CommandBatch chat, AuditLog audit) {
-    tables = new ReportTables(chatTables.connection());
-    this.chat = chat;
-    this.audit = audit;
+  ReportRules(CommandBatch batch) {
+    this.batch = batch;
+    tables = new ReportTables(batch.tables().connection());
   }
 
   ChatResult report(Actor actor, Report command, Moment now) throws SQLException {
-    Optional<Room> room = chat.room(command.room()).filter(r -> r.isVisibleTo(actor.person().id()));
+    Optional<Room> room = batch.visibleRoom(actor, command.room());
     if (room.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);
     }
     if (actor.account().isEmpty()) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    Optional<Message> message = chat.message(command.messageId(), command.room());
+    Optional<Message> message = batch.message(command.messageId(), command.room());
     if (message.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_MESSAGE);
     }
@@ -42,7 +40,7 @@ final class ReportRules {
     boolean isNew =
         !tables.hasReported(reporter, message.get())
             && tables.add(command, reporter, room.get(), message.get(), now);
-    if (isNew && chat.followsPresentRules()) {
+    if (isNew && batch.followsPresentRules()) {
       tables.keep(command.id(), message.get());
     }
     return new Accepted(now.index(), !isNew);
@@ -52,22 +50,12 @@ final class ReportRules {
     Optional<ReportTables.Subject> report =
         tables
             .find(command.id())
-            .filter(found -> !chat.followsPresentRules() || !actor.is(found.author()));
-    Optional<Room> room =
-        report.flatMap(
-            found ->
-                chat.rooms().values().stream()
-                    .filter(r -> r.createdIndex() == found.room())
-                    .findFirst());
+            .filter(found -> !batch.followsPresentRules() || !actor.is(found.author()));
+    Optional<Room> room = report.flatMap(found -> batch.roomMadeAt(found.room()));
     Optional<Room> visible = room.filter(r -> r.isVisibleTo(actor.person().id()));
     boolean may =
-        visible
-                .filter(
-                    r ->
-                        actor.account().isEmpty()
-                            || chat.permissions().moderates(actor.person(), r))
-                .isPresent()
-            || (room.isEmpty() || chat.followsPresentRules())
+        visible.filter(r -> batch.permissions().moderates(actor, r)).isPresent()
+            || (room.isEmpty() || batch.followsPresentRules())
                 && actor.role().includes(Role.MODERATOR);
     if (!may) {
       return new Rejected(Reason.NOT_ALLOWED);
@@ -76,12 +64,14 @@ final class ReportRules {
       return new Accepted(now.index(), true);
     }
     tables.delete(command.id());
-    audit.record(
-        actor,
-        visible
-            .map(r -> AuditLog.Act.of("close-report", r.name()).in(r))
-            .orElse(AuditLog.Act.of("close-report", "")),
-        now);
+    batch
+        .audit()
+        .record(
+            actor,
+            visible
+                .map(r -> AuditLog.Act.of("close-report", r.name()).in(r))
+                .orElse(AuditLog.Act.of("close-report", "")),
+            now);
     return new Accepted(now.index(), false);
   }
 }

@@ -17,26 +17,16 @@ import java.util.OptionalLong;
 
 /** The rules for bans and mutes. */
 final class RestrictionRules {
+  private final CommandBatch batch;
   private final ModerationTables tables;
-  private final Accounts.Draft accounts;
-  private final CommandBatch chat;
   private final SignInRules signIns;
-  private final RoomRules rooms;
-  private final AuditLog audit;
+  private final RoomMemberRules roomMembers;
 
-  RestrictionRules(
-      ModerationTables tables,
-      Accounts.Draft accounts,
-      CommandBatch chat,
-      SignInRules signIns,
-      RoomRules rooms,
-      AuditLog audit) {
-    this.tables = tables;
-    this.accounts = accounts;
-    this.chat = chat;
+  RestrictionRules(CommandBatch batch, SignInRules signIns, RoomMemberRules roomMembers) {
+    this.batch = batch;
     this.signIns = signIns;
-    this.rooms = rooms;
-    this.audit = audit;
+    this.roomMembers = roomMembers;
+    tables = batch.tables().moderation();
   }
 
   ChatResult restrict(Actor actor, Restrict command, Moment now) throws SQLException {
@@ -55,18 +45,18 @@ final class RestrictionRules {
             command.durationMillis() == 0
                 ? OptionalLong.empty()
                 : OptionalLong.of(now.atMillis() + command.durationMillis()));
-    Restriction before = chat.permissions().moderation().restrictions().get(command.id());
+    Restriction before = batch.moderation().restrictions().get(command.id());
     // Nobody may lift a restriction of themselves, not even by replacing it.
     if (before != null
         && (refusal(actor, before.room()).isPresent() || actor.is(before.subject().account()))) {
       return new Rejected(Reason.ID_REUSED);
     }
     tables.save(restriction);
-    if (chat.followsPresentRules()) {
+    if (batch.followsPresentRules()) {
       tables.began(command.id(), now.atMillis());
     }
-    chat.permissions().change(chat.permissions().moderation().with(restriction));
-    audit.record(actor, act(command.kind().code(), restriction), now);
+    batch.change(batch.moderation().with(restriction));
+    batch.audit().record(actor, act(command.kind().code(), restriction), now);
     if (command.kind() == Restriction.Kind.BAN) {
       remove(actor, restriction, now);
     }
@@ -78,11 +68,11 @@ final class RestrictionRules {
     if (actor.role().includes(Role.MODERATOR) && roomName.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Room> room = roomName.flatMap(chat::room);
+    Optional<Room> room = roomName.flatMap(batch::room);
     if (room.filter(r -> r.isVisibleTo(actor.person().id())).isEmpty()) {
       return Optional.of(roomName.isEmpty() ? Reason.NOT_ALLOWED : Reason.UNKNOWN_ROOM);
     }
-    return actor.account().isEmpty() || chat.permissions().moderates(actor.person(), room.get())
+    return batch.permissions().moderates(actor, room.get())
         ? Optional.empty()
         : Optional.of(Reason.NOT_ALLOWED);
   }
@@ -94,10 +84,10 @@ final class RestrictionRules {
           ? Optional.of(Reason.NOT_ALLOWED)
           : Optional.empty();
     }
-    if (accounts.withId(subject.account()).isEmpty()) {
+    if (batch.account(subject.account()).isEmpty()) {
       return Optional.of(Reason.UNKNOWN_ACCOUNT);
     }
-    Role role = chat.permissions().moderation().role(subject.account());
+    Role role = batch.moderation().role(subject.account());
     boolean outranked =
         actor.account().isEmpty()
             || !actor.is(subject.account())
@@ -108,21 +98,21 @@ final class RestrictionRules {
   /** Signs a banned account out, or removes it from the private room. */
   private void remove(Actor actor, Restriction ban, Moment now) throws SQLException {
     if (ban.subject().type() == Subject.Type.ADDRESS) {
-      chat.tell(new PersonalEvent.AccessChanged(now.index()));
+      batch.tell(new PersonalEvent.AccessChanged(now.index()));
       return;
     }
-    Optional<Account> account = accounts.withId(ban.subject().account());
+    Optional<Account> account = batch.account(ban.subject().account());
     if (account.isEmpty()) {
       return;
     }
     if (ban.room().isPresent()) {
-      Optional<Room> room = chat.room(ban.room().get());
+      Optional<Room> room = batch.room(ban.room().get());
       if (room.isPresent()) {
-        rooms.remove(actor, room.get(), account.get().id(), now);
+        roomMembers.remove(actor, room.get(), account.get().id(), now);
       }
     } else {
       signIns.ban(account.get(), now);
-      rooms.handOverAll(now);
+      roomMembers.handOverAll(now);
     }
   }
 
@@ -137,11 +127,11 @@ final class RestrictionRules {
             restriction.room().map(room -> target + " in " + room).orElse(target),
             restriction.reason(),
             Optional.empty());
-    return restriction.room().flatMap(chat::room).map(act::in).orElse(act);
+    return restriction.room().flatMap(batch::room).map(act::in).orElse(act);
   }
 
   ChatResult lift(Actor actor, Lift command, Moment now) throws SQLException {
-    Restriction restriction = chat.permissions().moderation().restrictions().get(command.id());
+    Restriction restriction = batch.moderation().restrictions().get(command.id());
     if (restriction == null) {
       return actor.role().includes(Role.MODERATOR)
           ? new Accepted(now.index(), true)
@@ -155,8 +145,8 @@ final class RestrictionRules {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     tables.delete(restriction);
-    chat.permissions().change(chat.permissions().moderation().without(restriction::equals));
-    audit.record(actor, act("lift-" + restriction.kind().code(), restriction), now);
+    batch.change(batch.moderation().without(restriction::equals));
+    batch.audit().record(actor, act("lift-" + restriction.kind().code(), restriction), now);
     readmit(actor, restriction, now);
     return new Accepted(now.index(), false);
   }
@@ -169,7 +159,7 @@ final class RestrictionRules {
   boolean readmitNext(Moment now) throws SQLException {
     var nobody = new Actor(Optional.empty(), Role.OWNER, "");
     List<Restriction> ended =
-        chat.permissions().moderation().restrictions().values().stream()
+        batch.moderation().restrictions().values().stream()
             .filter(restriction -> !restriction.appliesAt(now.atMillis()))
             .sorted(Comparator.comparing(Restriction::id))
             .toList();
@@ -182,12 +172,12 @@ final class RestrictionRules {
   }
 
   private boolean readmit(Actor actor, Restriction ended, Moment now) throws SQLException {
-    Optional<Account> account = accounts.withId(ended.subject().account());
-    Optional<Room> room = ended.room().flatMap(chat::room).filter(Room::isPrivate);
-    return chat.followsPresentRules()
+    Optional<Account> account = batch.account(ended.subject().account());
+    Optional<Room> room = ended.room().flatMap(batch::room).filter(Room::isPrivate);
+    return batch.followsPresentRules()
         && account.isPresent()
         && room.isPresent()
         && tables.wasRemovedByBan(room.get(), account.get())
-        && rooms.readmit(actor, room.get(), account.get(), now);
+        && roomMembers.readmit(actor, room.get(), account.get(), now);
   }
 }

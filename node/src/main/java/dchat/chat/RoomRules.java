@@ -1,55 +1,179 @@
 package dchat.chat;
 
+import dchat.chat.command.ChatCommand;
+import dchat.chat.command.ChatCommand.RoomAdd;
+import dchat.chat.command.ChatCommand.RoomDelete;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.MemberCommand.SetTopic;
 import dchat.chat.command.ModerationCommand.AddPrivateRoom;
-import dchat.chat.command.ModerationCommand.AddToRoom;
 import dchat.chat.command.ModerationCommand.ChangeRoom;
-import dchat.chat.command.ModerationCommand.RemoveFromRoom;
-import dchat.chat.command.Policy;
+import dchat.chat.command.RequestIds;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
+import dchat.chat.command.SessionRef;
 import java.sql.SQLException;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 
-/** The rules for settings and members of rooms. */
+/** The rules for creating, changing and deleting rooms. */
 final class RoomRules {
-  /** Only bans without an end apply at this moment. */
-  private static final Moment END_OF_TIME = new Moment(Long.MAX_VALUE, Long.MAX_VALUE);
-
+  private final CommandBatch batch;
   private final RoomTables tables;
-  private final Accounts.Draft accounts;
-  private final CommandBatch chat;
-  private final AuditLog audit;
-  private final Retention retention;
   private final RoomVisibility visibility;
+  private final RoomMemberRules memberRules;
 
-  RoomRules(
-      RoomTables tables,
-      Accounts.Draft accounts,
-      CommandBatch chat,
-      AuditLog audit,
-      Retention retention) {
-    this.tables = tables;
-    this.accounts = accounts;
-    this.chat = chat;
-    this.audit = audit;
-    this.retention = retention;
-    visibility = new RoomVisibility(tables, chat, audit);
+  RoomRules(CommandBatch batch, RoomMemberRules memberRules) {
+    this.batch = batch;
+    this.memberRules = memberRules;
+    tables = batch.tables().rooms();
+    visibility = new RoomVisibility(batch);
   }
 
-  /** Returns the room if {@code actor} may know that it exists. */
-  private Optional<Room> visible(Actor actor, String name) {
-    return chat.room(name).filter(room -> room.isVisibleTo(actor.person().id()));
+  /** Sets the creation time of {@code general}. Called for the first log entry. */
+  void begin(long atMillis) throws SQLException {
+    var general = new Room(Room.GENERAL, 0, atMillis);
+    batch.tables().setRoomTime(general);
+    batch.change(general);
   }
 
-  private boolean moderates(Actor actor, Room room) {
-    return actor.account().isEmpty() || chat.permissions().moderates(actor.person(), room);
+  /**
+   * @param session the sender's session; empty for a guest
+   */
+  ChatResult add(RoomAdd command, Optional<SessionRef> session, Moment now) throws SQLException {
+    Permissions permissions = batch.permissions();
+    return batch.once(
+        command.id(),
+        "room_add\0" + command.user() + '\0' + command.room(),
+        permissions
+            .refusal(command, session, now.atMillis())
+            .or(() -> permissions.toNameRoom(command.room())),
+        now.index(),
+        () -> {
+          OptionalLong account =
+              session.map(ref -> OptionalLong.of(ref.account())).orElseGet(OptionalLong::empty);
+          var owner = new Room.Owner(account, command.user());
+          create(new Room(command.room(), now.index(), now.atMillis()).ownedBy(owner));
+          batch.addEvent(event(ChatEvent.Type.ROOM_ADD, command, session, now), session);
+        });
+  }
+
+  void create(Room room) throws SQLException {
+    batch.tables().insert(room);
+    liftRestrictions(room.name());
+    batch.change(room);
+  }
+
+  /** Bans from a deleted room of the same name must not apply to a new one. */
+  void liftRestrictions(String room) throws SQLException {
+    Predicate<Restriction> there = restriction -> restriction.room().equals(Optional.of(room));
+    List<Restriction> lifted =
+        batch.moderation().restrictions().values().stream().filter(there).toList();
+    if (lifted.isEmpty()) {
+      return;
+    }
+    for (Restriction restriction : lifted) {
+      batch.tables().moderation().delete(restriction);
+    }
+    batch.change(batch.moderation().without(there));
+  }
+
+  ChatResult delete(RoomDelete command, Optional<SessionRef> session, Moment now)
+      throws SQLException {
+    return batch.once(
+        command.id(),
+        "room_delete\0" + command.user() + '\0' + command.room(),
+        batch
+            .permissions()
+            .refusal(command, session, now.atMillis())
+            .or(() -> obstacleToDelete(command.room())),
+        now.index(),
+        () -> delete(batch.room(command.room()).orElseThrow(), command, session, now));
+  }
+
+  private Optional<Reason> obstacleToDelete(String room) {
+    return room.equals(Room.GENERAL) ? Optional.of(Reason.ROOM_PROTECTED) : unlessExists(room);
+  }
+
+  private Optional<Reason> unlessExists(String room) {
+    return batch.hasRoom(room) ? Optional.empty() : Optional.of(Reason.UNKNOWN_ROOM);
+  }
+
+  private void delete(Room room, RoomDelete command, Optional<SessionRef> session, Moment now)
+      throws SQLException {
+    // Record the event while the room still exists: if it is private, only its members may see it.
+    ChatEvent deletion = event(ChatEvent.Type.ROOM_DELETE, command, session, now);
+    batch.addEvent(deletion, session);
+    if (batch.permissions().areInForce()) {
+      if (room.isPrivate()) {
+        // The event itself is hidden together with the messages.
+        tables.notice(deletion, room, RoomTables.MEMBERS);
+      }
+      // These commands contain no address.
+      var author =
+          session
+              .map(ref -> new AuditLog.Author(ref.account(), command.user(), ""))
+              .orElseGet(() -> new AuditLog.Author(0, "~" + command.user(), ""));
+      batch.audit().record(author, AuditLog.Act.of("room-delete", room.name()).in(room), now);
+      tables.delete(room, now.index(), now.atMillis());
+      batch.tell(
+          new PersonalEvent.RoomHidden(
+              now.index(), room.name(), room.createdIndex() + 1, Set.of()));
+    } else {
+      batch.tables().deleteRoom(room.name());
+    }
+    batch.forget(room);
+  }
+
+  private static ChatEvent event(
+      ChatEvent.Type type, ChatCommand command, Optional<SessionRef> session, Moment now) {
+    return new ChatEvent(
+        now.index(),
+        type,
+        command.id(),
+        command.user(),
+        command.room(),
+        Optional.empty(),
+        now.atMillis(),
+        ChatEvent.Standing.of(session));
+  }
+
+  /**
+   * @param refusal why the sender may not do that, for example because the session has ended
+   */
+  ChatResult setTopic(SetTopic command, Optional<Reason> refusal, Moment now) throws SQLException {
+    long author = command.session().account();
+    return batch.once(
+        RequestIds.topic(author, command.id()),
+        command.room() + '\0' + command.topic(),
+        refusal.or(() -> unlessExists(command.room())),
+        now.index(),
+        () -> {
+          Room changed = batch.room(command.room()).orElseThrow().about(command.topic());
+          if (batch.followsPresentRules()) {
+            batch.storeEvents();
+            tables.forgetTopics(changed);
+            batch.historyChanged(now);
+          }
+          tables.setTopic(changed);
+          batch.change(changed);
+          batch.addEvent(
+              new ChatEvent(
+                  now.index(),
+                  ChatEvent.Type.ROOM_TOPIC,
+                  command.id(),
+                  batch.account(author).orElseThrow().name(),
+                  command.room(),
+                  Optional.of(command.topic()),
+                  now.atMillis(),
+                  ChatEvent.Standing.MEMBER),
+              Optional.of(command.session()));
+        });
   }
 
   /**
@@ -61,8 +185,8 @@ final class RoomRules {
   ChatResult restore(Actor actor, OptionalLong deleted, String name, Moment now)
       throws SQLException {
     ChatResult result = visibility.restore(actor, deleted, name, now);
-    if (chat.room(name).isPresent()) {
-      handOver(chat.room(name).get(), now);
+    if (batch.room(name).isPresent()) {
+      memberRules.handOver(batch.room(name).get(), now);
     }
     return result;
   }
@@ -72,20 +196,22 @@ final class RoomRules {
     if (actor.account().isPresent()) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    if (chat.room(name).isPresent()) {
+    if (batch.room(name).isPresent()) {
       return new Accepted(now.index(), true);
     }
-    chat.storeEvents();
+    batch.storeEvents();
     Optional<Reason> obstacle =
-        tables.wasDeleted(name) ? Optional.of(Reason.UNKNOWN_ROOM) : chat.obstacleToAdd(name);
+        tables.wasDeleted(name)
+            ? Optional.of(Reason.UNKNOWN_ROOM)
+            : batch.permissions().toNameRoom(name);
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
     Room room =
         new Room(name, now.index(), now.atMillis())
             .ownedBy(new Room.Owner(OptionalLong.empty(), actor.name()));
-    chat.add(room);
-    chat.addEvent(RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now), actor);
+    create(room);
+    batch.addEvent(RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now), actor);
     return new Accepted(now.index(), false);
   }
 
@@ -95,9 +221,10 @@ final class RoomRules {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     Optional<Reason> obstacle =
-        chat.permissions()
+        batch
+            .permissions()
             .toAddRoom(actor.person(), command.room(), now.atMillis())
-            .or(() -> chat.obstacleToAdd(command.room()));
+            .or(() -> batch.permissions().toNameRoom(command.room()));
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
@@ -106,10 +233,10 @@ final class RoomRules {
         new Room(command.room(), now.index(), now.atMillis())
             .ownedBy(new Room.Owner(OptionalLong.of(creator), actor.name()))
             .with(Room.Settings.DEFAULT.with(Set.of(creator)));
-    chat.add(room);
+    create(room);
     tables.hide(room);
     tables.addMember(room, creator);
-    chat.addEvent(
+    batch.addEvent(
         RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now),
         command.origin().session());
     return new Accepted(now.index(), false);
@@ -117,7 +244,7 @@ final class RoomRules {
 
   ChatResult change(Actor actor, ChangeRoom command, Moment now) throws SQLException {
     boolean toPublic = !command.hidden().orElse(true);
-    Optional<Room> found = visible(actor, command.room());
+    Optional<Room> found = batch.visibleRoom(actor, command.room());
     if (found.isEmpty() && toPublic) {
       // Owners of the chat can undo it even if they don't see the room.
       found = visibility.revealable(actor, command.room());
@@ -129,16 +256,16 @@ final class RoomRules {
     boolean hides = command.hidden().orElse(false) && !room.isPrivate();
     boolean reveals = toPublic && room.isPrivate();
     boolean allowed =
-        (hides || reveals) && chat.followsPresentRules()
+        (hides || reveals) && batch.followsPresentRules()
             ? visibility.governs(actor, room)
-            : moderates(actor, room);
+            : batch.permissions().moderates(actor, room);
     // Otherwise a moderator could hide any room.
     boolean takesOver =
         command.owner().filter(actor::is).isPresent() && !visibility.governs(actor, room);
-    if (!allowed || takesOver && chat.followsPresentRules()) {
+    if (!allowed || takesOver && batch.followsPresentRules()) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    Optional<Account> newOwner = command.owner().flatMap(accounts::withId);
+    Optional<Account> newOwner = command.owner().flatMap(batch::account);
     if (command.owner().isPresent()
         && newOwner.filter(o -> room.isVisibleTo(OptionalLong.of(o.id()))).isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ACCOUNT);
@@ -153,7 +280,7 @@ final class RoomRules {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     if (hides) {
-      Set<Long> members = membersOfHidden(actor, changed, now);
+      Set<Long> members = memberRules.ofHidden(actor, changed, now);
       if (members.isEmpty()) {
         // Otherwise nobody could enter the room any more.
         return new Rejected(Reason.NOT_ALLOWED);
@@ -163,7 +290,7 @@ final class RoomRules {
     if (changed.equals(room) && !reveals) {
       return new Accepted(now.index(), true);
     }
-    retention.change(room, changed, policy(), now);
+    batch.retention().change(room, changed, batch.policy(), now);
     tables.saveSettings(changed, newOwner.map(Account::id));
     if (reveals) {
       visibility.reveal(actor, changed, ChatEvent.Type.ROOM_CHANGE, now);
@@ -171,13 +298,15 @@ final class RoomRules {
       if (hides) {
         visibility.hide(actor, changed, now);
       }
-      chat.change(changed);
-      chat.addEvent(RoomVisibility.event(ChatEvent.Type.ROOM_CHANGE, actor, room, now), actor);
+      batch.change(changed);
+      batch.addEvent(RoomVisibility.event(ChatEvent.Type.ROOM_CHANGE, actor, room, now), actor);
     }
     // A room that was public isn't secret, and others have to learn who has hidden it.
-    boolean isSecret = !hides || !chat.followsPresentRules();
-    audit.record(
-        actor, AuditLog.Act.of("room", summary(command)).in(isSecret ? changed : room), now);
+    boolean isSecret = !hides || !batch.followsPresentRules();
+    batch
+        .audit()
+        .record(
+            actor, AuditLog.Act.of("room", summary(command)).in(isSecret ? changed : room), now);
     return new Accepted(now.index(), false);
   }
 
@@ -186,46 +315,22 @@ final class RoomRules {
    * private again, its new members could read them.
    */
   private boolean hasSecrets(Room room) throws SQLException {
-    if (!chat.followsPresentRules()) {
+    if (!batch.followsPresentRules()) {
       return false;
     }
-    chat.storeEvents();
+    batch.storeEvents();
     return tables.hasSecrets(room);
-  }
-
-  private Policy policy() {
-    return chat.permissions().moderation().policy();
   }
 
   /** Only owners of the chat may decide that other people's messages are erased earlier. */
   private boolean erasesOthersMessages(Actor actor, Room before, Room after) throws SQLException {
-    if (!chat.followsPresentRules()
+    if (!batch.followsPresentRules()
         || actor.role().includes(Role.OWNER)
-        || !Retention.isShortened(before, after, policy())) {
+        || !Retention.isShortened(before, after, batch.policy())) {
       return false;
     }
-    chat.storeEvents();
+    batch.storeEvents();
     return tables.hasMessagesOfOthers(before, actor.person().id().orElseThrow());
-  }
-
-  /** Everyone with an account who has written in a room stays there when it becomes private. */
-  private Set<Long> membersOfHidden(Actor actor, Room room, Moment now) throws SQLException {
-    Set<Long> members = new HashSet<>();
-    if (chat.followsPresentRules()) {
-      chat.storeEvents();
-      for (long participant : tables.participants(room)) {
-        accounts
-            .withId(participant)
-            .filter(account -> !isBannedFrom(room, account, now))
-            .ifPresent(account -> members.add(account.id()));
-      }
-    }
-    actor.account().ifPresent(account -> members.add(account.id()));
-    room.owner()
-        .map(Room.Owner::account)
-        .filter(owner -> owner.isPresent() && accounts.withId(owner.getAsLong()).isPresent())
-        .ifPresent(owner -> members.add(owner.getAsLong()));
-    return members;
   }
 
   private static Room changed(Room room, ChangeRoom command, Optional<Account> newOwner) {
@@ -252,27 +357,6 @@ final class RoomRules {
     return summary.toString();
   }
 
-  ChatResult add(Actor actor, AddToRoom command, Moment now) throws SQLException {
-    Optional<Room> room = visible(actor, command.room());
-    if (room.isEmpty()) {
-      return new Rejected(Reason.UNKNOWN_ROOM);
-    }
-    Optional<Account> account = accounts.withId(command.account());
-    if (account.isEmpty()) {
-      return new Rejected(Reason.UNKNOWN_ACCOUNT);
-    }
-    if (room.get().isVisibleTo(OptionalLong.of(command.account()))) {
-      return new Accepted(now.index(), true);
-    }
-    if (isBannedFrom(room.get(), account.get(), now)) {
-      return new Rejected(Reason.BANNED);
-    }
-    admit(actor, room.get(), account.get(), now);
-    audit.record(
-        actor, AuditLog.Act.on(account.get(), "room-add", room.get().name()).in(room.get()), now);
-    return new Accepted(now.index(), false);
-  }
-
   /**
    * Shows an imported room, which had no members until now.
    *
@@ -286,155 +370,9 @@ final class RoomRules {
     for (long member : members.get()) {
       tables.addMember(room, member);
     }
-    chat.change(room.with(room.settings().with(members.get())));
+    batch.change(room.with(room.settings().with(members.get())));
     ChatEvent event = RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now);
     tables.notice(event, room, RoomTables.MEMBERS);
-    chat.tell(new PersonalEvent.Addressed(event, members.get(), false));
-  }
-
-  private void admit(Actor actor, Room room, Account account, Moment now) throws SQLException {
-    tables.addMember(room, account.id());
-    chat.change(room.withMember(account.id()));
-    tell(ChatEvent.Type.ROOM_ADD, actor, room, account.id(), now);
-  }
-
-  /**
-   * Lets someone back into a private room whose ban has ended, unless there is another one.
-   *
-   * @return whether the person has returned
-   */
-  boolean readmit(Actor actor, Room room, Account account, Moment now) throws SQLException {
-    if (isMember(room, account.id()) || isBannedFrom(room, account, now)) {
-      return false;
-    }
-    admit(actor, room, account, now);
-    return true;
-  }
-
-  private boolean isBannedFrom(Room room, Account account, Moment now) {
-    return chat.permissions()
-        .moderation()
-        .restriction(Permissions.Person.of(account)::is, Optional.of(room.name()), now.atMillis())
-        .filter(restriction -> restriction.kind() == Restriction.Kind.BAN)
-        .isPresent();
-  }
-
-  ChatResult remove(Actor actor, RemoveFromRoom command, Moment now) throws SQLException {
-    Optional<Room> room = visible(actor, command.room());
-    if (room.isEmpty()) {
-      return new Rejected(Reason.UNKNOWN_ROOM);
-    }
-    if (!actor.is(command.account()) && !moderates(actor, room.get())) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
-    if (!isMember(room.get(), command.account())) {
-      return new Accepted(now.index(), true);
-    }
-    remove(actor, room.get(), command.account(), now);
-    Optional<Account> removed = accounts.withId(command.account());
-    if (removed.isPresent()) {
-      audit.record(
-          actor,
-          AuditLog.Act.on(removed.get(), "room-remove", room.get().name()).in(room.get()),
-          now);
-    }
-    return new Accepted(now.index(), false);
-  }
-
-  private static boolean isMember(Room room, long account) {
-    return room.isPrivate() && room.isVisibleTo(OptionalLong.of(account));
-  }
-
-  /** Removes a member from a private room. Without members, the room is deleted. */
-  void remove(Actor actor, Room room, long account, Moment now) throws SQLException {
-    if (!isMember(room, account)) {
-      return;
-    }
-    if (chat.followsPresentRules() && room.settings().members().orElseThrow().size() == 1) {
-      // The last member can restore the room, so remember who it was.
-      tables.delete(room, now.index(), now.atMillis());
-      chat.forget(room);
-    } else {
-      tables.removeMember(room, account);
-      withoutMember(room, account, now);
-    }
-    tell(ChatEvent.Type.ROOM_DELETE, actor, room, account, now);
-  }
-
-  private void withoutMember(Room room, long account, Moment now) throws SQLException {
-    Room left = room.withoutMember(account);
-    chat.change(left);
-    if (left.settings().members().orElseThrow().isEmpty()) {
-      tables.delete(left, now.index(), now.atMillis());
-      chat.forget(left);
-    } else {
-      handOver(left, now);
-    }
-  }
-
-  /**
-   * Gives a private room to its longest-standing member who isn't banned, if its owner isn't there
-   * any more or is banned for good. Otherwise nobody could govern it, because not even moderators
-   * see it.
-   */
-  private void handOver(Room room, Moment now) throws SQLException {
-    if (!room.isPrivate() || !chat.followsPresentRules()) {
-      return;
-    }
-    boolean isGoverned =
-        room.owner()
-            .map(Room.Owner::account)
-            .filter(owner -> owner.isPresent() && room.isVisibleTo(owner))
-            .flatMap(owner -> accounts.withId(owner.getAsLong()))
-            .filter(owner -> !isBannedFrom(room, owner, END_OF_TIME))
-            .isPresent();
-    if (isGoverned) {
-      return;
-    }
-    Optional<Account> heir =
-        tables.longestStanding(room).stream()
-            .flatMap(member -> accounts.withId(member).stream())
-            .filter(member -> !isBannedFrom(room, member, now))
-            .findFirst();
-    if (heir.isPresent()) {
-      Room changed =
-          room.ownedBy(new Room.Owner(OptionalLong.of(heir.get().id()), heir.get().name()));
-      tables.saveSettings(changed, Optional.of(heir.get().id()));
-      chat.change(changed);
-    }
-  }
-
-  /** Gives every private room an owner who is still there, or whose ban will end. */
-  void handOverAll() throws SQLException {
-    handOverAll(END_OF_TIME);
-  }
-
-  /** The same, but skips heirs who are banned for a while. */
-  void handOverAll(Moment now) throws SQLException {
-    for (Room room : chat.rooms().values().stream().sorted(Room.BY_AGE).toList()) {
-      handOver(room, now);
-    }
-  }
-
-  /** Removes a deleted account from all private rooms, including deleted ones. */
-  void leaveAll(long account, Moment now) throws SQLException {
-    if (chat.followsPresentRules()) {
-      tables.removeFromShared(account);
-    } else {
-      tables.removeMember(account);
-    }
-    for (Room room : chat.rooms().values().stream().sorted(Room.BY_AGE).toList()) {
-      if (isMember(room, account)) {
-        withoutMember(room, account, now);
-      }
-    }
-  }
-
-  /** Notifies one account that a private room has appeared or disappeared. */
-  private void tell(ChatEvent.Type type, Actor actor, Room room, long account, Moment now)
-      throws SQLException {
-    ChatEvent event = RoomVisibility.event(type, actor, room, now);
-    tables.notice(event, room, account);
-    chat.tell(new PersonalEvent.Addressed(event, Set.of(account), false));
+    batch.tell(new PersonalEvent.Addressed(event, members.get(), false));
   }
 }

@@ -444,4 +444,16 @@ final class RoomTables {
         author,
         afterMillis);
   }
+
+  /** Erases the topics that a room had, because one of them may be a password. */
+  void forgetTopics(Room room) throws SQLException {
+    sql.update(
+        "DELETE FROM chat_event WHERE type = 'room_topic' AND room = ? AND log_index > ?",
+        room.name(),
+        room.createdIndex());
+  }
+
+  void setTopic(Room room) throws SQLException {
+    sql.update("UPDATE chat_room SET topic = ? WHERE name = ?", room.topic(), room.name());
+  }
 }

@@ -12,14 +12,12 @@ import java.util.Set;
 
 /** The rules for hiding rooms and for undoing that: private rooms and deleted ones. */
 final class RoomVisibility {
+  private final CommandBatch batch;
   private final RoomTables tables;
-  private final CommandBatch chat;
-  private final AuditLog audit;
 
-  RoomVisibility(RoomTables tables, CommandBatch chat, AuditLog audit) {
-    this.tables = tables;
-    this.chat = chat;
-    this.audit = audit;
+  RoomVisibility(CommandBatch batch) {
+    this.batch = batch;
+    tables = batch.tables().rooms();
   }
 
   /** Returns whether a person may decide who sees a room: its owner and the owners of the chat. */
@@ -38,8 +36,9 @@ final class RoomVisibility {
    */
   Optional<Room> revealable(Actor actor, String name) throws SQLException {
     Optional<Room> room =
-        chat.room(name)
-            .filter(found -> found.isPrivate() && chat.followsPresentRules())
+        batch
+            .room(name)
+            .filter(found -> found.isPrivate() && batch.followsPresentRules())
             .filter(found -> governs(actor, found));
     return room.isPresent() && tables.wasPublic(room.get().createdIndex())
         ? room
@@ -50,7 +49,7 @@ final class RoomVisibility {
   void hide(Actor actor, Room room, Moment now) throws SQLException {
     tables.hide(room);
     Set<Long> members = room.settings().members().orElseThrow();
-    if (chat.followsPresentRules()) {
+    if (batch.followsPresentRules()) {
       // Some may have been members the last time.
       tables.forgetMembers(room);
     }
@@ -59,8 +58,9 @@ final class RoomVisibility {
     }
     ChatEvent gone = event(ChatEvent.Type.ROOM_DELETE, actor, room, now);
     tables.notice(gone, room, 0);
-    chat.tell(new PersonalEvent.RoomHidden(now.index(), room.name(), room.createdIndex(), members));
-    chat.tell(new PersonalEvent.Addressed(gone, members, true));
+    batch.tell(
+        new PersonalEvent.RoomHidden(now.index(), room.name(), room.createdIndex(), members));
+    batch.tell(new PersonalEvent.Addressed(gone, members, true));
   }
 
   /**
@@ -70,24 +70,19 @@ final class RoomVisibility {
    * @param forMembers the event that members get
    */
   void reveal(Actor actor, Room room, ChatEvent.Type forMembers, Moment now) throws SQLException {
-    chat.storeEvents();
+    batch.storeEvents();
     publish(actor, tables.hasPrivateTopic(room) ? tables.forgetTopic(room) : room, forMembers, now);
   }
 
   /** Shows a room to everybody, with its topic. */
   void publish(Actor actor, Room room, ChatEvent.Type forMembers, Moment now) throws SQLException {
-    chat.change(room);
-    chat.addEvent(event(forMembers, actor, room, now), actor);
+    batch.change(room);
+    batch.addEvent(event(forMembers, actor, room, now), actor);
     ChatEvent back = event(ChatEvent.Type.ROOM_ADD, actor, room, now);
     tables.reveal(room, back);
-    chat.change(room.madePublic());
-    historyChanged(now);
-    chat.tell(new PersonalEvent.Addressed(back, room.settings().members().orElseThrow(), true));
-  }
-
-  /** Earlier messages can be read again. */
-  private void historyChanged(Moment now) {
-    chat.tell(new PersonalEvent.HistoryChanged(now.index(), now.index() - 1));
+    batch.change(room.madePublic());
+    batch.historyChanged(now);
+    batch.tell(new PersonalEvent.Addressed(back, room.settings().members().orElseThrow(), true));
   }
 
   /**
@@ -100,28 +95,28 @@ final class RoomVisibility {
         revealable(actor, name)
             .filter(room -> id.isEmpty() || id.getAsLong() == room.createdIndex());
     if (hidden.isPresent()) {
-      chat.storeEvents();
+      batch.storeEvents();
       reveal(actor, hidden.get(), ChatEvent.Type.ROOM_CHANGE, now);
-      audit.record(actor, AuditLog.Act.of("room-restore", name), now);
+      batch.audit().record(actor, AuditLog.Act.of("room-restore", name), now);
       return new Accepted(now.index(), false);
     }
     Optional<RoomTables.Deleted> deleted =
         id.isPresent() ? tables.deleted(id.getAsLong()) : tables.lastDeleted(name);
     if (!actor.role().includes(Role.MODERATOR)
         && (deleted.isEmpty()
-            || !chat.followsPresentRules()
+            || !batch.followsPresentRules()
             || !isOwner(actor, deleted.get().owner()))) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     if (deleted.isEmpty() || !mayKnow(actor, deleted.get())) {
-      boolean exists = chat.room(name).filter(r -> r.isVisibleTo(actor.person().id())).isPresent();
+      boolean exists = batch.visibleRoom(actor, name).isPresent();
       return new Rejected(exists ? Reason.ROOM_EXISTS : Reason.UNKNOWN_ROOM);
     }
-    Optional<Reason> obstacle = chat.obstacleToAdd(name);
+    Optional<Reason> obstacle = batch.permissions().toNameRoom(name);
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
-    if (chat.followsPresentRules() && tables.hasDeletedAfter(deleted.get(), name)) {
+    if (batch.followsPresentRules() && tables.hasDeletedAfter(deleted.get(), name)) {
       // Otherwise the messages of two rooms would have the same name at the same time.
       return new Rejected(Reason.NAME_TAKEN);
     }
@@ -131,18 +126,18 @@ final class RoomVisibility {
 
   private void restore(Actor actor, RoomTables.Deleted deleted, String name, Moment now)
       throws SQLException {
-    chat.storeEvents();
+    batch.storeEvents();
     Room restored = tables.restore(deleted, name);
     if (restored.isPrivate() && !tables.wasMember(deleted, actor.person().id())) {
       reveal(actor, restored, ChatEvent.Type.ROOM_ADD, now);
     } else {
-      chat.change(restored);
-      historyChanged(now);
-      chat.addEvent(event(ChatEvent.Type.ROOM_ADD, actor, restored, now), actor);
+      batch.change(restored);
+      batch.historyChanged(now);
+      batch.addEvent(event(ChatEvent.Type.ROOM_ADD, actor, restored, now), actor);
     }
-    Room present = chat.room(name).orElseThrow();
+    Room present = batch.room(name).orElseThrow();
     String what = name.equals(deleted.name()) ? name : deleted.name() + " as " + name;
-    audit.record(actor, AuditLog.Act.of("room-restore", what).in(present), now);
+    batch.audit().record(actor, AuditLog.Act.of("room-restore", what).in(present), now);
   }
 
   /**
@@ -152,7 +147,7 @@ final class RoomVisibility {
   private boolean mayKnow(Actor actor, RoomTables.Deleted room) throws SQLException {
     return !room.wasPrivate()
         || tables.wasMember(room, actor.person().id())
-        || chat.followsPresentRules()
+        || batch.followsPresentRules()
             && actor.role().includes(Role.OWNER)
             && tables.wasPublic(room.createdIndex());
   }

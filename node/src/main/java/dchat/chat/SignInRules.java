@@ -5,58 +5,80 @@ import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.ModerationCommand.AddBot;
+import dchat.chat.command.ModerationCommand.AllowReset;
 import dchat.chat.command.ModerationCommand.EndSession;
+import dchat.chat.command.ModerationCommand.Invite;
 import dchat.chat.command.ModerationCommand.RegisterFrom;
 import dchat.chat.command.ModerationCommand.ResetPassword;
+import dchat.chat.command.ModerationCommand.RevokeInvitation;
 import dchat.chat.command.ModerationCommand.SetDisplayName;
 import dchat.chat.command.ModerationCommand.SignIn;
+import dchat.chat.command.ModerationCommand.SignInFailed;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.Role;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** The rules for registering and signing in from a known device, and for lost passwords. */
+/** The rules for invitations, for registering and signing in, and for lost passwords. */
 final class SignInRules {
-  private final AccountRules accountRules;
-  private final AccountTables accountTables;
+  private final CommandBatch batch;
   private final ModerationTables tables;
+  private final AccountTables accountTables;
   private final PreparedAccess preparedAccess;
-  private final Accounts.Draft accounts;
-  private final CommandBatch chat;
-  private final AuditLog audit;
+  private final AccountRules accountRules;
 
-  SignInRules(
-      AccountRules accountRules,
-      ChatTables chatTables,
-      Accounts.Draft accounts,
-      CommandBatch chat,
-      AuditLog audit) {
+  SignInRules(CommandBatch batch, AccountRules accountRules) {
+    this.batch = batch;
     this.accountRules = accountRules;
-    accountTables = chatTables.accounts();
-    tables = chatTables.moderation();
-    preparedAccess = new PreparedAccess(chatTables.connection(), chat.permissions());
-    this.accounts = accounts;
-    this.chat = chat;
-    this.audit = audit;
+    tables = batch.tables().moderation();
+    accountTables = batch.tables().accounts();
+    preparedAccess = new PreparedAccess(batch);
+  }
+
+  ChatResult invite(Actor actor, Invite command, Moment now) throws SQLException {
+    if (!actor.role().includes(Role.MODERATOR)) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    if (batch.followsPresentRules() && batch.policy().isRegistrationClosed()) {
+      return new Rejected(Reason.REGISTRATION_CLOSED);
+    }
+    long expiresAt = now.atMillis() + command.validMillis();
+    boolean isNew = tables.invite(command.code(), actor.name(), command.uses(), expiresAt, now);
+    if (isNew) {
+      batch
+          .audit()
+          .record(actor, AuditLog.Act.of("invite", "for " + command.uses() + " people"), now);
+    }
+    return new Accepted(now.index(), !isNew);
+  }
+
+  ChatResult revoke(Actor actor, RevokeInvitation command, Moment now) throws SQLException {
+    if (!actor.role().includes(Role.MODERATOR)) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    boolean existed = tables.revokeInvitation(command.code());
+    if (existed) {
+      batch.audit().record(actor, AuditLog.Act.of("revoke-invitation", ""), now);
+    }
+    return new Accepted(now.index(), !existed);
   }
 
   ChatResult register(RegisterFrom command, Moment now) throws SQLException {
     // Using it up makes it invalid.
     String inviter =
-        command.invitation().isPresent() && chat.followsPresentRules()
+        command.invitation().isPresent() && batch.followsPresentRules()
             ? preparedAccess
                 .inviter(command.invitation().get(), now.atMillis())
                 .map(name -> "invited by " + name)
                 .orElse("")
             : "";
-    ChatResult result =
-        accountRules.register(command.account(), command.invitation(), now.index(), now.atMillis());
+    ChatResult result = accountRules.register(command.account(), command.invitation(), now);
     record(result, now.index(), "register", inviter, command.address(), now);
     if (command.displayName().isPresent()
         && result instanceof Accepted(long index, boolean replayed)
         && !replayed) {
-      Account registered = accounts.withId(index).orElseThrow();
+      Account registered = batch.account(index).orElseThrow();
       accountRules.setDisplayName(registered, command.displayName(), index);
     }
     return result;
@@ -71,7 +93,7 @@ final class SignInRules {
     if (!own && !actor.role().includes(command.name().isEmpty() ? Role.MODERATOR : Role.OWNER)) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    Optional<Account> account = accounts.withId(command.account());
+    Optional<Account> account = batch.account(command.account());
     if (account.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ACCOUNT);
     }
@@ -81,7 +103,7 @@ final class SignInRules {
     accountRules.setDisplayName(account.get(), command.name(), now.index());
     if (!own) {
       String action = command.name().isEmpty() ? "remove-display-name" : "set-display-name";
-      audit.record(actor, AuditLog.Act.on(account.get(), action, ""), now);
+      batch.audit().record(actor, AuditLog.Act.on(account.get(), action, ""), now);
     }
     return new Accepted(now.index(), false);
   }
@@ -96,7 +118,8 @@ final class SignInRules {
     }
     Predicate<Session> ofThisRequest = session -> session.requestId().equals(command.id());
     Optional<Account> earlier =
-        accounts
+        batch
+            .accounts()
             .named(command.name())
             .filter(
                 bot ->
@@ -105,7 +128,7 @@ final class SignInRules {
     if (earlier.isEmpty() && accountRules.isTaken(command.name())) {
       return new Rejected(Reason.NAME_TAKEN);
     }
-    if (earlier.isEmpty() && chat.permissions().isReserved(command.name(), now.atMillis())) {
+    if (earlier.isEmpty() && batch.permissions().isReserved(command.name(), now.atMillis())) {
       return new Rejected(Reason.NAME_RESERVED);
     }
     Account bot =
@@ -126,10 +149,10 @@ final class SignInRules {
     accountRules.save(bot);
     accountTables.setPassword(bot.id(), command.phc());
     tables.save(bot.id(), Role.BOT);
-    chat.permissions().change(chat.permissions().moderation().with(bot.id(), Role.BOT));
-    chat.tell(new PersonalEvent.SessionsChanged(now.index(), bot.id()));
+    batch.change(batch.moderation().with(bot.id(), Role.BOT));
+    batch.tell(new PersonalEvent.SessionsChanged(now.index(), bot.id()));
     if (earlier.isEmpty()) {
-      audit.record(actor, AuditLog.Act.on(bot, "bot-add", ""), now);
+      batch.audit().record(actor, AuditLog.Act.on(bot, "bot-add", ""), now);
       if (actor.account().isPresent()) {
         preparedAccess.saveMaker(bot, actor.account().get());
       }
@@ -144,24 +167,25 @@ final class SignInRules {
    */
   boolean announceNextExposedBot(Moment now) throws SQLException {
     Optional<Long> exposed = preparedAccess.takeExposedBot();
-    Optional<Account> bot = exposed.flatMap(accounts::withId);
+    Optional<Account> bot = exposed.flatMap(batch::account);
     if (bot.isPresent()) {
       String advice =
           "its maker may still have the token; set a new password with 'dchat account reset "
               + bot.get().name()
               + "'";
-      audit.record(
-          new Actor(Optional.empty(), Role.OWNER, ""),
-          AuditLog.Act.on(bot.get(), "bot-exposed", advice),
-          now);
+      batch
+          .audit()
+          .record(
+              new Actor(Optional.empty(), Role.OWNER, ""),
+              AuditLog.Act.on(bot.get(), "bot-exposed", advice),
+              now);
     }
     return exposed.isPresent();
   }
 
   ChatResult signIn(SignIn command, Moment now) throws SQLException {
     var device = new Session.Device(command.device(), command.address());
-    ChatResult result =
-        accountRules.logIn(command.logIn(), Optional.of(device), now.index(), now.atMillis());
+    ChatResult result = accountRules.logIn(command.logIn(), Optional.of(device), now);
     record(result, command.logIn().account(), "sign-in", "", command.address(), now);
     return result;
   }
@@ -169,13 +193,30 @@ final class SignInRules {
   private void record(
       ChatResult result, long id, String action, String reason, String address, Moment now)
       throws SQLException {
-    Optional<Account> account = accounts.withId(id);
+    Optional<Account> account = batch.account(id);
     if (result instanceof Accepted(long index, boolean replayed)
         && !replayed
         && account.isPresent()) {
       var actor = new Actor(account, Role.MEMBER, address);
-      audit.record(actor, AuditLog.Act.on(account.get(), action, reason), now);
+      batch.audit().record(actor, AuditLog.Act.on(account.get(), action, reason), now);
     }
+  }
+
+  ChatResult signInFailed(SignInFailed failed, Moment now) throws SQLException {
+    Optional<Account> account = batch.account(failed.account());
+    if (account.isPresent()) {
+      accountRules.passwordFailed(failed.account(), now);
+      if (isWorthRecording(batch.account(failed.account()).orElseThrow().failures())) {
+        var nobody = new Actor(Optional.empty(), Role.MEMBER, failed.address());
+        batch.audit().record(nobody, AuditLog.Act.on(account.get(), "sign-in-failed", ""), now);
+      }
+    }
+    return new Accepted(now.index(), false);
+  }
+
+  /** Endless guessing must not fill the audit log: 1,000 wrong passwords make 16 entries. */
+  private static boolean isWorthRecording(int failures) {
+    return failures <= 10 || Integer.bitCount(failures) == 1;
   }
 
   /** Ends one of the account's own sessions. */
@@ -203,11 +244,38 @@ final class SignInRules {
   private void end(Account account, Predicate<Session> over, Session.End how, Moment now)
       throws SQLException {
     accountRules.save(account.without(over, how));
-    chat.tell(new PersonalEvent.SessionsChanged(now.index(), account.id()));
+    batch.tell(new PersonalEvent.SessionsChanged(now.index(), account.id()));
+  }
+
+  ChatResult allowReset(Actor actor, AllowReset command, Moment now) throws SQLException {
+    Optional<Account> account = batch.account(command.account());
+    if (!actor.role().includes(Role.MODERATOR)) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    if (account.isEmpty() && batch.followsPresentRules()) {
+      account = restorable(command.account(), now);
+      if (account.isPresent() && !actor.role().includes(Role.OWNER)) {
+        return new Rejected(Reason.NOT_ALLOWED);
+      }
+    }
+    if (account.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_ACCOUNT);
+    }
+    // Otherwise a moderator could use the code to take over an account with a higher role.
+    Role role = batch.moderation().role(command.account());
+    if (actor.account().isPresent()
+        && role.includes(Role.MODERATOR)
+        && role.includes(actor.role())) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    tables.allowReset(
+        command.account(), command.codeHash(), now.atMillis() + command.validMillis());
+    batch.audit().record(actor, AuditLog.Act.on(account.get(), "reset-password", ""), now);
+    return new Accepted(now.index(), false);
   }
 
   /** Returns a deleted account that comes back if its owner sets a new password. */
-  Optional<Account> restorable(long id, Moment now) throws SQLException {
+  private Optional<Account> restorable(long id, Moment now) throws SQLException {
     return accountTables.restorable(id, now.atMillis());
   }
 
@@ -216,15 +284,15 @@ final class SignInRules {
    * owner can allow this for a deleted account, which returns with it.
    */
   ChatResult resetPassword(ResetPassword command, Moment now) throws SQLException {
-    Optional<Account> living = accounts.withId(command.account());
+    Optional<Account> living = batch.account(command.account());
     Optional<Account> account =
-        living.isEmpty() && chat.followsPresentRules()
+        living.isEmpty() && batch.followsPresentRules()
             ? restorable(command.account(), now)
             : living;
     boolean allowed =
         account.isPresent()
             && tables.isResetAllowed(command.account(), command.codeHash(), now.atMillis());
-    return chat.once(
+    return batch.once(
         RequestIds.passwordReset(command.account(), command.id()),
         "",
         allowed ? Optional.empty() : Optional.of(Reason.BAD_CREDENTIALS),
@@ -232,19 +300,21 @@ final class SignInRules {
         () -> {
           if (living.isEmpty()) {
             accountTables.restore(account.orElseThrow());
-            accounts.setDeletedNames(accountTables.loadDeletedNames());
+            batch.accounts().setDeletedNames(accountTables.loadDeletedNames());
           }
           Session.End how =
-              chat.followsPresentRules() ? Session.End.PASSWORD_RESET : Session.End.LOGGED_OUT;
+              batch.followsPresentRules() ? Session.End.PASSWORD_RESET : Session.End.LOGGED_OUT;
           Account signedOut = account.orElseThrow().without(all -> true, how);
           accountRules.save(signedOut.withPasswordOf(now.index()).withFailures(0, now.atMillis()));
           accountTables.setPassword(command.account(), command.phc());
           tables.forgetReset(command.account());
-          chat.tell(new PersonalEvent.SessionsChanged(now.index(), command.account()));
-          audit.record(
-              new Actor(account, Role.MEMBER, command.address()),
-              AuditLog.Act.on(account.get(), "new-password", "with a reset code"),
-              now);
+          batch.tell(new PersonalEvent.SessionsChanged(now.index(), command.account()));
+          batch
+              .audit()
+              .record(
+                  new Actor(account, Role.MEMBER, command.address()),
+                  AuditLog.Act.on(account.get(), "new-password", "with a reset code"),
+                  now);
         });
   }
 }

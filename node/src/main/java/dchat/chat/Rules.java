@@ -1,0 +1,306 @@
+package dchat.chat;
+
+import dchat.chat.command.ChatCommand;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.MemberCommand;
+import dchat.chat.command.MemberCommand.AddFile;
+import dchat.chat.command.MemberCommand.AddFilePart;
+import dchat.chat.command.MemberCommand.AsMember;
+import dchat.chat.command.MemberCommand.ChangePassword;
+import dchat.chat.command.MemberCommand.DeleteAccount;
+import dchat.chat.command.MemberCommand.DeleteDirect;
+import dchat.chat.command.MemberCommand.DeleteMessage;
+import dchat.chat.command.MemberCommand.InSession;
+import dchat.chat.command.MemberCommand.KeepAlive;
+import dchat.chat.command.MemberCommand.LogIn;
+import dchat.chat.command.MemberCommand.LogOut;
+import dchat.chat.command.MemberCommand.MoveMarker;
+import dchat.chat.command.MemberCommand.MoveMarkers;
+import dchat.chat.command.MemberCommand.PasswordFailed;
+import dchat.chat.command.MemberCommand.PostFiles;
+import dchat.chat.command.MemberCommand.Register;
+import dchat.chat.command.MemberCommand.SendDirect;
+import dchat.chat.command.MemberCommand.SetPicture;
+import dchat.chat.command.MemberCommand.SetPush;
+import dchat.chat.command.MemberCommand.SetTopic;
+import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.ModerationCommand.AddBot;
+import dchat.chat.command.ModerationCommand.AddHook;
+import dchat.chat.command.ModerationCommand.AddPrivateRoom;
+import dchat.chat.command.ModerationCommand.AddToRoom;
+import dchat.chat.command.ModerationCommand.AllowReset;
+import dchat.chat.command.ModerationCommand.ChangePolicy;
+import dchat.chat.command.ModerationCommand.ChangeRoom;
+import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.ModerationCommand.CloseReport;
+import dchat.chat.command.ModerationCommand.EndHookCall;
+import dchat.chat.command.ModerationCommand.EndImport;
+import dchat.chat.command.ModerationCommand.EndSession;
+import dchat.chat.command.ModerationCommand.EraseAccount;
+import dchat.chat.command.ModerationCommand.EraseGuest;
+import dchat.chat.command.ModerationCommand.FoundPolicy;
+import dchat.chat.command.ModerationCommand.FoundPush;
+import dchat.chat.command.ModerationCommand.ImportMessage;
+import dchat.chat.command.ModerationCommand.ImportRoom;
+import dchat.chat.command.ModerationCommand.Invite;
+import dchat.chat.command.ModerationCommand.Lift;
+import dchat.chat.command.ModerationCommand.Note;
+import dchat.chat.command.ModerationCommand.Once;
+import dchat.chat.command.ModerationCommand.PostByHook;
+import dchat.chat.command.ModerationCommand.RecordPush;
+import dchat.chat.command.ModerationCommand.Recover;
+import dchat.chat.command.ModerationCommand.RecoverRoom;
+import dchat.chat.command.ModerationCommand.RegisterFrom;
+import dchat.chat.command.ModerationCommand.RemoveFromRoom;
+import dchat.chat.command.ModerationCommand.RemoveHook;
+import dchat.chat.command.ModerationCommand.RenewHook;
+import dchat.chat.command.ModerationCommand.Report;
+import dchat.chat.command.ModerationCommand.ResetPassword;
+import dchat.chat.command.ModerationCommand.RestoreRoom;
+import dchat.chat.command.ModerationCommand.RestoreRoomAs;
+import dchat.chat.command.ModerationCommand.Restrict;
+import dchat.chat.command.ModerationCommand.RevokeInvitation;
+import dchat.chat.command.ModerationCommand.SetDisplayName;
+import dchat.chat.command.ModerationCommand.SetRole;
+import dchat.chat.command.ModerationCommand.SignIn;
+import dchat.chat.command.ModerationCommand.SignInFailed;
+import dchat.chat.command.Origin;
+import dchat.chat.command.Role;
+import dchat.chat.command.SessionRef;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Passes each command of a batch to its rule, together with the person who sent it. */
+final class Rules {
+  private final CommandBatch batch;
+  private final PostingRules posting;
+  private final MessageRules messages;
+  private final FileRules files;
+  private final RoomMemberRules roomMembers;
+  private final RoomRules rooms;
+  private final AccountRules accounts;
+  private final SignInRules signIns;
+  private final PolicyRules policy;
+  private final RestrictionRules restrictions;
+  private final ReportRules reports;
+  private final ErasureRules erasures;
+  private final ImportRules imports;
+  private final HookRules hooks;
+  private final HookCallRules hookCalls;
+  private final PushRules pushes;
+
+  Rules(CommandBatch batch) {
+    this.batch = batch;
+    posting = new PostingRules(batch);
+    messages = new MessageRules(batch);
+    files = new FileRules(batch, posting);
+    roomMembers = new RoomMemberRules(batch);
+    rooms = new RoomRules(batch, roomMembers);
+    accounts = new AccountRules(batch, roomMembers);
+    signIns = new SignInRules(batch, accounts);
+    policy = new PolicyRules(batch, accounts);
+    restrictions = new RestrictionRules(batch, signIns, roomMembers);
+    reports = new ReportRules(batch);
+    erasures = new ErasureRules(batch, accounts, policy, rooms);
+    imports = new ImportRules(batch, rooms);
+    hooks = new HookRules(batch, posting);
+    hookCalls = new HookCallRules(batch, posting);
+    pushes = new PushRules(batch.tables().connection());
+  }
+
+  /** Called for the first log entry. */
+  void begin(long atMillis) throws SQLException {
+    rooms.begin(atMillis);
+  }
+
+  ChatResult apply(LogCommand command, Moment now) throws SQLException {
+    return switch (command) {
+      case ChatCommand said -> apply(said, Optional.empty(), now);
+      case MemberCommand done -> {
+        ChatResult result = apply(done, now);
+        if (result instanceof Accepted(long index, boolean replayed) && !replayed) {
+          hookCalls.posted(done, now);
+        }
+        yield result;
+      }
+      case ModerationCommand done -> apply(done, now);
+    };
+  }
+
+  /** The time of the log was corrected after a jump. */
+  void timeWentBack(Moment now) throws SQLException {
+    erasures.timeWentBack(now);
+  }
+
+  private ChatResult apply(ChatCommand command, Optional<SessionRef> session, Moment now)
+      throws SQLException {
+    return switch (command) {
+      case ChatCommand.Chat message -> posting.post(message, session, now);
+      case ChatCommand.RoomAdd add -> rooms.add(add, session, now);
+      case ChatCommand.RoomDelete delete -> rooms.delete(delete, session, now);
+    };
+  }
+
+  private ChatResult apply(MemberCommand command, Moment now) throws SQLException {
+    return switch (command) {
+      case AsMember(SessionRef session, ChatCommand said) -> {
+        accounts.using(session, now.atMillis());
+        yield apply(said, Optional.of(session), now);
+      }
+      case Register register -> accounts.register(register, Optional.empty(), now);
+      case LogIn in -> accounts.logIn(in, Optional.empty(), now);
+      case LogOut(SessionRef session) -> accounts.logOut(session, now);
+      case KeepAlive(SessionRef session) -> accounts.keepAlive(session, now);
+      case PasswordFailed(long account) -> accounts.passwordFailed(account, now);
+      case ChangePassword change -> accounts.changePassword(change, now);
+      case DeleteAccount(SessionRef session, long passwordIndex) ->
+          accounts.delete(session, passwordIndex, now);
+      case SetTopic topic -> rooms.setTopic(topic, refusal(topic, now), now);
+      case SendDirect message -> posting.send(message, refusal(message, now), now);
+      case DeleteMessage delete -> by(delete, now, a -> messages.deleteMessage(delete, a, now));
+      case DeleteDirect delete -> by(delete, now, a -> messages.deleteDirect(delete, a, now));
+      case MemberCommand.Change change -> by(change, now, a -> messages.change(change, a, now));
+      case AddFile add -> by(add, now, a -> files.add(add, a, now));
+      case AddFilePart part -> by(part, now, a -> files.addPart(part, a, now));
+      case PostFiles post -> {
+        Optional<Reason> refusal = batch.permissions().refusal(post, now.atMillis());
+        Optional<Account> author = accounts.using(post.session(), now.atMillis());
+        yield author.isEmpty()
+            ? new Rejected(Reason.SESSION_ENDED)
+            : files.post(post, author.get(), refusal, now);
+      }
+      case SetPicture picture -> by(picture, now, a -> files.setPicture(picture, a, now));
+      case SetPush push -> by(push, now, a -> pushes.set(push, now));
+      case MoveMarker move -> by(move, now, a -> messages.moveMarker(move, now.index()));
+      case MoveMarkers(List<MoveMarker> moves) -> {
+        ChatResult result = new Accepted(now.index(), false);
+        for (MoveMarker move : moves) {
+          if (apply(move, now) instanceof Rejected refused) {
+            result = refused;
+          }
+        }
+        yield result;
+      }
+    };
+  }
+
+  private ChatResult apply(ModerationCommand command, Moment now) throws SQLException {
+    return switch (command) {
+      case FoundPolicy found -> policy.found(found, now);
+      case ChangePolicy change -> by(change.origin(), now, a -> policy.change(a, change, now));
+      case SetRole role -> by(role.origin(), now, a -> policy.setRole(a, role, now));
+      case AddPrivateRoom add -> by(add.origin(), now, a -> rooms.addPrivate(a, add, now));
+      case ChangeRoom change -> by(change.origin(), now, a -> rooms.change(a, change, now));
+      case AddToRoom add -> by(add.origin(), now, a -> roomMembers.add(a, add, now));
+      case RemoveFromRoom remove ->
+          by(remove.origin(), now, a -> roomMembers.remove(a, remove, now));
+      case RestoreRoom restore ->
+          by(
+              restore.origin(),
+              now,
+              a -> rooms.restore(a, OptionalLong.empty(), restore.room(), now));
+      case RestoreRoomAs restore ->
+          by(
+              restore.origin(),
+              now,
+              a -> rooms.restore(a, OptionalLong.of(restore.deleted()), restore.room(), now));
+      case Restrict restrict ->
+          by(restrict.origin(), now, a -> restrictions.restrict(a, restrict, now));
+      case Lift lift -> by(lift.origin(), now, a -> restrictions.lift(a, lift, now));
+      case Report report -> by(report.origin(), now, a -> reports.report(a, report, now));
+      case CloseReport close -> by(close.origin(), now, a -> reports.close(a, close, now));
+      case Invite invite -> by(invite.origin(), now, a -> signIns.invite(a, invite, now));
+      case RevokeInvitation revoke -> by(revoke.origin(), now, a -> signIns.revoke(a, revoke, now));
+      case RegisterFrom register -> signIns.register(register, now);
+      case SetDisplayName set -> by(set.origin(), now, a -> signIns.setDisplayName(a, set, now));
+      case AddBot add -> by(add.origin(), now, a -> signIns.addBot(a, add, now));
+      case SignIn signIn -> signIns.signIn(signIn, now);
+      case SignInFailed failed -> signIns.signInFailed(failed, now);
+      case EndSession end -> by(end.origin(), now, a -> signIns.endSession(a, end, now));
+      case AllowReset allow -> by(allow.origin(), now, a -> signIns.allowReset(a, allow, now));
+      case ResetPassword reset -> signIns.resetPassword(reset, now);
+      case EraseAccount erase -> by(erase.origin(), now, a -> erasures.erase(a, erase, now));
+      case EraseGuest erase -> by(erase.origin(), now, a -> erasures.erase(a, erase, now));
+      case AddHook add -> by(add.origin(), now, a -> hooks.add(a, add, now));
+      case RenewHook renew -> by(renew.origin(), now, a -> hooks.renew(a, renew, now));
+      case RemoveHook remove -> by(remove.origin(), now, a -> hooks.remove(a, remove, now));
+      case PostByHook post -> hooks.post(post, now);
+      case EndHookCall end -> hookCalls.end(end, now);
+      case FoundPush found -> pushes.found(found, now);
+      case RecordPush sent -> pushes.record(sent, now);
+      case Note note -> by(note.origin(), now, a -> note(a, note, now));
+      case Recover recover -> by(recover.origin(), now, a -> posting.recover(a, recover, now));
+      case RecoverRoom lost -> by(lost.origin(), now, a -> rooms.recover(a, lost.room(), now));
+      case ImportRoom room -> by(room.origin(), now, a -> imports.begin(a, room, now));
+      case ImportMessage message -> by(message.origin(), now, a -> imports.add(a, message, now));
+      case EndImport end -> by(end.origin(), now, a -> imports.end(a, end, now));
+      case CleanUp cleanUp when restrictions.readmitNext(now) -> new Accepted(now.index(), false);
+      case CleanUp cleanUp
+          when hooks.announceNextStopped(now) || signIns.announceNextExposedBot(now) ->
+          new Accepted(now.index(), false);
+      case CleanUp cleanUp -> {
+        roomMembers.handOverAll();
+        yield erasures.cleanUp(now);
+      }
+      case Once once -> batch.once(once, now.index(), change -> apply(change, now));
+    };
+  }
+
+  private interface Rule<Sender> {
+    ChatResult apply(Sender sender) throws SQLException;
+  }
+
+  /** Runs a rule if the sender's session lasts and the sender has the permission. */
+  private ChatResult by(InSession command, Moment now, Rule<Account> rule) throws SQLException {
+    Optional<Reason> refusal = batch.permissions().refusal(command, now.atMillis());
+    Optional<Account> author = accounts.using(command.session(), now.atMillis());
+    return author.isEmpty() || refusal.isPresent()
+        ? new Rejected(refusal.orElse(Reason.SESSION_ENDED))
+        : rule.apply(author.get());
+  }
+
+  /**
+   * Makes the same checks for a command with an id. Its rule has to run in any case, because a
+   * repetition gets the first outcome.
+   */
+  private Optional<Reason> refusal(InSession command, Moment now) throws SQLException {
+    accounts.using(command.session(), now.atMillis());
+    return accounts
+        .obstacle(command.session(), now.atMillis())
+        .or(() -> batch.permissions().refusal(command, now.atMillis()));
+  }
+
+  /**
+   * Runs a rule on behalf of the command's sender. An administrator with the admin token has the
+   * permissions of an owner.
+   */
+  private ChatResult by(Origin origin, Moment now, Rule<Actor> rule) throws SQLException {
+    if (origin.session().isEmpty()) {
+      return rule.apply(new Actor(Optional.empty(), Role.OWNER, origin.address()));
+    }
+    Optional<Account> account = accounts.using(origin.session().get(), now.atMillis());
+    if (account.isEmpty()) {
+      return new Rejected(Reason.SESSION_ENDED);
+    }
+    Role role = batch.moderation().role(account.get().id());
+    return rule.apply(new Actor(account, role, origin.address()));
+  }
+
+  /**
+   * Records an action outside of the chat. Only nodes may add such notes, on behalf of
+   * administrators.
+   */
+  private ChatResult note(Actor actor, Note command, Moment now) throws SQLException {
+    if (!actor.role().includes(Role.OWNER)) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    batch.audit().record(actor, AuditLog.Act.of(command.action(), command.target()), now);
+    return new Accepted(now.index(), false);
+  }
+}
