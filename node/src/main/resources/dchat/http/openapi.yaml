@@ -177,14 +177,14 @@ paths:
               additionalProperties: false
               required: [user, text, at]
               properties:
-                user: {type: string, description: "The author's name"}
+                user: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$", description: "The author's name"}
                 member: {type: boolean, description: Whether the author had an account}
-                room: {type: string}
+                room: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
                 private:
                   type: boolean
                   description: >-
                     Whether the room was private. Its messages aren't posted to a public room of the same name
-                to: {type: string, description: "The other person's name"}
+                to: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$", description: "The other person's name"}
                 text: {type: string}
                 at: {type: integer, format: int64, description: Milliseconds since 1970}
                 replyTo: {type: string, description: "The id of the message that it answers, ignored if that is gone"}
@@ -275,6 +275,7 @@ paths:
       responses:
         "201":
           description: Registered
+          headers: {Idempotency-Replayed: {$ref: "#/components/headers/Idempotency-Replayed"}}
           content: {application/json: {schema: {$ref: "#/components/schemas/Registered"}}}
         "307": {$ref: "#/components/responses/Redirect"}
         default: {$ref: "#/components/responses/Problem"}
@@ -337,6 +338,7 @@ paths:
       responses:
         "200":
           description: Changed. The session continues with a new token; a repetition contains no token
+          headers: {Idempotency-Replayed: {$ref: "#/components/headers/Idempotency-Replayed"}}
           content: {application/json: {schema: {$ref: "#/components/schemas/PasswordChanged"}}}
         "307": {$ref: "#/components/responses/Redirect"}
         default: {$ref: "#/components/responses/Problem"}
@@ -1250,13 +1252,20 @@ paths:
         Supports `Range`, `If-None-Match` and `Want-Repr-Digest: sha-256=1` (RFC 9530). Pictures (PNG, JPEG, GIF, WebP, AVIF) have their type, everything else
         is `application/octet-stream`, to be saved. `HEAD` tells the sender how much of an unfinished file has
         arrived.
-      security: [{}, {session: []}]
+      security: [{}, {session: []}, {admin: []}]
       responses:
         "200":
           description: The file
           content: {application/octet-stream: {}}
         "204":
           description: Only `Upload-Offset` of `Upload-Length` bytes have arrived. Only the sender sees this
+          headers:
+            Upload-Offset: {schema: {type: integer, format: int64}}
+            Upload-Length: {schema: {type: integer, format: int64}}
+        "206":
+          description: The part that `Range` asks for
+          content: {application/octet-stream: {}}
+        "304": {description: "`If-None-Match` names this file"}
         default: {$ref: "#/components/responses/Problem"}
     put:
       operationId: sendFile
@@ -1600,8 +1609,8 @@ components:
       in: query
       required: true
       description: >-
-        Words to find, in any order; those in quotes must follow each other. The last may be the beginning of a
-        word
+        At least one word. Words are found in any order; those in quotes must follow each other. The last may be
+        the beginning of a word
       schema: {type: string, minLength: 1, maxLength: 256}
     path-name:
       name: name
@@ -1740,6 +1749,7 @@ components:
         status: {type: integer}
         detail: {type: string}
         field: {type: string}
+        id: {type: string, description: "of the rejected command, in Results"}
         adminTokenFile:
           type: string
           description: "for clients on the node's machine: the file with the admin token"
@@ -1850,6 +1860,7 @@ components:
           minLength: 1
           maxLength: 4096
           pattern: '^[^\x00-\x08\x0b-\x1f\x7f-\x9f]*$'
+          not: {pattern: '^\s*$'}
           description: "only for the type chat, which needs it"
         room: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
         id:
@@ -1863,7 +1874,11 @@ components:
     Accepted:
       type: object
       required: [status, index, id]
-      properties: {status: {const: ok}, index: {type: integer, format: int64}, id: {type: string}}
+      properties:
+        status: {const: ok}
+        index: {type: integer, format: int64}
+        id: {type: string}
+        replayed: {type: boolean, description: true in Results if the command was a repetition}
     Event:
       type: object
       required: [index, type, at]
@@ -2151,6 +2166,7 @@ components:
           minLength: 1
           maxLength: 4096
           pattern: '^[^\x00-\x08\x0b-\x1f\x7f-\x9f]*$'
+          not: {pattern: '^\s*$'}
           description: in Unicode characters; no control characters except tabs and line breaks
     NewMessage:
       type: object
@@ -2435,6 +2451,7 @@ components:
       type: object
       description: "A browser's push subscription"
       required: [address, key, secret]
+      additionalProperties: false
       properties:
         address: {type: string, format: uri, maxLength: 2000, description: its `endpoint`}
         key: {type: string, description: its key `p256dh`}
@@ -2572,6 +2589,7 @@ components:
     NewRestriction:
       type: object
       required: [kind]
+      oneOf: [{required: [account]}, {required: [guest]}, {required: [address]}]
       additionalProperties: false
       properties:
         kind: {type: string, enum: [ban, mute, kick]}
@@ -2785,10 +2803,8 @@ components:
       properties:
         results:
           type: array
-          description: >-
-            in the order of the commands: Accepted, with replayed if it was a repetition, or a Problem with the
-            id
-          items: {type: object}
+          description: in the order of the commands
+          items: {oneOf: [{$ref: "#/components/schemas/Accepted"}, {$ref: "#/components/schemas/Problem"}]}
     ExistingRoom:
       type: object
       required: [name]

@@ -5,19 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.MemberCommand.DeleteAccount;
 import dchat.http.HttpFixture.Reply;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The protocol as JSON: {@code src/test/examples} contains an example of each event and answer that
- * clients read. They are what a node sends and what {@code openapi.yaml} describes. The tests of
+ * The protocol as JSON: {@code src/test/examples} contains an example of each event and of each
+ * kind of answer. They are what a node sends and what {@code openapi.yaml} describes. The tests of
  * both clients read them.
  *
  * <p>With {@code -Ddchat.examples.write=true}, the examples are written again.
@@ -40,28 +45,112 @@ class ExamplesTest extends HttpTest {
           "people", "PeopleChange",
           "session-ended", "SessionEnded");
 
-  private static final Map<String, String> ANSWERS =
-      Map.ofEntries(
-          Map.entry("account", "/v1/accounts/me"),
-          Map.entry("accounts", "/v1/accounts?prefix=an"),
-          Map.entry("active", "/v1/users/active"),
-          Map.entry("cluster", "/v1/cluster"),
-          Map.entry("direct-conversations", "/v1/dms"),
-          Map.entry("direct-messages", "/v1/dms/ann/messages"),
-          Map.entry("people", "/v1/people"),
-          Map.entry("policy", "/v1/policy"),
-          Map.entry("room-messages", "/v1/rooms/ops/messages"),
-          Map.entry("rooms", "/v1/rooms"),
-          Map.entry("search", "/v1/search?q=first"),
-          Map.entry("unread", "/v1/unread"));
+  /**
+   * Each line has the name of an example, who sends the request, its method, path and body. A
+   * request without a name prepares later ones. "signed-in" uses the token of the last answer that
+   * had one.
+   */
+  private static final String READING =
+      """
+      account              bob GET /v1/accounts/me
+      accounts             bob GET /v1/accounts?prefix=an
+      active               bob GET /v1/users/active
+      cluster              bob GET /v1/cluster
+      direct-conversations bob GET /v1/dms
+      direct-messages      bob GET /v1/dms/ann/messages
+      people               bob GET /v1/people
+      policy               bob GET /v1/policy
+      room-messages        bob GET /v1/rooms/ops/messages
+      rooms                bob GET /v1/rooms
+      search               bob GET /v1/search?q=first
+      unread               bob GET /v1/unread
+      """;
+
+  /** Continues after the room was deleted and Bob has signed out. */
+  private static final String MANAGING =
+      """
+      deleted-rooms       ann GET /v1/deleted-rooms
+      index               ann POST /v1/rooms/ops/restore
+      existing-room       ann PUT /v1/rooms/ops
+      -                   ann PATCH /v1/rooms/ops {"slowMode":0,"retention":"90d"}
+      -                   ann PUT /v1/rooms/ops/pinning {"restricted":true}
+      pinning             ann GET /v1/rooms/ops/pinning
+      -                   ann PUT /v1/rooms/board {"private":true}
+      -                   ann PUT /v1/rooms/board/members/bob
+      room-members        ann GET /v1/rooms/board/members
+      rooms-of-owner      ann GET /v1/rooms
+      rooms-of-guest      guest GET /v1/rooms
+      versions            ann GET /v1/rooms/ops/messages/m1/versions
+      room-preview        ann GET /v1/rooms/ops/preview?retention=7d
+      policy-preview      ann GET /v1/policy/preview?retention=7d&rooms.keep-deleted=1d&files.keep=7d
+      file-usage          ann GET /v1/files
+      -                   ann PUT /v1/files/f4?name=log.txt&size=131073 line
+      -                   ann PATCH /v1/files/f4?offset=131072 !
+
+      accepted            guest POST /chat {"type":"chat","user":"eve","room":"general","text":"hi","id":"c1"}
+      results             guest POST /chat [{"type":"chat","user":"eve","room":"general","text":"hi","id":"c1"},\
+      {"type":"room_add","user":"eve","room":"ops","id":"c2"}]
+      public-events       guest GET /messages?room=general
+      names               guest GET /v1/accounts?prefix=an
+      problem             guest GET /v1/accounts/me
+      problem-with-field  guest GET /v1/rooms/Ops/messages
+      problem-with-file   guest GET /v1/cluster/backup
+
+      registered          guest POST /v1/accounts {"name":"dora","password":"correct horse","displayName":"Dora"}
+      -                   ann PUT /v1/dms/dora/messages/d1 {"text":"welcome"}
+      session             guest POST /v1/session {"name":"dora","password":"correct horse","device":"phone"}
+      sessions            signed-in GET /v1/sessions
+      push                signed-in GET /v1/session/push
+      password-changed    signed-in PUT /v1/accounts/me/password {"old":"correct horse","new":"battery staple"}
+      -                   signed-in PUT /v1/reports/r1 {"room":"general","message":"c1","reason":"spam"}
+      reports             ann GET /v1/reports
+      -                   ann PUT /v1/restrictions/b1 {"kind":"mute","account":"dora","room":"ops","duration":"1h"}
+      -                   ann PUT /v1/restrictions/b2 {"kind":"ban","guest":"eve","reason":"spam"}
+      restrictions        ann GET /v1/restrictions
+      reset-code          ann POST /v1/accounts/dora/reset
+      -                   signed-in POST /v1/accounts/me/deletion {"password":"battery staple"}
+      invitation          ann POST /v1/invitations {"uses":3,"expires":"1d"}
+      invitations         ann GET /v1/invitations
+      export              ann GET /v1/accounts/ann/export
+      export-of-deleted   administrator GET /v1/accounts/dora/export
+      export-of-guest     ann GET /v1/accounts/~eve/export
+      erasure             ann GET /v1/accounts/~eve/erasure
+      revoked-invitations ann DELETE /v1/invitations
+      audit               ann GET /v1/audit?limit=8
+
+      bot                 ann POST /v1/bots {"name":"builder"}
+      hook                ann POST /v1/hooks {"name":"alerts","room":"ops"}
+      outgoing-hook       ann POST /v1/hooks {"name":"deploy","room":"ops","to":"http://127.0.0.1:1/run","word":"!run"}
+      hooks               ann GET /v1/hooks
+      import              ann PUT /v1/imports/C1 {"room":"archive"}
+      imported-messages   ann POST /v1/imports/C1/messages {"messages":[{"id":"i1","user":"ann","text":"old","at":1}]}
+      -                   ann POST /v1/imports/C1/end
+      recovered-message   administrator PUT /v1/cluster/messages/l1 {"user":"eve","room":"ops","text":"lost","at":1}
+
+      health              guest GET /live
+      leader              guest GET /leader
+      instances           guest GET /instances
+      cluster-change      administrator POST /v1/cluster/leader {"to":"node1"}
+      -                   administrator PUT /v1/cluster/members/node2 {"raft":"127.0.0.1:19002"}
+      -                   administrator DELETE /v1/cluster/members/node2
+      announced-address   administrator PUT /v1/cluster/members/node1/address {"ip":"127.0.0.1"}
+      """;
+
+  private static final String ON_A_FOLLOWER =
+      """
+      not-leader guest POST /chat {"type":"room_add","user":"fay","room":"new"}
+      """;
 
   private final DescribedAnswers api = new DescribedAnswers();
   private final Map<String, JsonNode> events = new TreeMap<>();
+  private final Set<JsonNode> schemasWithExample = new HashSet<>();
+  private final Set<Path> files = new HashSet<>();
   private PopulatedChat chat;
+  private String lastToken = "";
 
   @Test
   void nodes_send_what_the_examples_show() throws Exception {
-    chat = new PopulatedChat(start());
+    chat = new PopulatedChat(start("hooks.allowed-targets = [\"http://127.0.0.1:1\"]"));
     chat.join("ann");
     chat.join("bob");
     try (EventReader stream = node.events("/v1/events", "Authorization", "Bearer token-bob")) {
@@ -79,11 +168,7 @@ class ExamplesTest extends HttpTest {
       readUntil(stream, "people");
 
       node.awaitIndexed();
-      for (Map.Entry<String, String> answer : ANSWERS.entrySet()) {
-        Reply reply = chat.ask("bob", "GET", answer.getValue(), "");
-        assertThat(api.mistakes("GET", answer.getValue(), reply)).as(answer.getKey()).isEmpty();
-        compare("answers", answer.getKey(), reply.json());
-      }
+      play(READING);
 
       try (EventReader later = node.events("/v1/events", "Authorization", "Bearer token-bob")) {
         readUntil(later, "snapshot");
@@ -101,16 +186,59 @@ class ExamplesTest extends HttpTest {
       assertThat(api.mistakes(schema, event.getValue())).as(event.getKey()).isEmpty();
       compare("events", event.getKey(), event.getValue());
     }
+
+    play(MANAGING);
+    node.status.set(HttpFixture.following(1, Optional.of(HttpFixture.NODE1)));
+    play(ON_A_FOLLOWER);
+    assertThat(api.answersExcept(schemasWithExample)).as("answers without an example").isEmpty();
+    try (Stream<Path> written = Files.list(FOLDER.resolve("answers"))) {
+      assertThat(written).as("examples that no request shows").isSubsetOf(files);
+    }
+  }
+
+  private void play(String story) throws IOException {
+    for (String line : story.lines().filter(line -> !line.isEmpty()).toList()) {
+      String[] words = line.split(" +", 5);
+      step(words[0], words[1], words[2], words[3], words.length == 5 ? words[4] : "");
+    }
+  }
+
+  private void step(String example, String who, String method, String path, String body)
+      throws IOException {
+    if (body.startsWith("{")) {
+      checkRequest(who, method, path, (ObjectNode) JSON.readTree(body));
+    }
+    Reply reply = ask(who, method, path, body);
+    String exchange = method + " " + path + " " + reply.body();
+    assertThat(reply.status() >= 400).as(exchange).isEqualTo(example.startsWith("problem"));
+    assertThat(api.mistakes(method, path, reply)).as(exchange).isEmpty();
+    lastToken = reply.json().path("token").asText(lastToken);
+    if (!example.equals("-")) {
+      compare("answers", example, reply.json());
+      schemasWithExample.addAll(api.schemasOf(method, path, reply));
+    }
+  }
+
+  /** The body is as described, and the node misses each field that the description requires. */
+  private void checkRequest(String who, String method, String path, ObjectNode body) {
+    assertThat(api.mistakesOfRequest(method, path, body)).as(path).isEmpty();
+    for (String field : api.requiredFields(method, path)) {
+      Reply reply = ask(who, method, path, body.deepCopy().without(field).toString());
+      assertThat(reply.code()).as(path + " without " + field).isEqualTo("missing-field");
+    }
+  }
+
+  private Reply ask(String who, String method, String path, String body) {
+    return who.equals("signed-in")
+        ? new Person(node, who, lastToken).ask(method, path, body)
+        : chat.ask(who, method, path, body);
   }
 
   /** Gives somebody a display name and a picture. */
   private void portray(String name, String displayName) throws IOException {
     // The header of a GIF with 64 by 64 pixels.
     String picture = "GIF89a@\0@\0\0\0\0;";
-    String file = "/v1/files/f3?name=me.gif";
-    Reply stored = chat.ask(name, "PUT", file, picture);
-    assertThat(api.mistakes("PUT", file, stored)).isEmpty();
-    compare("answers", "upload", stored.json());
+    step("upload", name, "PUT", "/v1/files/f3?name=me.gif", picture);
     done(name, "PUT", "/v1/accounts/me/picture", "{\"file\":\"f3\"}");
     done(name, "PUT", "/v1/accounts/me/display-name", "{\"displayName\":\"" + displayName + "\"}");
   }
@@ -163,22 +291,28 @@ class ExamplesTest extends HttpTest {
     return FOLDER.resolve(kind).resolve(name + ".json");
   }
 
-  private static void compare(String kind, String name, JsonNode sent) throws IOException {
+  /** Compares texts, so that the order of the fields counts. */
+  private void compare(String kind, String name, JsonNode sent) throws IOException {
     JsonNode stable = stable(sent);
     Path file = file(kind, name);
+    files.add(file);
     if (WRITES) {
       Files.createDirectories(file.getParent());
       Files.writeString(file, JSON.writeValueAsString(stable) + "\n");
     }
     assertThat(file).as("write it with -Ddchat.examples.write=true").exists();
-    assertThat(stable).as(file.toString()).isEqualTo(JSON.readTree(Files.readString(file)));
+    assertThat(stable).as(file.toString()).hasToString(JSON.readTree(file.toFile()).toString());
   }
 
   /** Replaces values that differ between two runs. */
-  private static JsonNode stable(JsonNode sent) throws IOException {
+  private JsonNode stable(JsonNode sent) throws IOException {
     return JSON.readTree(
         sent.toString()
             .replaceAll("\\w{8}(-\\w{4}){3}-\\w{12}", "an-id-chosen-by-the-node")
-            .replaceAll("((commit|applied|lastLog|match)Index\":)\\d+", "$130"));
+            .replaceAll("((commit|applied|lastLog|match)Index\":)\\d+", "$130")
+            .replaceAll("(\"(token|secret|key)\":\"|/hooks/alerts/)[\\w-]+", "$1a-random-value")
+            .replaceAll("(\"code\":\"|#invite=)[a-z2-9]{16}", "$1arandomcode23456")
+            .replace(node.uri("").toString(), "http://127.0.0.1:9000")
+            .replace(folder.toString(), "/var/lib/dchat"));
   }
 }

@@ -2,6 +2,8 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.http.HttpFixture.Reply;
 import dchat.http.endpoint.OpenApiEndpoint;
 import dchat.http.message.ProblemType;
@@ -18,6 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.Yaml;
 
 /** The API and its description have the same routes and error codes. */
 class OpenApiTest extends HttpTest {
@@ -84,6 +87,32 @@ class OpenApiTest extends HttpTest {
           .as(reference.group())
           .contains("    " + reference.group(2) + ":");
     }
+  }
+
+  /** Generated clients name their methods by it. */
+  @Test
+  void every_operation_has_its_own_id() {
+    assertThat(description().findValuesAsText("operationId"))
+        .doesNotHaveDuplicates()
+        .hasSize(described().values().stream().mapToInt(Set::size).sum());
+  }
+
+  /** Webhooks take what other programs send, so their object has no fields here. */
+  @Test
+  void every_request_refuses_unknown_fields_as_nodes_do() {
+    JsonNode api = description();
+    assertThat(api.findValues("requestBody"))
+        .map(body -> body.path("content").path("application/json").path("schema"))
+        .map(
+            schema ->
+                schema.has("$ref") ? api.at(schema.get("$ref").asText().substring(1)) : schema)
+        .filteredOn(schema -> schema.has("properties"))
+        .isNotEmpty()
+        .allMatch(schema -> schema.path("additionalProperties").asText().equals("false"));
+  }
+
+  private static JsonNode description() {
+    return new ObjectMapper().valueToTree(new Yaml().<Object>load(OpenApiEndpoint.text()));
   }
 
   private Reply ask(String method, String path) {

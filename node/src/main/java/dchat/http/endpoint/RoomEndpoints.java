@@ -244,7 +244,9 @@ public final class RoomEndpoints {
                 proposals.submit(
                     request,
                     new MemberCommand.RestrictPins(
-                        member.session(), new Conversation.InRoom(room), fields.flag("restricted")),
+                        member.session(),
+                        new Conversation.InRoom(room),
+                        fields.requiredFlag("restricted")),
                     room,
                     Responses::ok));
   }

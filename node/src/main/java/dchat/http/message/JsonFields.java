@@ -132,6 +132,13 @@ public final class JsonFields {
     return value.asBoolean();
   }
 
+  public boolean requiredFlag(String field) {
+    if (!has(field)) {
+      throw missing(field);
+    }
+    return flag(field);
+  }
+
   /** A whole number that isn't negative. */
   public long number(String field) {
     JsonNode value = object.path(field);
