@@ -2,10 +2,11 @@ package dchat.http.endpoint;
 
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.Role;
 import dchat.chat.history.ModerationHistory;
 import dchat.chat.history.ModerationHistory.AuditEntry;
+import dchat.chat.history.Page;
 import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
@@ -13,7 +14,6 @@ import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
 import dchat.service.Services;
-import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -45,41 +45,33 @@ public final class AuditEndpoint {
     long before = parameters.number("before").orElse(Long.MAX_VALUE);
     int limit = parameters.number("limit", 1, MAX_ENTRIES, 100);
     by.require(Role.MODERATOR, services.chat().get().moderation());
-    return CompletableFuture.supplyAsync(() -> history.audit(by.id(), before, limit), blocking)
-        .thenApply(
-            page ->
-                Json.response(
-                    json -> {
-                      json.writeStartObject();
-                      json.writeArrayFieldStart("entries");
-                      for (AuditEntry entry : page.items()) {
-                        write(json, entry);
-                      }
-                      json.writeEndArray();
-                      json.writeBooleanField("more", page.more());
-                      if (page.items().isEmpty()) {
-                        json.writeNullField("prev");
-                      } else {
-                        json.writeNumberField("prev", page.items().getLast().index());
-                      }
-                      json.writeEndObject();
-                    }));
+    return CompletableFuture.supplyAsync(
+        () -> response(history.audit(by.id(), before, limit)), blocking);
+  }
+
+  private static HttpResponse response(Page<AuditEntry> page) {
+    return Json.response(
+        Json.object()
+            .putPOJO("entries", page.items().stream().map(AuditEndpoint::json).toList())
+            .put("more", page.more())
+            .put("prev", page.items().isEmpty() ? null : page.items().getLast().index()));
   }
 
   /** Omits empty fields. */
-  static void write(JsonGenerator json, AuditEntry entry) throws IOException {
-    json.writeStartObject();
-    json.writeNumberField("index", entry.index());
-    json.writeStringField("at", Json.time(entry.atMillis()));
-    json.writeStringField("actor", entry.actor());
-    json.writeStringField("action", entry.action());
-    json.writeStringField("target", entry.target());
+  static ObjectNode json(AuditEntry entry) {
+    ObjectNode json =
+        Json.object()
+            .put("index", entry.index())
+            .put("at", Json.time(entry.atMillis()))
+            .put("actor", entry.actor())
+            .put("action", entry.action())
+            .put("target", entry.target());
     if (!entry.reason().isEmpty()) {
-      json.writeStringField("reason", entry.reason());
+      json.put("reason", entry.reason());
     }
     if (!entry.address().isEmpty()) {
-      json.writeStringField("address", entry.address());
+      json.put("address", entry.address());
     }
-    json.writeEndObject();
+    return json;
   }
 }

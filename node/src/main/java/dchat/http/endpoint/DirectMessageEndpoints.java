@@ -3,7 +3,6 @@ package dchat.http.endpoint;
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
-import dchat.chat.PersonalEvent;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.Conversation;
 import dchat.chat.history.ConversationHistory;
@@ -62,24 +61,12 @@ public final class DirectMessageEndpoints {
   }
 
   private CompletionStage<HttpResponse> unread(Request request, Caller member) {
-    return counts(request, member)
-        .thenApply(unread -> Json.response(json -> Json.writeUnread(json, unread)));
+    return counts(request, member).thenApply(Json::response);
   }
 
   private CompletionStage<HttpResponse> list(Request request, Caller member) {
     return counts(request, member)
-        .thenApply(
-            unread ->
-                Json.response(
-                    json -> {
-                      json.writeStartObject();
-                      json.writeArrayFieldStart("dms");
-                      for (ConversationHistory.DirectUnread direct : unread.directs()) {
-                        Json.writeDirect(json, direct);
-                      }
-                      json.writeEndArray();
-                      json.writeEndObject();
-                    }));
+        .thenApply(unread -> Json.response(Json.object().putPOJO("dms", unread.directs())));
   }
 
   private CompletionStage<ConversationHistory.Unread> counts(Request request, Caller member) {
@@ -97,13 +84,7 @@ public final class DirectMessageEndpoints {
         .await(request, parameters)
         .thenCompose(fresh -> partner(member, name))
         .thenApplyAsync(
-            partner ->
-                Pages.response(
-                    page,
-                    history.direct(member.id(), partner, page),
-                    PersonalEvent.Direct::index,
-                    Json::writePersonal),
-            blocking);
+            partner -> Pages.response(page, history.direct(member.id(), partner, page)), blocking);
   }
 
   /** Returns earlier texts only to the author of a direct message. */

@@ -164,11 +164,8 @@ public final class ImportEndpoints {
   }
 
   private static HttpResponse answer(String room, boolean known, boolean visible) {
-    ObjectNode body = Json.object();
-    body.put("room", room);
-    body.put("known", known);
-    body.put("visible", visible);
-    return Json.response(body);
+    return Json.response(
+        Json.object().put("room", room).put("known", known).put("visible", visible));
   }
 
   private CompletionStage<Room> room(String id) {

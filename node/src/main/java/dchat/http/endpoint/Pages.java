@@ -1,9 +1,10 @@
 package dchat.http.endpoint;
 
-import com.fasterxml.jackson.core.JsonGenerator;
+import dchat.chat.Event;
 import dchat.chat.history.ConversationHistory;
 import dchat.chat.history.ConversationHistory.PageRequest;
 import dchat.chat.history.ConversationHistory.PageRequest.Direction;
+import dchat.chat.history.ConversationHistory.Version;
 import dchat.chat.history.Page;
 import dchat.http.api.Consistency;
 import dchat.http.api.Request;
@@ -11,13 +12,12 @@ import dchat.http.message.Json;
 import dchat.http.message.LongAnswer;
 import dchat.http.message.Numbers;
 import dchat.http.message.QueryParameters;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.ToLongFunction;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
@@ -60,57 +60,37 @@ final class Pages {
     return PINNED;
   }
 
-  /** Writes one message. */
-  interface Writing<T> {
-    void to(JsonGenerator json, T message) throws IOException;
-  }
-
   /**
-   * Writes a page. For older messages, clients send {@code prev} as {@code before}; for newer ones,
-   * including future ones, they send {@code next} as {@code after}. {@code more} shows whether
-   * there are more messages now in the requested direction.
+   * Returns a page. For older messages, clients send {@code prev} as {@code before}; for newer
+   * ones, including future ones, they send {@code next} as {@code after}. {@code more} shows
+   * whether there are more messages now in the requested direction.
    */
-  static <T> HttpResponse response(
-      PageRequest request, Page<T> page, ToLongFunction<T> index, Writing<T> writing) {
-    boolean empty = page.items().isEmpty();
+  static HttpResponse response(PageRequest request, Page<? extends Event> page) {
+    List<? extends Event> messages = page.items();
+    boolean empty = messages.isEmpty();
     boolean older = request.direction() == Direction.AFTER || page.more();
     long newest =
         !empty
-            ? index.applyAsLong(page.items().getLast())
+            ? messages.getLast().index()
             : request.index() == Long.MAX_VALUE ? 0 : request.index();
     return Json.response(
-        json -> {
-          json.writeStartObject();
-          json.writeArrayFieldStart("messages");
-          for (T message : page.items()) {
-            writing.to(json, message);
-          }
-          json.writeEndArray();
-          json.writeBooleanField("more", page.more());
-          json.writeStringField(
-              "prev", older && !empty ? cursor(index.applyAsLong(page.items().getFirst())) : null);
-          json.writeStringField("next", cursor(newest));
-          json.writeEndObject();
-        });
+        Json.object()
+            .putPOJO("messages", messages)
+            .put("more", page.more())
+            .put("prev", older && !empty ? cursor(messages.getFirst().index()) : null)
+            .put("next", cursor(newest)));
   }
 
-  /** Writes all texts that a message has had, the oldest first. */
+  /** Returns all texts that a message has had, the oldest first. */
   static CompletionStage<HttpResponse> versions(
       ConversationHistory history, ConversationHistory.Edited message, Executor blocking) {
     return new LongAnswer(blocking)
-        .<ConversationHistory.Version>with(
+        .<Version>with(
             "versions",
             last ->
-                history.versions(
-                    message,
-                    last.map(ConversationHistory.Version::until).orElse(0L),
-                    VERSIONS_AT_A_TIME),
-            (json, version) -> {
-              json.writeStartObject();
-              json.writeStringField("text", version.text());
-              json.writeStringField("at", Json.time(version.atMillis()));
-              json.writeEndObject();
-            })
+                history.versions(message, last.map(Version::until).orElse(0L), VERSIONS_AT_A_TIME),
+            version ->
+                Json.object().put("text", version.text()).put("at", Json.time(version.atMillis())))
         .response();
   }
 

@@ -6,7 +6,6 @@ import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Account;
 import dchat.chat.Session;
@@ -33,10 +32,10 @@ import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Services;
 import dchat.service.Tokens;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -215,93 +214,71 @@ public final class PersonEndpoints {
   private CompletionStage<HttpResponse> export(Person person, OptionalLong reader) {
     LongAnswer answer =
         new LongAnswer(blocking)
-            .with(json -> writePerson(json, person))
+            .with(about(person))
             .<Written>with(
                 "messages",
                 last ->
                     history.writtenBy(
                         person, reader, last.map(Written::index).orElse(0L), AT_A_TIME),
-                PersonEndpoints::write)
+                PersonEndpoints::json)
             .<Reaction>with(
                 "reactions",
                 last -> history.reactionsOf(person, reader, last, AT_A_TIME),
-                PersonEndpoints::write)
+                PersonEndpoints::json)
             .<AuditEntry>with(
                 "audit",
                 last ->
                     history.auditOf(
                         person, reader, last.map(AuditEntry::index).orElse(0L), AT_A_TIME),
-                AuditEndpoint::write);
+                AuditEndpoint::json);
     for (Details kind : Details.values()) {
       answer.<Detail>with(
           kind.field(),
           last ->
               history.details(kind, person, reader, last.map(Detail::number).orElse(0L), AT_A_TIME),
-          PersonEndpoints::write);
+          PersonEndpoints::json);
     }
     return answer.response();
   }
 
-  private void writePerson(JsonGenerator json, Person person) throws IOException {
-    json.writeStringField("name", (person.account() == 0 ? "~" : "") + person.name());
+  private ObjectNode about(Person person) {
+    ObjectNode json = Json.object().put("name", (person.account() == 0 ? "~" : "") + person.name());
     if (person.account() > 0) {
-      json.writeStringField("createdAt", Json.time(person.createdAtMillis()));
+      json.put("createdAt", Json.time(person.createdAtMillis()));
     }
-    if (person.deletedAtMillis().isPresent()) {
-      json.writeStringField("deletedAt", Json.time(person.deletedAtMillis().getAsLong()));
-    }
+    person.deletedAtMillis().ifPresent(at -> json.put("deletedAt", Json.time(at)));
     Optional<Account> account = services.accounts().withId(person.account());
-    if (account.isPresent()) {
-      if (account.get().displayName().isPresent()) {
-        json.writeStringField("displayName", account.get().displayName().get());
-      }
-      json.writeStringField(
-          "role", services.chat().get().moderation().role(person.account()).code());
-    }
-    json.writeArrayFieldStart("sessions");
-    for (Session session : account.map(Account::sessions).orElse(List.of())) {
-      json.writeStartObject();
-      json.writeStringField("device", session.device().map(Session.Device::name).orElse(""));
-      json.writeStringField("address", session.device().map(Session.Device::address).orElse(""));
-      json.writeStringField("createdAt", Json.time(session.createdAtMillis()));
-      json.writeStringField("lastUsed", Json.time(session.usedAtMillis()));
-      json.writeEndObject();
-    }
-    json.writeEndArray();
+    account.flatMap(Account::displayName).ifPresent(name -> json.put("displayName", name));
+    account.ifPresent(
+        present -> json.put("role", services.chat().get().moderation().role(present.id()).code()));
+    List<Session> sessions = account.map(Account::sessions).orElse(List.of());
+    return json.putPOJO("sessions", sessions.stream().map(SessionEndpoints::json).toList());
   }
 
-  private static void write(JsonGenerator json, Detail detail) throws IOException {
-    json.writeStartObject();
-    for (var value : detail.values().entrySet()) {
-      json.writeFieldName(value.getKey());
-      if (value.getValue() instanceof Number number) {
-        boolean isTime = value.getKey().equals("at") || value.getKey().endsWith("At");
-        if (isTime) {
-          json.writeString(Json.time(number.longValue()));
-        } else {
-          json.writeNumber(number.longValue());
-        }
-      } else {
-        json.writeString(value.getValue().toString());
+  private static ObjectNode json(Detail detail) {
+    ObjectNode json = Json.object();
+    for (Map.Entry<String, Object> field : detail.values().entrySet()) {
+      String name = field.getKey();
+      switch (field.getValue()) {
+        case Number at when name.equals("at") || name.endsWith("At") ->
+            json.put(name, Json.time(at.longValue()));
+        case Number number -> json.put(name, number.longValue());
+        case Object text -> json.put(name, text.toString());
       }
     }
-    json.writeEndObject();
+    return json;
   }
 
-  private static void write(JsonGenerator json, Written message) throws IOException {
-    json.writeStartObject();
-    json.writeNumberField("index", message.index());
-    json.writeStringField("at", Json.time(message.atMillis()));
-    json.writeStringField("to", message.where());
-    json.writeStringField("text", message.text());
-    json.writeEndObject();
+  private static ObjectNode json(Written message) {
+    return Json.object()
+        .put("index", message.index())
+        .put("at", Json.time(message.atMillis()))
+        .put("to", message.where())
+        .put("text", message.text());
   }
 
-  private static void write(JsonGenerator json, Reaction reaction) throws IOException {
-    json.writeStartObject();
-    json.writeNumberField("message", reaction.message());
-    json.writeStringField("emoji", reaction.emoji());
-    json.writeEndObject();
+  private static ObjectNode json(Reaction reaction) {
+    return Json.object().put("message", reaction.message()).put("emoji", reaction.emoji());
   }
 
   private CompletionStage<HttpResponse> erase(Request request, Authority by, String name) {

@@ -2,7 +2,6 @@ package dchat.http.endpoint;
 
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
@@ -91,12 +90,7 @@ public final class RecoveryEndpoint {
   /** Tells whether the chat has the message, without posting it. */
   private CompletionStage<HttpResponse> preview(ModerationCommand.Recover message) {
     return CompletableFuture.supplyAsync(
-        () -> {
-          ObjectNode body = Json.object();
-          body.put("known", isKnown(message));
-          return Json.response(body);
-        },
-        blocking);
+        () -> Json.response(Json.object().put("known", isKnown(message))), blocking);
   }
 
   private boolean isKnown(ModerationCommand.Recover message) {
@@ -136,12 +130,9 @@ public final class RecoveryEndpoint {
     return proposals.submit(
         request,
         message,
-        accepted -> {
-          ObjectNode body = Json.object();
-          body.put("known", accepted.replayed());
-          body.put("index", accepted.index());
-          return Json.response(body);
-        },
+        accepted ->
+            Json.response(
+                Json.object().put("known", accepted.replayed()).put("index", accepted.index())),
         reason -> rejected(reason, message));
   }
 

@@ -6,7 +6,6 @@ import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.patch;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
-import dchat.chat.ChatEvent;
 import dchat.chat.ChatView;
 import dchat.chat.Room;
 import dchat.chat.command.ChatCommand;
@@ -26,6 +25,7 @@ import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
+import dchat.http.message.Json.ListedRoom;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
@@ -34,6 +34,7 @@ import dchat.service.Services;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -109,45 +110,28 @@ public final class RoomEndpoints {
         .await(request, parameters)
         .thenApplyAsync(
             fresh -> reader.map(caller -> withUnread(caller.id())).orElseGet(this::withoutUnread),
-            blocking);
+            blocking)
+        .thenApply(rooms -> Json.response(Json.object().putPOJO("rooms", rooms)));
   }
 
-  private HttpResponse withUnread(long reader) {
+  private List<ListedRoom> withUnread(long reader) {
     List<ConversationHistory.RoomUnread> rooms = history.unread(reader).rooms();
     ChatView chat = services.chat().get();
-    return Json.response(
-        json -> {
-          json.writeStartObject();
-          json.writeArrayFieldStart("rooms");
-          for (ConversationHistory.RoomUnread room : rooms) {
-            json.writeStartObject();
-            Json.writeRoom(json, chat.withSettings(room.room(), OptionalLong.of(reader)));
-            Json.writeCount(json, room.unread());
-            json.writeEndObject();
-          }
-          json.writeEndArray();
-          json.writeEndObject();
-        });
+    return rooms.stream()
+        .map(
+            one ->
+                new ListedRoom(
+                    chat.withSettings(one.room(), OptionalLong.of(reader)),
+                    OptionalInt.of(one.unread())))
+        .toList();
   }
 
-  private HttpResponse withoutUnread() {
-    List<Room> rooms =
-        services.chat().get().rooms().values().stream()
-            .filter(room -> !room.isPrivate())
-            .sorted(Comparator.comparingLong(Room::createdIndex))
-            .toList();
-    return Json.response(
-        json -> {
-          json.writeStartObject();
-          json.writeArrayFieldStart("rooms");
-          for (Room room : rooms) {
-            json.writeStartObject();
-            Json.writeRoom(json, room);
-            json.writeEndObject();
-          }
-          json.writeEndArray();
-          json.writeEndObject();
-        });
+  private List<ListedRoom> withoutUnread() {
+    return services.chat().get().rooms().values().stream()
+        .filter(room -> !room.isPrivate())
+        .sorted(Comparator.comparingLong(Room::createdIndex))
+        .map(room -> new ListedRoom(room, OptionalInt.empty()))
+        .toList();
   }
 
   private CompletionStage<HttpResponse> createRoom(Request request, Caller member, String name) {
@@ -226,9 +210,7 @@ public final class RoomEndpoints {
         .thenApply(
             found ->
                 found
-                    .map(
-                        messages ->
-                            Pages.response(page, messages, ChatEvent::index, Json::writeEvent))
+                    .map(messages -> Pages.response(page, messages))
                     .orElseGet(
                         () ->
                             Rejections.unknownRoom(room, services.chat().get(), Caller.idOf(reader))

@@ -3,10 +3,10 @@ package dchat.http.endpoint;
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Account;
-import dchat.chat.ChatEvent;
 import dchat.chat.Event;
-import dchat.chat.PersonalEvent;
 import dchat.chat.history.Page;
 import dchat.chat.search.SearchIndex;
 import dchat.http.api.Api;
@@ -20,7 +20,6 @@ import dchat.presence.ActiveUsers;
 import dchat.service.Caller;
 import dchat.service.Services;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -62,39 +61,22 @@ public final class SearchEndpoints {
 
   private CompletionStage<HttpResponse> active(Request request) {
     request.parameters();
-    return CompletableFuture.completedFuture(active());
-  }
-
-  private HttpResponse active() {
-    List<String> connected =
-        services.presence().connected().stream()
-            .flatMap(id -> services.accounts().withId(id).stream())
-            .map(Account::name)
-            .sorted()
-            .toList();
-    List<ActiveUsers.Speaker> spoke =
-        services.activeUsers().since(services.clock().millis() - ACTIVE_FOR.toMillis());
-    return Json.response(
-        json -> {
-          json.writeStartObject();
-          json.writeArrayFieldStart("connected");
-          for (String name : connected) {
-            json.writeString(name);
-          }
-          json.writeEndArray();
-          json.writeArrayFieldStart("spoke");
-          for (ActiveUsers.Speaker speaker : spoke) {
-            json.writeStartObject();
-            json.writeStringField("user", speaker.name());
-            json.writeStringField("at", Json.time(speaker.atMillis()));
-            if (speaker.member()) {
-              json.writeBooleanField("member", true);
-            }
-            json.writeEndObject();
-          }
-          json.writeEndArray();
-          json.writeEndObject();
-        });
+    ObjectNode body = Json.object();
+    services.presence().connected().stream()
+        .flatMap(id -> services.accounts().withId(id).stream())
+        .map(Account::name)
+        .sorted()
+        .forEach(body.putArray("connected")::add);
+    ArrayNode spoke = body.putArray("spoke");
+    long since = services.clock().millis() - ACTIVE_FOR.toMillis();
+    for (ActiveUsers.Speaker speaker : services.activeUsers().since(since)) {
+      ObjectNode one = spoke.addObject();
+      one.put("user", speaker.name()).put("at", Json.time(speaker.atMillis()));
+      if (speaker.member()) {
+        one.put("member", true);
+      }
+    }
+    return CompletableFuture.completedFuture(Json.response(body));
   }
 
   private CompletionStage<HttpResponse> search(Request request, Optional<Caller> reader) {
@@ -108,7 +90,7 @@ public final class SearchEndpoints {
     var question =
         new SearchIndex.Question(
             words,
-            reader.stream().mapToLong(Caller::id).findFirst(),
+            Caller.idOf(reader),
             parameters.text("room").map(name -> Valid.name("room", name)),
             Pages.index(parameters, "before").orElse(Long.MAX_VALUE));
     int limit = parameters.number("limit", 1, MAX_RESULTS, DEFAULT_RESULTS);
@@ -131,25 +113,13 @@ public final class SearchEndpoints {
 
   private static HttpResponse found(
       Page<Event> found, long indexedIndex, Optional<Long> missingSince) {
-    return Json.response(
-        json -> {
-          json.writeStartObject();
-          json.writeArrayFieldStart("messages");
-          for (Event event : found.items()) {
-            switch (event) {
-              case ChatEvent shared -> Json.writeEvent(json, shared);
-              case PersonalEvent direct -> Json.writePersonal(json, direct);
-            }
-          }
-          json.writeEndArray();
-          json.writeBooleanField("more", found.more());
-          json.writeStringField(
-              "prev", found.more() ? Pages.cursor(found.items().getLast().index()) : null);
-          json.writeNumberField("indexedUpTo", indexedIndex);
-          if (missingSince.isPresent()) {
-            json.writeStringField("missingSince", Json.time(missingSince.get()));
-          }
-          json.writeEndObject();
-        });
+    ObjectNode body =
+        Json.object()
+            .putPOJO("messages", found.items())
+            .put("more", found.more())
+            .put("prev", found.more() ? Pages.cursor(found.items().getLast().index()) : null)
+            .put("indexedUpTo", indexedIndex);
+    missingSince.ifPresent(at -> body.put("missingSince", Json.time(at)));
+    return Json.response(body);
   }
 }

@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.ChatView;
 import dchat.chat.Session;
-import dchat.chat.command.ChatResult;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
@@ -153,28 +152,15 @@ public final class SessionEndpoints {
                     new ModerationCommand.SignIn(command, given.device(), request.addressName()),
                     given.name(),
                     accepted ->
-                        begun(token, verified.account().name(), lifetime, unread, accepted)));
-  }
-
-  private HttpResponse begun(
-      String token,
-      String name,
-      Lifetime lifetime,
-      ConversationHistory.Unread unread,
-      ChatResult.Accepted accepted) {
-    return Json.response(
-            json -> {
-              json.writeStartObject();
-              json.writeStringField("token", token);
-              json.writeStringField("name", name);
-              json.writeNumberField("index", accepted.index());
-              json.writeNumberField("idleSeconds", lifetime.idle().toSeconds());
-              json.writeNumberField("totalSeconds", lifetime.total().toSeconds());
-              json.writeFieldName("unread");
-              Json.writeUnread(json, unread);
-              json.writeEndObject();
-            })
-        .withStatus(StatusCodes.CREATED);
+                        Json.response(
+                                Json.object()
+                                    .put("token", token)
+                                    .put("name", verified.account().name())
+                                    .put("index", accepted.index())
+                                    .put("idleSeconds", lifetime.idle().toSeconds())
+                                    .put("totalSeconds", lifetime.total().toSeconds())
+                                    .putPOJO("unread", unread))
+                            .withStatus(StatusCodes.CREATED)));
   }
 
   private CompletionStage<HttpResponse> signOut(Request request, Caller member) {
@@ -186,18 +172,22 @@ public final class SessionEndpoints {
     request.parameters();
     ObjectNode body = Json.object();
     ArrayNode list = body.putArray("sessions");
-    member.account().sessions().stream()
-        .filter(session -> session.livesAt(clock.millis()))
-        .forEach(
-            session ->
-                list.addObject()
-                    .put("id", Long.toString(session.index()))
-                    .put("device", session.device().map(Session.Device::name).orElse(""))
-                    .put("address", session.device().map(Session.Device::address).orElse(""))
-                    .put("createdAt", Json.time(session.createdAtMillis()))
-                    .put("lastUsed", Json.time(session.usedAtMillis()))
-                    .put("current", session.index() == member.session().session()));
+    for (Session session : member.account().sessions()) {
+      if (session.livesAt(clock.millis())) {
+        ObjectNode one = list.addObject().put("id", Long.toString(session.index()));
+        one.setAll(json(session));
+        one.put("current", session.index() == member.session().session());
+      }
+    }
     return CompletableFuture.completedFuture(Json.response(body));
+  }
+
+  static ObjectNode json(Session session) {
+    return Json.object()
+        .put("device", session.device().map(Session.Device::name).orElse(""))
+        .put("address", session.device().map(Session.Device::address).orElse(""))
+        .put("createdAt", Json.time(session.createdAtMillis()))
+        .put("lastUsed", Json.time(session.usedAtMillis()));
   }
 
   private CompletionStage<HttpResponse> end(Request request, Caller member, String id) {

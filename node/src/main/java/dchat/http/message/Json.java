@@ -8,9 +8,12 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.ChatEvent;
 import dchat.chat.MessageDetails;
@@ -19,6 +22,8 @@ import dchat.chat.Room;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.SharedFile;
 import dchat.chat.history.ConversationHistory;
+import dchat.chat.history.ConversationHistory.DirectUnread;
+import dchat.chat.history.ConversationHistory.Unread;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,14 +33,27 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** Reads and writes the API's JSON. */
+/**
+ * Reads and writes the API's JSON. Answers are trees. Events, rooms and unread counts are written
+ * without a tree, because the event stream sends many of them. {@link ObjectNode#putPOJO} adds them
+ * to an answer.
+ */
 public final class Json {
   /** No automatic separators, because the callers write their own. */
   private static final ObjectMapper MAPPER =
-      JsonMapper.builder(new JsonFactoryBuilder().rootValueSeparator("").build()).build();
+      JsonMapper.builder(new JsonFactoryBuilder().rootValueSeparator("").build())
+          .addModule(
+              new SimpleModule()
+                  .addSerializer(ChatEvent.class, serializer(Json::writeEvent))
+                  .addSerializer(PersonalEvent.class, serializer(Json::writePersonal))
+                  .addSerializer(ListedRoom.class, serializer(Json::writeListed))
+                  .addSerializer(Unread.class, serializer(Json::writeUnread))
+                  .addSerializer(DirectUnread.class, serializer(Json::writeDirect)))
+          .build();
 
   private static final ObjectReader STRICT =
       MAPPER
@@ -47,7 +65,24 @@ public final class Json {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
+  /** A room in a list. Guests have no unread count. */
+  public record ListedRoom(Room room, OptionalInt unread) {}
+
+  private interface Format<T> {
+    void write(JsonGenerator json, T value) throws IOException;
+  }
+
   private Json() {}
+
+  private static <T> JsonSerializer<T> serializer(Format<T> format) {
+    return new JsonSerializer<>() {
+      @Override
+      public void serialize(T value, JsonGenerator json, SerializerProvider provider)
+          throws IOException {
+        format.write(json, value);
+      }
+    };
+  }
 
   public static JsonFactory factory() {
     return MAPPER.getFactory();
@@ -86,9 +121,9 @@ public final class Json {
     return MAPPER.createObjectNode();
   }
 
-  public static byte[] bytes(ObjectNode node) {
+  public static byte[] bytes(Object value) {
     try {
-      return MAPPER.writeValueAsBytes(node);
+      return MAPPER.writeValueAsBytes(value);
     } catch (JsonProcessingException e) {
       throw new UncheckedIOException("can't happen in memory", e);
     }
@@ -278,8 +313,7 @@ public final class Json {
   }
 
   /** Writes unread counts by conversation. */
-  public static void writeUnread(JsonGenerator json, ConversationHistory.Unread unread)
-      throws IOException {
+  public static void writeUnread(JsonGenerator json, Unread unread) throws IOException {
     json.writeStartObject();
     json.writeNumberField("cursor", unread.cursor());
     json.writeArrayFieldStart("rooms");
@@ -292,15 +326,14 @@ public final class Json {
     }
     json.writeEndArray();
     json.writeArrayFieldStart("dms");
-    for (ConversationHistory.DirectUnread direct : unread.directs()) {
+    for (DirectUnread direct : unread.directs()) {
       writeDirect(json, direct);
     }
     json.writeEndArray();
     json.writeEndObject();
   }
 
-  public static void writeDirect(JsonGenerator json, ConversationHistory.DirectUnread direct)
-      throws IOException {
+  private static void writeDirect(JsonGenerator json, DirectUnread direct) throws IOException {
     json.writeStartObject();
     json.writeStringField("user", direct.name());
     if (direct.gone()) {
@@ -313,7 +346,7 @@ public final class Json {
   }
 
   /** Marks a count that has reached its limit, because there may be more. */
-  public static void writeCount(JsonGenerator json, int unread) throws IOException {
+  private static void writeCount(JsonGenerator json, int unread) throws IOException {
     json.writeNumberField("unread", unread);
     if (unread == ConversationHistory.MAX_UNREAD) {
       json.writeBooleanField("orMore", true);
@@ -339,11 +372,19 @@ public final class Json {
     }
   }
 
-  public static HttpResponse response(Writing content) {
-    return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, write(content));
+  private static void writeListed(JsonGenerator json, ListedRoom listed) throws IOException {
+    json.writeStartObject();
+    writeRoom(json, listed.room());
+    if (listed.unread().isPresent()) {
+      writeCount(json, listed.unread().getAsInt());
+    }
+    json.writeEndObject();
   }
 
-  public static HttpResponse response(ObjectNode body) {
+  /**
+   * @param body a tree, or unread counts
+   */
+  public static HttpResponse response(Object body) {
     return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, bytes(body));
   }
 }

@@ -1,12 +1,15 @@
 package dchat.http.message;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.history.Page;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -33,11 +36,6 @@ public final class LongAnswer {
     boolean write(JsonGenerator json) throws IOException;
   }
 
-  /** Writes one item of a list. */
-  public interface Item<T> {
-    void write(JsonGenerator json, T item) throws IOException;
-  }
-
   private final Executor blocking;
   private final ByteArrayOutputStream written = new ByteArrayOutputStream();
   private final JsonGenerator json;
@@ -56,11 +54,18 @@ public final class LongAnswer {
     }
   }
 
-  /** Adds some fields. */
-  public LongAnswer with(Json.Writing fields) {
+  /** Adds the fields of an object. */
+  public LongAnswer with(ObjectNode fields) {
+    for (Map.Entry<String, JsonNode> field : fields.properties()) {
+      once(generator -> generator.writeObjectField(field.getKey(), field.getValue()));
+    }
+    return this;
+  }
+
+  private LongAnswer once(Json.Writing part) {
     steps.add(
         generator -> {
-          fields.to(generator);
+          part.to(generator);
           return false;
         });
     return this;
@@ -70,9 +75,11 @@ public final class LongAnswer {
    * Adds a list.
    *
    * @param read returns the items after the given one, or the first ones
+   * @param format returns the JSON of an item
    */
-  public <T> LongAnswer with(String name, Function<Optional<T>, Page<T>> read, Item<T> item) {
-    with(generator -> generator.writeArrayFieldStart(name));
+  public <T> LongAnswer with(
+      String name, Function<Optional<T>, Page<T>> read, Function<T, JsonNode> format) {
+    once(generator -> generator.writeArrayFieldStart(name));
     steps.add(
         new Step() {
           private Optional<T> last = Optional.empty();
@@ -81,18 +88,18 @@ public final class LongAnswer {
           public boolean write(JsonGenerator generator) throws IOException {
             Page<T> page = read.apply(last);
             for (T each : page.items()) {
-              item.write(generator, each);
+              generator.writeTree(format.apply(each));
               last = Optional.of(each);
             }
             return page.more();
           }
         });
-    return with(JsonGenerator::writeEndArray);
+    return once(JsonGenerator::writeEndArray);
   }
 
   /** Completes with the response when its first part has been written. */
   public CompletionStage<HttpResponse> response() {
-    with(JsonGenerator::writeEndObject);
+    once(JsonGenerator::writeEndObject);
     return CompletableFuture.supplyAsync(this::next, blocking)
         .thenApply(
             first ->

@@ -2,6 +2,8 @@ package dchat.http.message;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dchat.chat.history.Page;
 import java.util.List;
 import java.util.concurrent.ForkJoinPool;
@@ -29,7 +31,7 @@ class LongAnswerTest {
                 .<Integer>with(
                     "numbers",
                     last -> new Page<>(List.of(last.orElse(0) + 1), true),
-                    (json, number) -> json.writeNumber(number)));
+                    IntNode::valueOf));
     ByteString begin =
         response
             .entity()
@@ -46,15 +48,15 @@ class LongAnswerTest {
     HttpResponse response =
         get(
             answer()
-                .with(json -> json.writeStringField("name", "ann"))
-                .<String>with("none", last -> new Page<>(List.of(), false), (json, text) -> {})
+                .with(Json.object().put("name", "ann"))
+                .<String>with("none", last -> new Page<>(List.of(), false), TextNode::valueOf)
                 .<String>with(
                     "texts",
                     last ->
                         last.isEmpty()
                             ? new Page<>(List.of("a", "b"), true)
                             : new Page<>(List.of("c"), false),
-                    (json, text) -> json.writeString(text)));
+                    TextNode::valueOf));
     assertThat(response.entity().isStrict()).isTrue();
     assertThat(
             response
