@@ -73,14 +73,7 @@ record Bootstrap(boolean withoutData, Optional<JoinedCluster> joined) {
     // Needs no members here, because the restored log contains them.
     memory.save(
         new JoinedCluster(new JoinPosition(position.term(), position.index() - 1), List.of()));
-    backup.begin(
-        new RestoredJournal(
-            position,
-            new Member(
-                settings.id(),
-                settings.raft().toString(),
-                Optional.of(settings.clientUrl()),
-                Member.Suffrage.VOTER)));
+    backup.begin(new RestoredJournal(position, settings.as(Member.Suffrage.VOTER)));
     log.info(
         "{} starts cluster {} with a backup of {} up to entry {}, as its only member; add others"
             + " with --join",

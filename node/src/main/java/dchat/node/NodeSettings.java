@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigValueType;
 import dchat.http.api.HttpSettings;
 import dchat.node.StartException.BadSettings;
 import dchat.raft.RaftSettings;
+import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import dchat.service.AccountSettings;
 import dchat.service.Subnet;
@@ -156,6 +157,16 @@ record NodeSettings(
     } catch (ConfigException e) {
       throw new BadSettings(NodeConfig.oneLine(e), e);
     }
+  }
+
+  /** Returns this node as a member of its cluster. */
+  Member as(Member.Suffrage suffrage) {
+    return new Member(id, raft.toString(), Optional.of(clientUrl), suffrage);
+  }
+
+  /** Returns this node as it joins a running cluster. */
+  Member asNewcomer() {
+    return as(observer ? Member.Suffrage.OBSERVER : Member.Suffrage.LEARNER);
   }
 
   private static NodeId id(Config config) {

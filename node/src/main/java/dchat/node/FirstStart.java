@@ -1,0 +1,78 @@
+package dchat.node;
+
+import dchat.raft.cluster.Member;
+import dchat.raft.cluster.Membership;
+import dchat.raft.cluster.NodeId;
+import dchat.storage.NodeData;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/** Decides with which members a node starts. They only count until its log contains members. */
+final class FirstStart {
+  private final NodeSettings settings;
+  private final Bootstrap origin;
+  private final InitialMembers stored;
+
+  FirstStart(NodeSettings settings, Bootstrap origin, NodeData data) {
+    this.settings = settings;
+    this.origin = origin;
+    stored = new InitialMembers(data.journal().writer());
+  }
+
+  /** Returns the members, or empty if the peers have to be asked for their ids first. */
+  Optional<Membership> decide() throws SQLException {
+    if (origin.joined().isPresent()) {
+      return Optional.of(new Membership(origin.joined().get().members()));
+    }
+    Map<String, NodeId> recorded = stored.load();
+    if (!origin.withoutData() && !recorded.isEmpty()) {
+      // The configuration may name other peers by now, or a cluster to join.
+      return Optional.of(withSelf(voters(recorded)));
+    }
+    if (!settings.founder()) {
+      // The log contains the members. If it doesn't, this node must not form a cluster alone.
+      return Optional.of(Membership.of(settings.asNewcomer()));
+    }
+    Map<String, NodeId> ids = new HashMap<>();
+    for (Peer peer : settings.peers()) {
+      String address = peer.raft().toString();
+      // An earlier start may have learned the id and got no further.
+      peer.id()
+          .or(() -> Optional.ofNullable(recorded.get(address)))
+          .ifPresent(id -> ids.put(address, id));
+    }
+    return ids.size() == settings.peers().size()
+        ? Optional.of(formCluster(voters(ids)))
+        : Optional.empty();
+  }
+
+  /** Returns all peers, not only those without an id, so that all ids are equally recent. */
+  Set<String> peersToAsk() {
+    return settings.peers().stream()
+        .map(peer -> peer.raft().toString())
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** Stores this node and its peers as the initial members of a cluster, and returns them. */
+  Membership formCluster(List<Member> peers) throws SQLException {
+    Membership members = withSelf(peers);
+    stored.save(members.members());
+    return members;
+  }
+
+  private Membership withSelf(List<Member> peers) {
+    return new Membership(peers).without(settings.id()).with(settings.as(Member.Suffrage.VOTER));
+  }
+
+  private static List<Member> voters(Map<String, NodeId> idsByAddress) {
+    return idsByAddress.entrySet().stream()
+        .map(known -> Member.voter(known.getValue(), known.getKey()))
+        .toList();
+  }
+}

@@ -1,0 +1,332 @@
+package dchat.node;
+
+import com.typesafe.config.Config;
+import dchat.chat.Backup;
+import dchat.chat.ChatListener;
+import dchat.chat.ChatStateMachine;
+import dchat.chat.history.EventFeed;
+import dchat.chat.history.PublicHistory;
+import dchat.chat.search.SearchIndex;
+import dchat.http.HttpServer;
+import dchat.http.api.AdminToken;
+import dchat.node.PeerDiscovery.Found;
+import dchat.node.PeerDiscovery.Introduction;
+import dchat.presence.ActiveUsers;
+import dchat.presence.Presence;
+import dchat.raft.AgreedClock;
+import dchat.raft.PeerConnections;
+import dchat.raft.RaftActor;
+import dchat.raft.RemoteTransport;
+import dchat.raft.cluster.Membership;
+import dchat.raft.cluster.NodeId;
+import dchat.raft.cluster.RaftStatus;
+import dchat.raft.log.Journal;
+import dchat.service.AuditLines;
+import dchat.service.Authenticator;
+import dchat.service.Consensus;
+import dchat.service.Housekeeping;
+import dchat.service.Services;
+import dchat.storage.NodeData;
+import java.net.URI;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.CoordinatedShutdown;
+import org.apache.pekko.actor.setup.ActorSystemSetup;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.util.ByteString;
+import scala.concurrent.ExecutionContextExecutor;
+
+/** Builds and connects the parts of a node. Only the {@link NodeGuardian}'s actor may call it. */
+final class NodeParts {
+  private static final Duration LOOK_FOR_DATA_EVERY = Duration.ofSeconds(1);
+
+  private final ActorContext<?> context;
+  private final ActorSystem<?> system;
+  private final NodeSettings settings;
+  private final NodeTls tls;
+  private final NodeData data;
+  private final Bootstrap origin;
+  private final Optional<AdminToken> adminToken;
+  private final Function<Config, ActorSystemSetup> systemSetup;
+  private final PeerConnections connections;
+  private final ShutdownTasks shutdownTasks;
+  private final AgreedClock clock = new AgreedClock(InstantSource.system(), System::nanoTime);
+  private final String disk;
+  private final ActorRef<QuarantineWatch.Command> quarantine;
+  private Optional<NodeMetrics> metrics = Optional.empty();
+
+  /** Starts the parts that don't depend on the members. */
+  NodeParts(
+      ActorContext<?> context,
+      NodeSettings settings,
+      NodeTls tls,
+      NodeData data,
+      Bootstrap origin,
+      Optional<AdminToken> adminToken,
+      Function<Config, ActorSystemSetup> systemSetup)
+      throws SQLException {
+    this.context = context;
+    this.settings = settings;
+    this.tls = tls;
+    this.data = data;
+    this.origin = origin;
+    this.adminToken = adminToken;
+    this.systemSetup = systemSetup;
+    system = context.getSystem();
+    disk = DiskId.of(data.journal().writer());
+    connections = new PeerConnections(system);
+    shutdownTasks = new ShutdownTasks(system);
+    if (!tls.isOff()) {
+      repeat(settings.tlsReloadEvery(), tls::refresh);
+    }
+    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
+    repeat(
+        LOOK_FOR_DATA_EVERY,
+        () -> data.loss().map(StopReason.Failed::new).ifPresent(shutdown::run));
+    quarantine = context.spawn(QuarantineWatch.create(shutdown::run), QuarantineWatch.NAME);
+  }
+
+  private void repeat(Duration pause, Runnable task) {
+    system.scheduler().scheduleWithFixedDelay(pause, pause, task, blocking());
+  }
+
+  /**
+   * Lets peers ask for this node's id.
+   *
+   * @param unknown the addresses of peers whose ids this node has to ask for
+   */
+  void startDiscovery(Set<String> unknown, ActorRef<Found> replyTo) {
+    context.spawn(
+        PeerDiscovery.create(
+            new Introduction(
+                settings.clusterName(),
+                settings.id(),
+                settings.raft().toString(),
+                settings.clientUrl()),
+            unknown,
+            settings.config().getDuration("dchat.node.ask-peers-every"),
+            connections,
+            replyTo),
+        PeerDiscovery.NAME);
+  }
+
+  /**
+   * Starts all other parts.
+   *
+   * @param refusals notified if the cluster doesn't let this node join
+   * @return completes when the node listens for clients
+   */
+  CompletionStage<HttpServer> startReplica(
+      Membership bootstrap, ActorRef<JoinRequest.Refused> refusals) {
+    boolean joins = origin.joined().isPresent() && origin.withoutData();
+    StatusWatch status =
+        new StatusWatch(
+            notStarted(bootstrap), !joins, settings.raft().toString(), settings.peers());
+    quarantine.tell(new QuarantineWatch.Started(status));
+    Chat chat = openChat(status);
+    NodeMetrics measured = new NodeMetrics(settings.clusterName(), status.get());
+    metrics = Optional.of(measured);
+    ActorRef<RaftActor.Command> raft = spawnRaft(bootstrap, chat, status, measured);
+    Presence presence = PresenceStart.start(context, settings, status, connections, systemSetup);
+    context.spawn(
+        ObserverCleanup.create(raft, status, settings.forgetObserversAfter()),
+        ObserverCleanup.NAME);
+    if (settings.announced().isPresent()) {
+      context.spawn(
+          AddressAnnouncement.create(
+              settings.announced().get(),
+              URI.create(settings.clientUrl()),
+              status,
+              this::newClient),
+          AddressAnnouncement.NAME);
+    }
+    if (settings.observer()) {
+      shutdownTasks.leaveCluster(status, this::newClient);
+    }
+    shutdownTasks.handOverLeadership(raft, settings.consensus().electionTimeoutMax());
+    origin.joined().ifPresent(cluster -> askToBeLetIn(cluster, status, refusals));
+    Services services = services(chat, raft, status, presence);
+    Housekeeping.start(
+        system, services.consensus(), chat.stateMachine()::view, settings.accounts().firstPolicy());
+    return HttpServer.start(
+        system,
+        new HttpServer.Setup(
+            settings.clients(), services, chat.feed(), measured, adminToken, tls.clients()));
+  }
+
+  void onHttpListens(HttpServer server) {
+    shutdownTasks.finishRequests(server, settings.drainFor(), settings.finishRequestsWithin());
+    context
+        .getLog()
+        .info(
+            "{} is listening: http {}, raft {}, data {}",
+            settings.id(),
+            settings.clientUrl(),
+            settings.raft(),
+            settings.data());
+  }
+
+  void onStopped() {
+    metrics.ifPresent(NodeMetrics::close);
+  }
+
+  /** The parts that hold the chat on this node. */
+  private record Chat(
+      PublicHistory history,
+      EventFeed<ByteString> feed,
+      ActiveUsers activeUsers,
+      SearchIndex search,
+      ChatStateMachine stateMachine) {}
+
+  private Chat openChat(StatusWatch status) {
+    PublicHistory history = new PublicHistory(data.chat().reader());
+    EventFeed<ByteString> feed = HttpServer.feed(system, settings.clients(), history);
+    ActiveUsers activeUsers = new ActiveUsers(history);
+    SearchIndex search = new SearchIndex(data, history, blocking());
+    shutdownTasks.finishIndexing(search);
+    AuditLines auditLines = new AuditLines(() -> status.get().isLeader());
+    ChatStateMachine stateMachine =
+        new ChatStateMachine(
+            data.chat().writer(),
+            data.chat().snapshots(),
+            ChatListener.all(feed, activeUsers, search, auditLines));
+    return new Chat(history, feed, activeUsers, search, stateMachine);
+  }
+
+  private ActorRef<RaftActor.Command> spawnRaft(
+      Membership bootstrap, Chat chat, StatusWatch status, NodeMetrics measured) {
+    ActorRef<RaftActor.Command> raft =
+        context.spawn(
+            RaftActor.create(
+                new RaftActor.Setup(
+                    settings.consensus(),
+                    settings.id(),
+                    settings.clusterName(),
+                    disk,
+                    settings.data().toString(),
+                    settings.raft().toString(),
+                    settings.clientUrl(),
+                    configuredAddresses(),
+                    bootstrap,
+                    origin.joined().map(JoinedCluster::point),
+                    replyTo -> Journal.create(settings.id(), bootstrap, replyTo),
+                    chat.stateMachine(),
+                    new RemoteTransport(system, connections),
+                    System::nanoTime,
+                    clock,
+                    new Random(),
+                    status.andThen(measured),
+                    measured)),
+            RemoteTransport.ACTOR_NAME,
+            DispatcherSelector.fromConfig("dchat.raft.dispatcher"));
+    context.watch(raft);
+    return raft;
+  }
+
+  /** Where the configuration says that the other members are. It may be newer than the log. */
+  private Map<NodeId, String> configuredAddresses() {
+    return settings.peers().stream()
+        .filter(peer -> peer.id().isPresent())
+        .collect(Collectors.toMap(peer -> peer.id().get(), peer -> peer.raft().toString()));
+  }
+
+  private Services services(
+      Chat chat, ActorRef<RaftActor.Command> raft, StatusWatch status, Presence presence) {
+    ChatStateMachine stateMachine = chat.stateMachine();
+    Consensus consensus =
+        new Consensus(
+            system,
+            raft,
+            status,
+            () -> stateMachine.view().appliedIndex(),
+            settings.clients().proposeTimeout(),
+            settings.clients().readTimeout());
+    Authenticator authenticator =
+        new Authenticator(
+            stateMachine::view,
+            stateMachine.accounts(),
+            chat.history(),
+            consensus,
+            settings.accounts(),
+            clock,
+            blocking());
+    return new Services(
+        settings.clusterName(),
+        consensus,
+        authenticator,
+        settings.accounts(),
+        status::exclusion,
+        data::writeTrouble,
+        data::spaceLeft,
+        stateMachine::view,
+        stateMachine.accounts(),
+        chat.history(),
+        chat.search(),
+        presence,
+        chat.activeUsers(),
+        () -> backup(stateMachine),
+        clock);
+  }
+
+  private Backup backup(ChatStateMachine chat) {
+    return new Backup(
+        chat.openSnapshot(),
+        settings.clusterName(),
+        settings.id().value(),
+        data.chat().schemaVersion(),
+        System.currentTimeMillis());
+  }
+
+  private void askToBeLetIn(
+      JoinedCluster cluster, StatusWatch status, ActorRef<JoinRequest.Refused> refusals) {
+    Stream<URI> known =
+        cluster.members().stream().flatMap(member -> member.clientUrl().stream()).map(URI::create);
+    List<URI> nodes = Stream.concat(settings.join().stream(), known).distinct().toList();
+    if (nodes.isEmpty()) {
+      return;
+    }
+    context.spawn(
+        JoinRequest.create(
+            new JoinRequest.Setup(
+                settings.asNewcomer(), nodes, cluster.point(), this::newClient, status, refusals)),
+        JoinRequest.NAME);
+  }
+
+  private NodeClient newClient() {
+    return new NodeClient(tls.trust(), settings.clients().adminToken());
+  }
+
+  private ExecutionContextExecutor blocking() {
+    return system.dispatchers().lookup(DispatcherSelector.blocking());
+  }
+
+  /** The status before the replica has reported one. */
+  private RaftStatus notStarted(Membership bootstrap) {
+    return new RaftStatus(
+        settings.id(),
+        RaftStatus.Role.RECOVERING,
+        0,
+        Optional.empty(),
+        0,
+        0,
+        0,
+        0,
+        bootstrap,
+        false,
+        false,
+        Optional.empty());
+  }
+}
