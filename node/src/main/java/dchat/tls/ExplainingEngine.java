@@ -1,8 +1,6 @@
 package dchat.tls;
 
 import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
@@ -13,7 +11,10 @@ import javax.net.ssl.SSLSession;
 
 /**
  * Logs why a connection failed if the other side doesn't use TLS or refuses this node's
- * certificate. Pekko logs nothing about that. All other calls go to the wrapped engine.
+ * certificate. Pekko logs nothing about that, and no trust manager is asked in these cases. The JDK
+ * only tells them apart in the messages of its exceptions.
+ *
+ * <p>All other calls go to the wrapped engine, except those for ALPN, which nodes don't use.
  */
 final class ExplainingEngine extends SSLEngine {
   private static final String ALERT = "Received fatal alert: ";
@@ -193,26 +194,5 @@ final class ExplainingEngine extends SSLEngine {
   @Override
   public void setSSLParameters(SSLParameters parameters) {
     engine.setSSLParameters(parameters);
-  }
-
-  @Override
-  public String getApplicationProtocol() {
-    return engine.getApplicationProtocol();
-  }
-
-  @Override
-  public String getHandshakeApplicationProtocol() {
-    return engine.getHandshakeApplicationProtocol();
-  }
-
-  @Override
-  public void setHandshakeApplicationProtocolSelector(
-      BiFunction<SSLEngine, List<String>, String> selector) {
-    engine.setHandshakeApplicationProtocolSelector(selector);
-  }
-
-  @Override
-  public BiFunction<SSLEngine, List<String>, String> getHandshakeApplicationProtocolSelector() {
-    return engine.getHandshakeApplicationProtocolSelector();
   }
 }
