@@ -85,10 +85,9 @@ public final class AdminAccess {
         ? refusal
         : withFile(
             request,
-            Problem.of(
-                    ProblemType.SESSION_ENDED,
-                    "This token belongs to no session and isn't the admin token. Sign in again.")
-                .with("WWW-Authenticate", "Bearer error=\"invalid_token\""));
+            Rejections.unauthorized(
+                ProblemType.SESSION_ENDED,
+                "This token belongs to no session and isn't the admin token. Sign in again."));
   }
 
   /**

@@ -4,7 +4,6 @@ import dchat.chat.Moderation;
 import dchat.chat.Room;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.service.Caller;
 import java.util.Optional;
@@ -50,8 +49,7 @@ public record Authority(Optional<Caller> member, String address) {
    */
   public void require(Role role, Moderation moderation) {
     if (!role(moderation).includes(role)) {
-      throw Problem.of(ProblemType.NOT_ALLOWED, "Only " + role.code() + "s may do this.")
-          .asException();
+      throw ProblemType.NOT_ALLOWED.exception("Only " + role.code() + "s may do this.");
     }
   }
 }

@@ -1,7 +1,6 @@
 package dchat.http.api;
 
 import dchat.http.message.Numbers;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.service.Consensus;
@@ -49,10 +48,7 @@ public final class Consistency {
     return Numbers.nonNegative(value)
         .orElseThrow(
             () ->
-                Problem.ofField(
-                        ProblemType.INVALID_MIN_INDEX,
-                        MIN_INDEX,
-                        MIN_INDEX + " must be a log index, a whole number from 0 on.")
-                    .asException());
+                ProblemType.INVALID_MIN_INDEX.exception(
+                    MIN_INDEX, MIN_INDEX + " must be a log index, a whole number from 0 on."));
   }
 }

@@ -208,7 +208,7 @@ public final class Rejections {
     return Problem.of(reason == Reason.BANNED ? ProblemType.BANNED : ProblemType.MUTED, detail);
   }
 
-  private static Problem unauthorized(ProblemType type, String detail) {
+  static Problem unauthorized(ProblemType type, String detail) {
     boolean ended = type == ProblemType.SESSION_ENDED || type == ProblemType.SESSION_SUPERSEDED;
     // RFC 6750, section 3.1: so that libraries know that they have to sign in again.
     return Problem.of(type, detail)

@@ -1,7 +1,6 @@
 package dchat.http.api;
 
 import dchat.http.message.JsonFields;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.RequestBody;
@@ -162,10 +161,9 @@ public final class Request {
     Optional<String> token =
         bearer().filter(text -> !text.isEmpty() && text.length() <= MAX_TOKEN_CHARACTERS);
     if (token.isEmpty() && header("Authorization").isPresent()) {
-      throw Problem.of(
+      throw Rejections.unauthorized(
               ProblemType.SESSION_ENDED,
               "The Authorization header must be: Bearer TOKEN, with a session's token.")
-          .with("WWW-Authenticate", "Bearer error=\"invalid_token\"")
           .asException();
     }
     return token;

@@ -23,7 +23,6 @@ import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
@@ -197,8 +196,7 @@ public final class AccountEndpoints {
       QueryParameters parameters,
       long limit) {
     if (parameters.text("after").or(() -> parameters.text("role")).isPresent()) {
-      throw Problem.of(ProblemType.NOT_ALLOWED, "Only moderators may list accounts here.")
-          .asException();
+      throw ProblemType.NOT_ALLOWED.exception("Only moderators may list accounts here.");
     }
     if (known.length() < MIN_PREFIX_CHARACTERS) {
       throw QueryParameters.invalid(

@@ -6,7 +6,6 @@ import dchat.http.api.Api;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.raft.AnnouncedAddresses;
 import dchat.raft.cluster.Member;
@@ -46,11 +45,8 @@ public final class AddressEndpoint {
                   Subnet.address(fields.required("ip"))
                       .orElseThrow(
                           () ->
-                              Problem.ofField(
-                                      ProblemType.INVALID_ADDRESS,
-                                      "ip",
-                                      "ip must be an address such as 10.0.0.1.")
-                                  .asException());
+                              ProblemType.INVALID_ADDRESS.exception(
+                                  "ip", "ip must be an address such as 10.0.0.1."));
               AnnouncedAddresses.ofThisProcess().announce(hostOf(id), address);
               return Json.response(Json.object().put("status", "ok"));
             });
@@ -63,9 +59,6 @@ public final class AddressEndpoint {
         .map(Member::raftAddress)
         .map(address -> address.substring(0, address.lastIndexOf(':')))
         .findFirst()
-        .orElseThrow(
-            () ->
-                Problem.of(ProblemType.NOT_FOUND, "No member has the id " + id + ".")
-                    .asException());
+        .orElseThrow(() -> ProblemType.NOT_FOUND.exception("No member has the id " + id + "."));
   }
 }

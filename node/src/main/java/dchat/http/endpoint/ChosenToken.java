@@ -1,7 +1,6 @@
 package dchat.http.endpoint;
 
 import dchat.http.message.JsonFields;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.service.Tokens;
 
@@ -19,11 +18,8 @@ final class ChosenToken {
   static String in(JsonFields fields, Tokens tokens) {
     String token = fields.optional(FIELD).orElseGet(tokens::next);
     if (!token.matches("[A-Za-z0-9_-]{32,128}")) {
-      throw Problem.ofField(
-              ProblemType.WRONG_FIELD_TYPE,
-              FIELD,
-              "token must be 32 to 128 random characters of A-Z a-z 0-9 _ -.")
-          .asException();
+      throw ProblemType.WRONG_FIELD_TYPE.exception(
+          FIELD, "token must be 32 to 128 random characters of A-Z a-z 0-9 _ -.");
     }
     return token;
   }

@@ -7,7 +7,7 @@ import dchat.chat.Room;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.TimeOrderedIds;
 import dchat.http.message.Json;
-import dchat.http.message.Problem;
+import dchat.http.message.JsonFields;
 import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Valid;
@@ -70,7 +70,7 @@ final class CommandReader {
             commands.add(element(json, commands.size()));
           }
           if (commands.isEmpty()) {
-            throw malformed("The list is empty.");
+            throw ProblemType.MALFORMED_JSON.exception("The list is empty.");
           }
           return commands;
         });
@@ -103,25 +103,17 @@ final class CommandReader {
           case "room_delete" ->
               new ChatCommand.RoomDelete(id(fields), user(fields), name(fields, "room"));
           default ->
-              throw Problem.ofField(
-                      ProblemType.UNKNOWN_TYPE,
-                      "type",
-                      "type must be chat, room_add or room_delete.")
-                  .asException();
+              throw ProblemType.UNKNOWN_TYPE.exception(
+                  "type", "type must be chat, room_add or room_delete.");
         };
     for (String field : List.of("text", "replyTo")) {
       if (fields.containsKey(field) && !(command instanceof ChatCommand.Chat)) {
-        throw Problem.ofField(
-                ProblemType.UNKNOWN_FIELD,
-                field,
-                "A command of type " + type + " has no " + field + ".")
-            .asException();
+        throw ProblemType.UNKNOWN_FIELD.exception(
+            field, "A command of type " + type + " has no " + field + ".");
       }
     }
     if (command instanceof ChatCommand.RoomDelete && command.room().equals(Room.GENERAL)) {
-      throw Problem.ofField(
-              ProblemType.ROOM_PROTECTED, "room", "The room general can't be deleted.")
-          .asException();
+      throw ProblemType.ROOM_PROTECTED.exception("room", "The room general can't be deleted.");
     }
     return command;
   }
@@ -136,19 +128,19 @@ final class CommandReader {
       json.nextToken();
       T read = content.of(json);
       if (json.nextToken() != null) {
-        throw malformed("There is more text after the JSON value.");
+        throw ProblemType.MALFORMED_JSON.exception("There is more text after the JSON value.");
       }
       return read;
     } catch (JacksonException e) {
       throw Json.malformed(e);
     } catch (IOException e) {
-      throw malformed(e.getMessage());
+      throw ProblemType.MALFORMED_JSON.exception(e.getMessage());
     }
   }
 
   private static Map<String, String> fields(JsonParser json) throws IOException {
     if (json.currentToken() != JsonToken.START_OBJECT) {
-      throw malformed("A command must be a JSON object.");
+      throw ProblemType.MALFORMED_JSON.exception("A command must be a JSON object.");
     }
     Map<String, String> fields = new HashMap<>();
     while (json.nextToken() == JsonToken.FIELD_NAME) {
@@ -161,35 +153,26 @@ final class CommandReader {
     String name = json.currentName();
     if (!FIELDS.contains(name)) {
       // Ignoring unknown fields would be dangerous: a misspelt "id" would make retries unsafe.
-      throw Problem.ofField(
-              ProblemType.UNKNOWN_FIELD,
-              shortened(name),
-              "Fields are " + String.join(", ", FIELDS) + ".")
-          .asException();
+      throw JsonFields.unknown(name, FIELDS);
     }
     JsonToken token = json.nextToken();
     if (token == JsonToken.VALUE_NULL) {
       return;
     }
     if (token != JsonToken.VALUE_STRING) {
-      throw Problem.ofField(ProblemType.WRONG_FIELD_TYPE, name, name + " must be a string.")
-          .asException();
+      throw JsonFields.wrongType(name, "a string");
     }
     if (fields.put(name, json.getText()) != null) {
-      throw Problem.ofField(ProblemType.DUPLICATE_FIELD, name, name + " occurs twice.")
-          .asException();
+      throw ProblemType.DUPLICATE_FIELD.exception(name, name + " occurs twice.");
     }
   }
 
   private static String required(Map<String, String> fields, String name) {
     String value = fields.get(name);
     if (value == null) {
-      throw Problem.ofField(ProblemType.MISSING_FIELD, name, name + " is missing.").asException();
+      throw JsonFields.missing(name);
     }
-    if (value.isBlank()) {
-      throw Problem.ofField(ProblemType.BLANK_FIELD, name, name + " is blank.").asException();
-    }
-    return value;
+    return Valid.notBlank(name, value);
   }
 
   private static String user(Map<String, String> fields) {
@@ -206,13 +189,5 @@ final class CommandReader {
 
   private String text(Map<String, String> fields) {
     return Valid.text("text", required(fields, "text"), maxTextLength);
-  }
-
-  private static ProblemException malformed(String detail) {
-    return Problem.of(ProblemType.MALFORMED_JSON, detail).asException();
-  }
-
-  private static String shortened(String name) {
-    return name.length() <= 64 ? name : name.substring(0, 64);
   }
 }

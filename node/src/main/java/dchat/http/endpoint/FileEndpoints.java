@@ -22,7 +22,6 @@ import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
@@ -113,7 +112,7 @@ public final class FileEndpoints {
         id,
         where,
         message.ids("files", PostFiles.MAX_FILES),
-        Valid.text("text", message.optional("text").orElse(""), maxTextLength),
+        message.optionalText("text", maxTextLength),
         message.id("replyTo"));
   }
 
@@ -162,11 +161,9 @@ public final class FileEndpoints {
 
   private void requireRight(Caller member) {
     if (!services.policy().maySendFiles(services.chat().get().moderation().role(member.id()))) {
-      throw Problem.of(
-              ProblemType.NOT_ALLOWED,
-              "You can't send files here. An owner of the chat can allow it: the setting is"
-                  + " files.from.")
-          .asException();
+      throw ProblemType.NOT_ALLOWED.exception(
+          "You can't send files here. An owner of the chat can allow it: the setting is"
+              + " files.from.");
     }
   }
 
@@ -175,11 +172,8 @@ public final class FileEndpoints {
     long most = services.policy().fileBytesPerDay();
     long since = services.clock().millis() - DAY_MILLIS;
     if (history.sent(member.id(), since, id) + size > most) {
-      throw Problem.of(
-              ProblemType.FILE_LIMIT,
-              "One person can send %s a day here. Send this file tomorrow."
-                  .formatted(readable(most)))
-          .asException();
+      throw ProblemType.FILE_LIMIT.exception(
+          "One person can send %s a day here. Send this file tomorrow.".formatted(readable(most)));
     }
   }
 
@@ -187,27 +181,23 @@ public final class FileEndpoints {
   private void requireTotal(String id, long size) {
     OptionalLong most = services.policy().totalFileBytes();
     if (most.isPresent() && history.total(id) + size > most.getAsLong()) {
-      throw Problem.of(
-              ProblemType.STORAGE_FULL,
-              "This file doesn't fit: all files together may have "
-                  + readable(most.getAsLong())
-                  + " here. Messages still work. An owner of the chat can delete files or allow"
-                  + " more: the setting is files.total-mib.")
-          .asException();
+      throw ProblemType.STORAGE_FULL.exception(
+          "This file doesn't fit: all files together may have "
+              + readable(most.getAsLong())
+              + " here. Messages still work. An owner of the chat can delete files or allow"
+              + " more: the setting is files.total-mib.");
     }
   }
 
   private void requireRoom(long size) {
     if (size == 0) {
-      throw Problem.of(ProblemType.EMPTY_FILE, "The file is empty.").asException();
+      throw ProblemType.EMPTY_FILE.exception("The file is empty.");
     }
     long maxBytes = services.policy().maxFileBytes();
     if (size > maxBytes) {
-      throw Problem.of(
-              ProblemType.FILE_TOO_LARGE,
-              "The file has %s. The largest that people can send here has %s."
-                  .formatted(readable(size), readable(maxBytes)))
-          .asException();
+      throw ProblemType.FILE_TOO_LARGE.exception(
+          "The file has %s. The largest that people can send here has %s."
+              .formatted(readable(size), readable(maxBytes)));
     }
     requireSpace(size);
   }
@@ -215,11 +205,9 @@ public final class FileEndpoints {
   private void requireSpace(long bytes) {
     // The journal and the database get a copy each.
     if (services.spaceLeft().get().orElse(Long.MAX_VALUE) < 2 * bytes) {
-      throw Problem.of(
-              ProblemType.STORAGE_FULL,
-              "The server's disk is almost full, so it takes no files. Messages still work. Please"
-                  + " tell an administrator.")
-          .asException();
+      throw ProblemType.STORAGE_FULL.exception(
+          "The server's disk is almost full, so it takes no files. Messages still work. Please"
+              + " tell an administrator.");
     }
   }
 
@@ -259,10 +247,8 @@ public final class FileEndpoints {
 
   private static void requireEnd(long end, long size) {
     if (end > size) {
-      throw Problem.of(
-              ProblemType.BAD_REQUEST,
-              "The body goes beyond the end of the file, which has %d bytes.".formatted(size))
-          .asException();
+      throw ProblemType.BAD_REQUEST.exception(
+          "The body goes beyond the end of the file, which has %d bytes.".formatted(size));
     }
   }
 
@@ -273,8 +259,7 @@ public final class FileEndpoints {
         .thenApplyAsync(
             stored -> {
               Found file =
-                  stored.orElseThrow(
-                      () -> Problem.of(ProblemType.EMPTY_FILE, "The body is empty.").asException());
+                  stored.orElseThrow(() -> ProblemType.EMPTY_FILE.exception("The body is empty."));
               return Json.response(
                   Json.object()
                       .put("id", file.file().id())

@@ -228,11 +228,9 @@ public final class HookEndpoints {
   private CompletionStage<HttpResponse> publish(
       Request request, Hook hook, ProgramMessage message) {
     if (message.text().isEmpty()) {
-      throw Problem.of(
-              ProblemType.MISSING_FIELD,
-              "The message is empty. Send text, attachments or blocks as to Slack, or alerts as"
-                  + " Alertmanager does.")
-          .asException();
+      throw ProblemType.MISSING_FIELD.exception(
+          "The message is empty. Send text, attachments or blocks as to Slack, or alerts as"
+              + " Alertmanager does.");
     }
     String text = message.textFor(room(hook).map(Room::name).orElse(""), maxTextLength);
     Optional<String> user =

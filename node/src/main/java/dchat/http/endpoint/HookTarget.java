@@ -3,7 +3,6 @@ package dchat.http.endpoint;
 import dchat.chat.command.ModerationCommand.AddHook.Target;
 import dchat.http.api.AllowedTargets;
 import dchat.http.message.JsonFields;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;
 import java.net.URI;
@@ -53,6 +52,6 @@ final class HookTarget {
   }
 
   private static ProblemException invalid(String field, String detail) {
-    return Problem.ofField(ProblemType.INVALID_ADDRESS, field, detail).asException();
+    return ProblemType.INVALID_ADDRESS.exception(field, detail);
   }
 }

@@ -98,7 +98,7 @@ public final class ImportEndpoints {
             fields -> {
               requireOwner(by);
               String wanted = fields.name("room");
-              String topic = Valid.text("topic", fields.optional("topic").orElse(""), MAX_TEXT);
+              String topic = fields.optionalText("topic", MAX_TEXT);
               Optional<String> retention =
                   fields.optional("retention").map(RoomSettingEndpoints::retention);
               return services
@@ -176,11 +176,8 @@ public final class ImportEndpoints {
             room ->
                 room.orElseThrow(
                     () ->
-                        Problem.ofField(
-                                ProblemType.UNKNOWN_ROOM,
-                                "id",
-                                "This import hasn't begun, or its room was deleted since.")
-                            .asException()));
+                        ProblemType.UNKNOWN_ROOM.exception(
+                            "id", "This import hasn't begun, or its room was deleted since.")));
   }
 
   private CompletionStage<HttpResponse> add(Request request, Authority by, String given) {
@@ -191,10 +188,8 @@ public final class ImportEndpoints {
             fields -> {
               requireOwner(by);
               if (services.diskIsAlmostFull()) {
-                throw Problem.of(
-                        ProblemType.STORAGE_FULL,
-                        "The server's disk is almost full. Make room, then repeat the import.")
-                    .asException();
+                throw ProblemType.STORAGE_FULL.exception(
+                    "The server's disk is almost full. Make room, then repeat the import.");
               }
               List<JsonFields> messages =
                   fields.objects(
@@ -253,7 +248,7 @@ public final class ImportEndpoints {
     }
     return new ImportMessage(
         by.origin(),
-        Valid.id("id", fields.required("id")),
+        fields.requiredId("id"),
         room.name(),
         room.createdIndex(),
         fields.name("user"),

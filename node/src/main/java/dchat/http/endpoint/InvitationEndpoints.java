@@ -131,9 +131,8 @@ public final class InvitationEndpoints {
             fields -> {
               long uses = fields.has("uses") ? fields.number("uses") : 1;
               if (uses < 1 || uses > MAX_USES) {
-                throw Problem.ofField(
-                        ProblemType.WRONG_FIELD_TYPE, "uses", "uses must be 1 to " + MAX_USES + ".")
-                    .asException();
+                throw ProblemType.WRONG_FIELD_TYPE.exception(
+                    "uses", "uses must be 1 to " + MAX_USES + ".");
               }
               Duration valid = Periods.parse("expires", fields.optional("expires").orElse("7d"));
               String code = tokens.shortCode();

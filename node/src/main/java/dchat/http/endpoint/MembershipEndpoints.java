@@ -13,7 +13,6 @@ import dchat.http.api.Proposals;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.Problem;
-import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;
 import dchat.raft.RaftActor;
 import dchat.raft.cluster.AddressSyntax;
@@ -154,9 +153,8 @@ public final class MembershipEndpoints {
     try {
       return new NodeId(id);
     } catch (IllegalArgumentException e) {
-      throw Problem.ofField(
-              ProblemType.INVALID_ID, field, "An id has 1 to 64 characters of A-Z a-z 0-9 _ . -.")
-          .asException();
+      throw ProblemType.INVALID_ID.exception(
+          field, "An id has 1 to 64 characters of A-Z a-z 0-9 _ . -.");
     }
   }
 
@@ -164,7 +162,7 @@ public final class MembershipEndpoints {
     try {
       return AddressSyntax.ofMember(text);
     } catch (IllegalArgumentException e) {
-      throw invalidAddress(
+      throw ProblemType.INVALID_ADDRESS.exception(
           "raft",
           "raft must be the host:port where other members reach the node: " + e.getMessage() + ".");
     }
@@ -186,10 +184,7 @@ public final class MembershipEndpoints {
     } catch (URISyntaxException e) {
       // Reported below.
     }
-    throw invalidAddress("http", "http must be a URL such as http://10.0.0.1:9000.");
-  }
-
-  private static ProblemException invalidAddress(String field, String detail) {
-    return Problem.ofField(ProblemType.INVALID_ADDRESS, field, detail).asException();
+    throw ProblemType.INVALID_ADDRESS.exception(
+        "http", "http must be a URL such as http://10.0.0.1:9000.");
   }
 }

@@ -1,6 +1,5 @@
 package dchat.http.endpoint;
 
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import java.time.Duration;
 import java.util.regex.Matcher;
@@ -18,11 +17,8 @@ final class Periods {
   static Duration parse(String field, String text) {
     Matcher period = PERIOD.matcher(text);
     if (!period.matches()) {
-      throw Problem.ofField(
-              ProblemType.WRONG_FIELD_TYPE,
-              field,
-              field + " must be a duration such as 90s, 10m, 1h or 7d.")
-          .asException();
+      throw ProblemType.WRONG_FIELD_TYPE.exception(
+          field, field + " must be a duration such as 90s, 10m, 1h or 7d.");
     }
     long count = Long.parseLong(period.group(1));
     return switch (period.group(2)) {

@@ -16,7 +16,6 @@ import dchat.http.api.Proposals;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.service.Services;
@@ -94,7 +93,7 @@ public final class PolicyEndpoints {
     try {
       Policy.DEFAULT.with(changes);
     } catch (IllegalArgumentException e) {
-      throw Problem.of(ProblemType.INVALID_POLICY, e.getMessage()).asException();
+      throw ProblemType.INVALID_POLICY.exception(e.getMessage());
     }
     return changes;
   }
@@ -119,10 +118,7 @@ public final class PolicyEndpoints {
     return Role.ofCode(fields.required("role"))
         .orElseThrow(
             () ->
-                Problem.ofField(
-                        ProblemType.WRONG_FIELD_TYPE,
-                        "role",
-                        "role must be member, bot, moderator or owner.")
-                    .asException());
+                ProblemType.WRONG_FIELD_TYPE.exception(
+                    "role", "role must be member, bot, moderator or owner."));
   }
 }

@@ -21,7 +21,6 @@ import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
@@ -118,7 +117,7 @@ public final class PortraitEndpoints {
         .fields("file")
         .thenCompose(
             fields -> {
-              String id = Valid.id("file", fields.required("file"));
+              String id = fields.requiredId("file");
               return services
                   .consensus()
                   .find(() -> history.find(id, OptionalLong.of(member.id())), blocking)
@@ -142,11 +141,9 @@ public final class PortraitEndpoints {
 
   private static void requirePicture(SharedFile file) {
     if (file.width() == 0 || file.size() > MAX_BYTES) {
-      throw Problem.ofField(
-              ProblemType.NOT_A_PICTURE,
-              "file",
-              "The picture of a person must be PNG, JPEG, GIF, WebP or AVIF, with at most 128 KiB.")
-          .asException();
+      throw ProblemType.NOT_A_PICTURE.exception(
+          "file",
+          "The picture of a person must be PNG, JPEG, GIF, WebP or AVIF, with at most 128 KiB.");
     }
   }
 

@@ -15,7 +15,6 @@ import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.service.Caller;
@@ -75,7 +74,7 @@ public final class PreviewEndpoints {
     try {
       return present.with(changes);
     } catch (IllegalArgumentException e) {
-      throw Problem.of(ProblemType.INVALID_POLICY, e.getMessage()).asException();
+      throw ProblemType.INVALID_POLICY.exception(e.getMessage());
     }
   }
 

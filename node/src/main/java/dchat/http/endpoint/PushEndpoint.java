@@ -14,7 +14,6 @@ import dchat.http.api.Proposals;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.http.push.Encryption;
@@ -97,11 +96,8 @@ public final class PushEndpoint {
     String key = fields.required("key");
     String secret = fields.required("secret");
     if (!Encryption.isUsable(key, secret)) {
-      throw Problem.ofField(
-              ProblemType.WRONG_FIELD_TYPE,
-              "key",
-              "key and secret must be p256dh and auth of the browser's subscription.")
-          .asException();
+      throw ProblemType.WRONG_FIELD_TYPE.exception(
+          "key", "key and secret must be p256dh and auth of the browser's subscription.");
     }
     return new SetPush(
         member.session(), fields.ids("muted", SetPush.MAX_MUTED), address, key, secret);

@@ -104,9 +104,8 @@ public final class ReportEndpoints {
                       Origin.member(member.session(), request.addressName()),
                       id,
                       room,
-                      Valid.id("message", fields.required("message")),
-                      Valid.text(
-                          "reason", fields.optional("reason").orElse(""), MAX_REASON_LENGTH)),
+                      fields.requiredId("message"),
+                      fields.optionalText("reason", MAX_REASON_LENGTH)),
                   room,
                   Responses::createdOrReplayed);
             });

@@ -109,9 +109,8 @@ public final class RestrictionEndpoints {
                       .optional("duration")
                       .map(text -> Periods.parse("duration", text))
                       .orElse(kind.equals("kick") ? KICKED_FOR : Duration.ZERO);
-              Optional<String> room = fields.optional("room").map(r -> Valid.name("room", r));
-              String reason =
-                  Valid.text("reason", fields.optional("reason").orElse(""), MAX_REASON_LENGTH);
+              Optional<String> room = fields.optionalName("room");
+              String reason = fields.optionalText("reason", MAX_REASON_LENGTH);
               return subject(request, fields)
                   .thenCompose(
                       subject ->
@@ -139,7 +138,7 @@ public final class RestrictionEndpoints {
   private static String kind(JsonFields fields) {
     String kind = fields.required("kind");
     if (!kind.equals("ban") && !kind.equals("mute") && !kind.equals("kick")) {
-      throw invalid("kind", "kind must be ban, mute or kick.");
+      throw ProblemType.WRONG_FIELD_TYPE.exception("kind", "kind must be ban, mute or kick.");
     }
     return kind;
   }
@@ -150,7 +149,8 @@ public final class RestrictionEndpoints {
     Optional<String> address = fields.optional("address");
     if (address.isPresent()
         && (fields.optional("room").isPresent() || fields.required("kind").equals("mute"))) {
-      throw invalid("address", "An address can only be banned, and only from the whole chat.");
+      throw ProblemType.WRONG_FIELD_TYPE.exception(
+          "address", "An address can only be banned, and only from the whole chat.");
     }
     long subjects = Stream.of(account, guest, address).filter(Optional::isPresent).count();
     if (subjects != 1) {
@@ -169,10 +169,6 @@ public final class RestrictionEndpoints {
     }
     return CompletableFuture.completedFuture(
         Subject.address(Valid.addressesToBan("address", address.get(), request.address())));
-  }
-
-  private static RuntimeException invalid(String field, String detail) {
-    return Problem.ofField(ProblemType.WRONG_FIELD_TYPE, field, detail).asException();
   }
 
   private CompletionStage<HttpResponse> lift(Request request, Authority by, String id) {

@@ -134,11 +134,8 @@ public final class RoomSettingEndpoints {
     }
     long seconds = fields.number("slowMode");
     if (seconds > MAX_SLOW_MODE_SECONDS) {
-      throw Problem.ofField(
-              ProblemType.WRONG_FIELD_TYPE,
-              "slowMode",
-              "slowMode must be 0 to " + MAX_SLOW_MODE_SECONDS + " seconds.")
-          .asException();
+      throw ProblemType.WRONG_FIELD_TYPE.exception(
+          "slowMode", "slowMode must be 0 to " + MAX_SLOW_MODE_SECONDS + " seconds.");
     }
     return OptionalInt.of((int) seconds);
   }
@@ -147,8 +144,7 @@ public final class RoomSettingEndpoints {
     try {
       return value.equals("policy") || Policy.days(value) != null ? value : "";
     } catch (IllegalArgumentException e) {
-      throw Problem.ofField(ProblemType.WRONG_FIELD_TYPE, "retention", e.getMessage())
-          .asException();
+      throw ProblemType.WRONG_FIELD_TYPE.exception("retention", e.getMessage());
     }
   }
 
@@ -183,9 +179,7 @@ public final class RoomSettingEndpoints {
         .thenCompose(
             found -> {
               if (found.isEmpty() && look.get().isPresent()) {
-                throw Problem.ofField(
-                        ProblemType.ROOM_PUBLIC, "room", "Everybody can read " + room + ".")
-                    .asException();
+                throw ProblemType.ROOM_PUBLIC.exception("room", "Everybody can read " + room + ".");
               }
               return Names.account(services, account);
             });

@@ -20,10 +20,8 @@ import dchat.http.api.Proposals;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.Numbers;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
-import dchat.http.message.Valid;
 import dchat.service.AccountSettings;
 import dchat.service.Authenticator;
 import dchat.service.Authenticator.Verified;
@@ -103,8 +101,7 @@ public final class SessionEndpoints {
                       fields.name("name"),
                       fields.required("password"),
                       fields.flag("takeover"),
-                      Valid.text(
-                          "device", fields.optional("device").orElse(""), MAX_DEVICE_LENGTH));
+                      fields.optionalText("device", MAX_DEVICE_LENGTH));
               return proposals.orRedirect(request, () -> signIn(request, given));
             });
   }
@@ -194,9 +191,7 @@ public final class SessionEndpoints {
     long session =
         Numbers.nonNegative(id)
             .orElseThrow(
-                () ->
-                    Problem.ofField(ProblemType.INVALID_ID, "id", "A session's id is a number.")
-                        .asException());
+                () -> ProblemType.INVALID_ID.exception("id", "A session's id is a number."));
     return proposals.submit(
         request,
         new ModerationCommand.EndSession(

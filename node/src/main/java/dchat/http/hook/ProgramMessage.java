@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.ChatSyntax;
 import dchat.http.message.Json;
-import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -119,7 +118,7 @@ public record ProgramMessage(
     } catch (JacksonException e) {
       throw Json.malformed(e);
     }
-    throw Problem.of(ProblemType.MALFORMED_JSON, "The body must be a JSON object.").asException();
+    throw ProblemType.MALFORMED_JSON.exception("The body must be a JSON object.");
   }
 
   /** Returns a value as text. Programs also send numbers, and null for what is missing. */

@@ -101,20 +101,18 @@ public final class Json {
     } catch (IOException e) {
       throw new UncheckedIOException("can't happen in memory", e);
     }
-    throw Problem.of(ProblemType.MALFORMED_JSON, "The body must be a JSON object.").asException();
+    throw ProblemType.MALFORMED_JSON.exception("The body must be a JSON object.");
   }
 
   /** Returns a problem with the position of the error, but without any part of the body. */
   public static ProblemException malformed(JacksonException e) {
-    return Problem.of(
-            ProblemType.MALFORMED_JSON,
-            Optional.ofNullable(e.getLocation())
-                .map(
-                    at ->
-                        "Not valid JSON at line %d, column %d."
-                            .formatted(at.getLineNr(), at.getColumnNr()))
-                .orElse("Not valid JSON."))
-        .asException();
+    return ProblemType.MALFORMED_JSON.exception(
+        Optional.ofNullable(e.getLocation())
+            .map(
+                at ->
+                    "Not valid JSON at line %d, column %d."
+                        .formatted(at.getLineNr(), at.getColumnNr()))
+            .orElse("Not valid JSON."));
   }
 
   public static ObjectNode object() {

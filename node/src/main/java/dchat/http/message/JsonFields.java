@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The fields of a JSON body, parsed strictly. Error messages never quote a value. */
@@ -22,20 +23,11 @@ public final class JsonFields {
   }
 
   private static JsonFields of(ObjectNode object, String... known) {
-    object
-        .fieldNames()
-        .forEachRemaining(
-            name -> {
-              if (!List.of(known).contains(name)) {
-                throw Problem.ofField(
-                        ProblemType.UNKNOWN_FIELD,
-                        name.length() <= 64 ? name : name.substring(0, 64),
-                        known.length == 0
-                            ? "This request has no fields."
-                            : "Fields are " + String.join(", ", known) + ".")
-                    .asException();
-              }
-            });
+    for (Map.Entry<String, JsonNode> field : object.properties()) {
+      if (!List.of(known).contains(field.getKey())) {
+        throw unknown(field.getKey(), List.of(known));
+      }
+    }
     return new JsonFields(object);
   }
 
@@ -56,10 +48,10 @@ public final class JsonFields {
 
   /** An optional string. */
   public Optional<String> optional(String field) {
-    JsonNode value = object.path(field);
-    if (value.isMissingNode() || value.isNull()) {
+    if (!has(field)) {
       return Optional.empty();
     }
+    JsonNode value = object.path(field);
     if (!value.isTextual()) {
       throw wrongType(field, "a string");
     }
@@ -71,9 +63,22 @@ public final class JsonFields {
     return Valid.name(field, Valid.notBlank(field, required(field)));
   }
 
+  public Optional<String> optionalName(String field) {
+    return optional(field).map(value -> Valid.name(field, value));
+  }
+
   /** A text of at most {@code maxLength} Unicode characters. */
   public String text(String field, int maxLength) {
     return Valid.text(field, Valid.notBlank(field, required(field)), maxLength);
+  }
+
+  /** The same, but it may be blank, and is empty if it is missing. */
+  public String optionalText(String field, int maxLength) {
+    return Valid.text(field, optional(field).orElse(""), maxLength);
+  }
+
+  public String requiredId(String field) {
+    return Valid.id(field, required(field));
   }
 
   /** An optional id of a message. */
@@ -83,10 +88,10 @@ public final class JsonFields {
 
   /** An optional list of ids. */
   public List<String> ids(String field, int max) {
-    JsonNode values = object.path(field);
-    if (values.isMissingNode() || values.isNull()) {
+    if (!has(field)) {
       return List.of();
     }
+    JsonNode values = object.path(field);
     List<String> ids = new ArrayList<>();
     for (JsonNode value : values) {
       if (value.isTextual()) {
@@ -105,10 +110,10 @@ public final class JsonFields {
    * @param known the fields that each object may contain
    */
   public List<JsonFields> objects(String field, String... known) {
-    JsonNode values = object.path(field);
-    if (values.isMissingNode() || values.isNull()) {
+    if (!has(field)) {
       return List.of();
     }
+    JsonNode values = object.path(field);
     List<JsonFields> objects = new ArrayList<>();
     for (JsonNode value : values) {
       if (value instanceof ObjectNode each) {
@@ -122,10 +127,10 @@ public final class JsonFields {
   }
 
   public boolean flag(String field) {
-    JsonNode value = object.path(field);
-    if (value.isMissingNode() || value.isNull()) {
+    if (!has(field)) {
       return false;
     }
+    JsonNode value = object.path(field);
     if (!value.isBoolean()) {
       throw wrongType(field, "true or false");
     }
@@ -141,10 +146,10 @@ public final class JsonFields {
 
   /** A whole number that isn't negative. */
   public long number(String field) {
-    JsonNode value = object.path(field);
-    if (value.isMissingNode() || value.isNull()) {
+    if (!has(field)) {
       throw missing(field);
     }
+    JsonNode value = object.path(field);
     // Some languages write 17.0 for a whole number that was the result of a division.
     if (!value.isNumber()
         || !value.canConvertToExactIntegral()
@@ -155,12 +160,19 @@ public final class JsonFields {
     return value.asLong();
   }
 
-  public static ProblemException missing(String field) {
-    return Problem.ofField(ProblemType.MISSING_FIELD, field, field + " is missing.").asException();
+  public static ProblemException unknown(String field, List<String> known) {
+    return ProblemType.UNKNOWN_FIELD.exception(
+        field.length() <= 64 ? field : field.substring(0, 64),
+        known.isEmpty()
+            ? "This request has no fields."
+            : "Fields are " + String.join(", ", known) + ".");
   }
 
-  private static ProblemException wrongType(String field, String wanted) {
-    return Problem.ofField(ProblemType.WRONG_FIELD_TYPE, field, field + " must be " + wanted + ".")
-        .asException();
+  public static ProblemException missing(String field) {
+    return ProblemType.MISSING_FIELD.exception(field, field + " is missing.");
+  }
+
+  public static ProblemException wrongType(String field, String wanted) {
+    return ProblemType.WRONG_FIELD_TYPE.exception(field, field + " must be " + wanted + ".");
   }
 }

@@ -91,6 +91,16 @@ public enum ProblemType {
     this.title = title;
   }
 
+  /** Returns the exception that ends a request with this problem. */
+  public ProblemException exception(String detail) {
+    return Problem.of(this, detail).asException();
+  }
+
+  /** The same for a problem with one field or parameter. */
+  public ProblemException exception(String field, String detail) {
+    return Problem.ofField(this, field, detail).asException();
+  }
+
   public int status() {
     return status;
   }

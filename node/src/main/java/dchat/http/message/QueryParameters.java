@@ -25,7 +25,7 @@ public final class QueryParameters {
     try {
       values = request.getUri().query().toMultiMap();
     } catch (IllegalUriException e) {
-      throw Problem.of(ProblemType.BAD_REQUEST, "The query can't be read.").asException();
+      throw ProblemType.BAD_REQUEST.exception("The query can't be read.");
     }
     values.forEach(
         (name, given) -> {
@@ -70,10 +70,7 @@ public final class QueryParameters {
   }
 
   public static ProblemException invalid(String name, String detail) {
-    return Problem.ofField(
-            ProblemType.INVALID_PARAMETER,
-            name.length() <= 64 ? name : name.substring(0, 64),
-            detail)
-        .asException();
+    return ProblemType.INVALID_PARAMETER.exception(
+        name.length() <= 64 ? name : name.substring(0, 64), detail);
   }
 }

@@ -95,9 +95,8 @@ public final class RequestBody {
   }
 
   private static ProblemException tooLarge(int maxBytes) {
-    return Problem.of(
-            ProblemType.BODY_TOO_LARGE, "The body may have at most " + maxBytes + " bytes.")
-        .asException();
+    return ProblemType.BODY_TOO_LARGE.exception(
+        "The body may have at most " + maxBytes + " bytes.");
   }
 
   private RuntimeException problem(Throwable failure, int maxBytes) {
@@ -106,11 +105,9 @@ public final class RequestBody {
       case ProblemException problem -> problem;
       case StreamLimitReachedException e -> tooLarge(maxBytes);
       case TimeoutException e ->
-          Problem.of(
-                  ProblemType.REQUEST_TIMEOUT,
-                  "The body took more than " + timeout.toMillis() + " ms.")
-              .asException();
-      default -> Problem.of(ProblemType.BAD_REQUEST, "The body can't be read.").asException();
+          ProblemType.REQUEST_TIMEOUT.exception(
+              "The body took more than " + timeout.toMillis() + " ms.");
+      default -> ProblemType.BAD_REQUEST.exception("The body can't be read.");
     };
   }
 }

@@ -25,11 +25,8 @@ public final class Valid {
   /** The name of a user or room. */
   public static String name(String field, String value) {
     if (!ChatSyntax.isName(value)) {
-      throw Problem.ofField(
-              ProblemType.INVALID_NAME,
-              field,
-              field + " must be 1 to 32 characters of A-Z a-z 0-9 _ . -.")
-          .asException();
+      throw ProblemType.INVALID_NAME.exception(
+          field, field + " must be 1 to 32 characters of A-Z a-z 0-9 _ . -.");
     }
     return value;
   }
@@ -49,11 +46,8 @@ public final class Valid {
     String name =
         Normalizer.normalize(value, Normalizer.Form.NFC).replaceAll("\\p{Zs}+", " ").strip();
     if (INVISIBLE.matcher(name).find()) {
-      throw Problem.ofField(
-              ProblemType.FORBIDDEN_CHARACTER,
-              field,
-              "A name must not have line breaks or invisible characters.")
-          .asException();
+      throw ProblemType.FORBIDDEN_CHARACTER.exception(
+          field, "A name must not have line breaks or invisible characters.");
     }
     boolean isMarked =
         Normalizer.normalize(name, Normalizer.Form.NFKC)
@@ -62,12 +56,10 @@ public final class Valid {
     if (isMarked
         || !ChatSyntax.canBeDisplayName(name)
         || name.chars().noneMatch(Character::isLetterOrDigit)) {
-      throw Problem.ofField(
-              ProblemType.INVALID_NAME,
-              field,
-              "A name has 1 to %d characters, at least one letter, and no @ or ~."
-                  .formatted(ChatSyntax.MAX_DISPLAY_NAME_CHARACTERS))
-          .asException();
+      throw ProblemType.INVALID_NAME.exception(
+          field,
+          "A name has 1 to %d characters, at least one letter, and no @ or ~."
+              .formatted(ChatSyntax.MAX_DISPLAY_NAME_CHARACTERS));
     }
     if (ChatSyntax.isReservedForAccounts(name)) {
       throw reserved(field, name);
@@ -89,9 +81,8 @@ public final class Valid {
   }
 
   private static RuntimeException reserved(String field, String value) {
-    return Problem.ofField(
-            ProblemType.RESERVED_NAME, field, "The name " + value + " is reserved. Choose another.")
-        .asException();
+    return ProblemType.RESERVED_NAME.exception(
+        field, "The name " + value + " is reserved. Choose another.");
   }
 
   /**
@@ -105,16 +96,16 @@ public final class Valid {
     try {
       subnet = Subnet.ofPerson(range);
     } catch (IllegalArgumentException e) {
-      throw invalidAddress(field, e.getMessage() + ".");
+      throw ProblemType.INVALID_ADDRESS.exception(field, e.getMessage() + ".");
     }
     if (subnet.isWiderThan(WIDEST_BAN, WIDEST_BAN_IN_IPV6)) {
-      throw invalidAddress(
+      throw ProblemType.INVALID_ADDRESS.exception(
           field,
           "%s is too wide: at most a /%d (IPv6: /%d) can be banned at once."
               .formatted(range, WIDEST_BAN, WIDEST_BAN_IN_IPV6));
     }
     if (own.filter(subnet::contains).isPresent()) {
-      throw invalidAddress(
+      throw ProblemType.INVALID_ADDRESS.exception(
           field,
           "%s contains your own address, %s. Ban a smaller range, or the person."
               .formatted(range, own.get().getHostAddress()));
@@ -122,16 +113,11 @@ public final class Valid {
     return range;
   }
 
-  private static RuntimeException invalidAddress(String field, String detail) {
-    return Problem.ofField(ProblemType.INVALID_ADDRESS, field, detail).asException();
-  }
-
   /** The id that a client has chosen for a command or message. */
   public static String id(String field, String value) {
     if (!ChatSyntax.isId(value)) {
-      throw Problem.ofField(
-              ProblemType.INVALID_ID, field, field + " must be 1 to 64 visible ASCII characters.")
-          .asException();
+      throw ProblemType.INVALID_ID.exception(
+          field, field + " must be 1 to 64 visible ASCII characters.");
     }
     return value;
   }
@@ -145,21 +131,17 @@ public final class Valid {
     String value = given.replace("\r\n", "\n");
     int length = value.codePointCount(0, value.length());
     if (length > maxLength) {
-      throw Problem.ofField(
-              ProblemType.TEXT_TOO_LONG,
-              field,
-              "%s has %d characters; at most %d are allowed.".formatted(field, length, maxLength))
-          .asException();
+      throw ProblemType.TEXT_TOO_LONG.exception(
+          field,
+          "%s has %d characters; at most %d are allowed.".formatted(field, length, maxLength));
     }
     OptionalInt forbidden = ChatSyntax.forbiddenCharacter(value);
     if (forbidden.isPresent()) {
-      throw Problem.ofField(
-              ProblemType.FORBIDDEN_CHARACTER,
-              field,
-              "%s contains the character U+%04X; newline and tab are the only control characters"
-                      .formatted(field, forbidden.getAsInt())
-                  + " allowed.")
-          .asException();
+      throw ProblemType.FORBIDDEN_CHARACTER.exception(
+          field,
+          "%s contains the character U+%04X; newline and tab are the only control characters"
+                  .formatted(field, forbidden.getAsInt())
+              + " allowed.");
     }
     return value;
   }
@@ -173,8 +155,7 @@ public final class Valid {
     if (!ChatSyntax.canBeEmoji(full)
         || !full.matches("\\X")
         || full.codePoints().noneMatch(Valid::makesEmoji)) {
-      throw Problem.ofField(ProblemType.NOT_AN_EMOJI, field, field + " must be one emoji.")
-          .asException();
+      throw ProblemType.NOT_AN_EMOJI.exception(field, field + " must be one emoji.");
     }
     return full;
   }
@@ -186,9 +167,9 @@ public final class Valid {
         || character == KEY;
   }
 
-  static String notBlank(String field, String value) {
+  public static String notBlank(String field, String value) {
     if (value.isBlank()) {
-      throw Problem.ofField(ProblemType.BLANK_FIELD, field, field + " is blank.").asException();
+      throw ProblemType.BLANK_FIELD.exception(field, field + " is blank.");
     }
     return value;
   }
