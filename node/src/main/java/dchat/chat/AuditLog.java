@@ -1,6 +1,6 @@
 package dchat.chat;
 
-import java.sql.Connection;
+import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -13,8 +13,8 @@ final class AuditLog {
   private final Statements sql;
   private final Consumer<Event> events;
 
-  AuditLog(Connection connection, Consumer<Event> events) {
-    sql = new Statements(connection);
+  AuditLog(Statements sql, Consumer<Event> events) {
+    this.sql = sql;
     this.events = events;
   }
 

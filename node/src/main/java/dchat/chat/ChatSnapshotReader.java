@@ -1,6 +1,7 @@
 package dchat.chat;
 
 import dchat.raft.StateMachine;
+import dchat.storage.Statements;
 import java.io.ByteArrayOutputStream;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -46,19 +47,16 @@ final class ChatSnapshotReader implements StateMachine.SnapshotReader {
    */
   private void keepFiles() throws SQLException {
     if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
-      try (Statement statement = connection.createStatement()) {
-        statement.execute("LOCK TABLE chat_file_part IN ACCESS SHARE MODE");
-      }
+      new Statements(connection).execute("LOCK TABLE chat_file_part IN ACCESS SHARE MODE");
     }
   }
 
   private StateMachine.Position readPosition() throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet row =
-            statement.executeQuery("SELECT log_index, term, applied_at FROM chat_applied")) {
-      row.next();
-      return new StateMachine.Position(row.getLong(1), row.getLong(2), row.getLong(3));
-    }
+    return new Statements(connection)
+        .first(
+            "SELECT log_index, term, applied_at FROM chat_applied",
+            row -> new StateMachine.Position(row.getLong(1), row.getLong(2), row.getLong(3)))
+        .orElseThrow(() -> new SQLException("chat_applied is empty"));
   }
 
   @Override

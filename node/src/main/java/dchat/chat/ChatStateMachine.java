@@ -170,7 +170,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
     for (LogEntry entry : entries) {
       var now = new Moment(entry.index(), entry.timestampMillis());
       if (LogTime.wentBack(atMillis, now.atMillis()) && batch.followsPresentRules()) {
-        if (new LogTime(open.connection()).followsBack(atMillis, now.atMillis())) {
+        if (new LogTime(open.sql()).followsBack(atMillis, now.atMillis())) {
           rules.timeWentBack(now);
         } else {
           now = new Moment(entry.index(), atMillis);

@@ -1,6 +1,7 @@
 package dchat.chat;
 
 import dchat.chat.command.SessionRef;
+import dchat.storage.Statements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -27,6 +28,7 @@ final class ChatTables implements AutoCloseable {
   }
 
   private final Connection connection;
+  private final Statements sql;
   private final SqlDialect dialect;
   private final PreparedStatement begin;
   private final PreparedStatement commit;
@@ -34,15 +36,13 @@ final class ChatTables implements AutoCloseable {
   private final PreparedStatement selectAccepted;
   private final BulkInsert events;
   private final BulkInsert marks;
-  private final PreparedStatement insertRoom;
-  private final PreparedStatement deleteRoom;
-  private final PreparedStatement updateRoomTime;
   private final PreparedStatement updateApplied;
   private boolean repetitionsExpected;
   private boolean inTransaction;
 
   private ChatTables(Connection connection) throws SQLException {
     this.connection = connection;
+    sql = new Statements(connection);
     dialect = SqlDialect.of(connection);
     begin = connection.prepareStatement(dialect.begin());
     commit = connection.prepareStatement("COMMIT");
@@ -55,12 +55,6 @@ final class ChatTables implements AutoCloseable {
         new BulkInsert(
             connection, "chat_event (log_index, type, id, author, room, text, at, account)", 8, "");
     marks = new BulkInsert(connection, "chat_mark (name, target, log_index)", 3, "");
-    insertRoom =
-        connection.prepareStatement(
-            "INSERT INTO chat_room (name, created_index, created_at) VALUES (?, ?, ?)");
-    deleteRoom = connection.prepareStatement("DELETE FROM chat_room WHERE name = ?");
-    updateRoomTime =
-        connection.prepareStatement("UPDATE chat_room SET created_at = ? WHERE name = ?");
     updateApplied =
         connection.prepareStatement(
             "UPDATE chat_applied SET log_index = ?, term = ?, applied_at = ?");
@@ -78,23 +72,19 @@ final class ChatTables implements AutoCloseable {
 
   /** Reads the part of the state that is kept in memory. Call it between transactions. */
   ChatView loadView() throws SQLException {
-    try (var statement = connection.createStatement();
-        ResultSet applied = statement.executeQuery(dialect.selectApplied())) {
-      if (!applied.next()) {
-        throw new SQLException(
-            "chat_applied is empty: this isn't a chat database, or it is damaged");
-      }
-      long index = applied.getLong(1);
-      long term = applied.getLong(2);
-      return new ChatView(index, term, rooms().load(), moderation().load());
-    }
+    return sql.first(
+            dialect.selectApplied(),
+            row ->
+                new ChatView(row.getLong(1), row.getLong(2), rooms().load(), moderation().load()))
+        .orElseThrow(
+            () ->
+                new SQLException(
+                    "chat_applied is empty: this isn't a chat database, or it is damaged"));
   }
 
   /** Returns the time of the last applied entry. */
   long appliedAtMillis() throws SQLException {
-    return new Statements(connection)
-        .first("SELECT applied_at FROM chat_applied", row -> row.getLong(1))
-        .orElseThrow();
+    return sql.first("SELECT applied_at FROM chat_applied", row -> row.getLong(1)).orElseThrow();
   }
 
   /** The record of an accepted command. */
@@ -148,24 +138,6 @@ final class ChatTables implements AutoCloseable {
     marks.add(name, message, message);
   }
 
-  void insert(Room room) throws SQLException {
-    insertRoom.setString(1, room.name());
-    insertRoom.setLong(2, room.createdIndex());
-    insertRoom.setLong(3, room.createdAtMillis());
-    insertRoom.executeUpdate();
-  }
-
-  void deleteRoom(String name) throws SQLException {
-    deleteRoom.setString(1, name);
-    deleteRoom.executeUpdate();
-  }
-
-  void setRoomTime(Room room) throws SQLException {
-    updateRoomTime.setLong(1, room.createdAtMillis());
-    updateRoomTime.setString(2, room.name());
-    updateRoomTime.executeUpdate();
-  }
-
   void setApplied(long index, long term, long atMillis) throws SQLException {
     updateApplied.setLong(1, index);
     updateApplied.setLong(2, term);
@@ -175,35 +147,35 @@ final class ChatTables implements AutoCloseable {
 
   /** The tables of accounts. */
   AccountTables accounts() {
-    return new AccountTables(connection);
+    return new AccountTables(sql);
   }
 
   /** The tables of direct messages and read markers. */
   MessageTables conversations() {
-    return new MessageTables(connection);
+    return new MessageTables(sql);
   }
 
   /** The tables of files. */
   FileTables files() {
-    return new FileTables(connection);
+    return new FileTables(sql);
   }
 
   /** The tables of rooms. */
   RoomTables rooms() {
-    return new RoomTables(connection);
+    return new RoomTables(sql);
   }
 
   HookTables hooks() {
-    return new HookTables(connection);
+    return new HookTables(sql);
   }
 
   /** The tables of policy, roles, restrictions and codes. */
   ModerationTables moderation() {
-    return new ModerationTables(connection);
+    return new ModerationTables(sql);
   }
 
-  Connection connection() {
-    return connection;
+  Statements sql() {
+    return sql;
   }
 
   /** For receiving and installing snapshots, between transactions. */
@@ -239,9 +211,7 @@ final class ChatTables implements AutoCloseable {
   }
 
   private void rollback() throws SQLException {
-    try (var statement = connection.createStatement()) {
-      statement.execute("ROLLBACK");
-    }
+    sql.execute("ROLLBACK");
     inTransaction = false;
   }
 

@@ -51,8 +51,8 @@ final class CommandBatch {
     this.accounts = accounts;
     permissions =
         new Permissions(accounts, () -> rooms, view.moderation(), this::followsPresentRules);
-    audit = new AuditLog(tables.connection(), events::add);
-    retention = new Retention(tables.connection(), this::followsPresentRules);
+    audit = new AuditLog(tables.sql(), events::add);
+    retention = new Retention(tables.sql(), this::followsPresentRules);
     try {
       sha256 = MessageDigest.getInstance("SHA-256");
     } catch (NoSuchAlgorithmException e) {

@@ -44,10 +44,10 @@ final class ErasureRules {
     this.accountRules = accountRules;
     this.policyRules = policyRules;
     this.rooms = rooms;
-    tables = new ErasureTables(batch.tables().connection(), batch::followsPresentRules);
+    tables = new ErasureTables(batch.tables().sql(), batch::followsPresentRules);
     files = batch.tables().files();
     roomTables = batch.tables().rooms();
-    time = new LogTime(batch.tables().connection());
+    time = new LogTime(batch.tables().sql());
   }
 
   ChatResult erase(Actor actor, EraseAccount command, Moment now) throws SQLException {

@@ -1,7 +1,7 @@
 package dchat.chat;
 
 import dchat.chat.command.Conversation;
-import java.sql.Connection;
+import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -11,8 +11,12 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 
-/** Erases rows permanently, a limited number at a time, in the transaction of its connection. */
-final class ErasureTables {
+/**
+ * Erases rows permanently, a limited number at a time, in the transaction of its connection.
+ *
+ * @param followsPresentRules see {@link CommandBatch#followsPresentRules}
+ */
+record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
   /** The number of log entries that one transaction searches, or messages that it erases. */
   private static final int STEP = 5_000;
 
@@ -20,17 +24,6 @@ final class ErasureTables {
 
   /** The number of events that one transaction erases, so that others hardly wait. */
   static final int PART = 100;
-
-  private final Statements sql;
-  private final BooleanSupplier followsPresentRules;
-
-  /**
-   * @param followsPresentRules see {@link CommandBatch#followsPresentRules}
-   */
-  ErasureTables(Connection connection, BooleanSupplier followsPresentRules) {
-    sql = new Statements(connection);
-    this.followsPresentRules = followsPresentRules;
-  }
 
   /** Erases what is stored about a person besides messages. */
   void erase(long account) throws SQLException {

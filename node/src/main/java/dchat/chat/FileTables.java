@@ -1,14 +1,14 @@
 package dchat.chat;
 
 import dchat.chat.command.SharedFile;
-import java.sql.Connection;
+import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Writes files, in the transaction of its connection. */
-final class FileTables {
+record FileTables(Statements sql) {
   /** A file without a message, and one whose message is gone. */
   private static final long NONE = 0;
 
@@ -19,12 +19,6 @@ final class FileTables {
 
   /** The number of parts that one transaction erases, so that others hardly wait. */
   private static final int PARTS_AT_A_TIME = 32;
-
-  private final Statements sql;
-
-  FileTables(Connection connection) {
-    sql = new Statements(connection);
-  }
 
   /**
    * A file in the tables.

@@ -1,7 +1,7 @@
 package dchat.chat;
 
 import dchat.chat.command.ModerationCommand.PostByHook.Delivery;
-import java.sql.Connection;
+import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -11,15 +11,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Writes webhooks and what they have posted lately, in the transaction of its connection. */
-final class HookTables {
+record HookTables(Statements sql) {
   /** A sender that got no answer repeats a message within this time. */
   private static final long REPEATED_WITHIN_MILLIS = 5 * 60_000;
-
-  private final Statements sql;
-
-  HookTables(Connection connection) {
-    sql = new Statements(connection);
-  }
 
   Map<String, Hook> load() throws SQLException {
     Map<String, Hook.Target> targets = loadTargets();

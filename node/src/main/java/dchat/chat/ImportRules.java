@@ -40,7 +40,7 @@ final class ImportRules {
     this.rooms = rooms;
     tables = batch.tables();
     messages = tables.conversations();
-    imports = new ImportTables(tables.connection());
+    imports = new ImportTables(tables.sql());
   }
 
   ChatResult begin(Actor actor, ImportRoom command, Moment now) throws SQLException {

@@ -1,15 +1,10 @@
 package dchat.chat;
 
-import java.sql.Connection;
+import dchat.storage.Statements;
 import java.sql.SQLException;
 
 /** Changes imported messages, in the transaction of its connection. */
-final class ImportTables {
-  private final Statements sql;
-
-  ImportTables(Connection connection) {
-    sql = new Statements(connection);
-  }
+record ImportTables(Statements sql) {
 
   boolean hasMessages(String room) throws SQLException {
     return sql.exists("SELECT 1 FROM chat_event WHERE room = ? AND type = 'chat' LIMIT 1", room);

@@ -1,6 +1,6 @@
 package dchat.chat;
 
-import java.sql.Connection;
+import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
@@ -14,19 +14,13 @@ import org.slf4j.LoggerFactory;
  * for a while and then return. Nothing may be erased because of that, and a mute of one minute must
  * not last for months.
  */
-final class LogTime {
+record LogTime(Statements sql) {
   private static final Logger LOG = LoggerFactory.getLogger(LogTime.class);
   private static final long MINUTE_MILLIS = 60_000;
   private static final long CONFIRMED_AFTER_MILLIS = 60 * MINUTE_MILLIS;
 
   /** The longest that a code for a lost password is valid. */
   private static final long DAY_MILLIS = 24 * 60 * MINUTE_MILLIS;
-
-  private final Statements sql;
-
-  LogTime(Connection connection) {
-    sql = new Statements(connection);
-  }
 
   /** Returns whether the log's time jumped back between two entries. */
   static boolean wentBack(long fromMillis, long toMillis) {

@@ -1,35 +1,26 @@
 package dchat.chat;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
+import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * Writes direct messages, changes of messages and read markers, in the transaction of its
  * connection.
  */
-final class MessageTables {
-  private final Connection connection;
-
-  MessageTables(Connection connection) {
-    this.connection = connection;
-  }
+record MessageTables(Statements sql) {
 
   /**
    * A message, public or between two people.
    *
-   * @param account the author's; empty for a guest's message
+   * @param account the author's; 0 for a guest's message
    * @param text empty if it was deleted
    */
-  record Message(
-      long index, String id, String author, OptionalLong account, Optional<String> text) {
+  record Message(long index, String id, String author, long account, Optional<String> text) {
 
     boolean isOf(Account other) {
-      return account.isPresent() && account.getAsLong() == other.id();
+      return account == other.id();
     }
 
     MessageDetails.Quote quoted() {
@@ -57,57 +48,53 @@ final class MessageTables {
         Math.max(one, other));
   }
 
-  private Optional<Message> message(String sql, Object... values) throws SQLException {
-    try (PreparedStatement select = prepared(sql, values);
-        ResultSet row = select.executeQuery()) {
-      if (!row.next()) {
-        return Optional.empty();
-      }
-      long account = row.getLong(4);
-      return Optional.of(
-          new Message(
-              row.getLong(1),
-              row.getString(2),
-              row.getString(3),
-              row.wasNull() ? OptionalLong.empty() : OptionalLong.of(account),
-              Optional.ofNullable(row.getString(5))));
-    }
+  private Optional<Message> message(String query, Object... values) throws SQLException {
+    return sql.first(
+        query,
+        row ->
+            new Message(
+                row.getLong(1),
+                row.getString(2),
+                row.getString(3),
+                row.getLong(4),
+                Optional.ofNullable(row.getString(5))),
+        values);
   }
 
   /** Deletes the text of a public message, including earlier versions. */
   void deleteText(long message) throws SQLException {
-    update("UPDATE chat_event SET text = NULL WHERE log_index = ?", message);
+    sql.update("UPDATE chat_event SET text = NULL WHERE log_index = ?", message);
     forgetChanges(message);
   }
 
   private void forgetChanges(long message) throws SQLException {
-    update("DELETE FROM chat_edit WHERE message = ?", message);
-    update("DELETE FROM chat_reaction WHERE message = ?", message);
-    FileTables.eraseOf(new Statements(connection), "?", message);
-    update("DELETE FROM chat_mark WHERE target = ?", message);
+    sql.update("DELETE FROM chat_edit WHERE message = ?", message);
+    sql.update("DELETE FROM chat_reaction WHERE message = ?", message);
+    FileTables.eraseOf(sql, "?", message);
+    sql.update("DELETE FROM chat_mark WHERE target = ?", message);
   }
 
   /** Deletes a direct message. Only the event of its deletion remains. */
   void deleteDirect(long message) throws SQLException {
-    update("DELETE FROM chat_dm WHERE log_index = ?", message);
-    update(
+    sql.update("DELETE FROM chat_dm WHERE log_index = ?", message);
+    sql.update(
         "DELETE FROM chat_dm WHERE type <> 'dm'"
             + " AND log_index IN (SELECT log_index FROM chat_reference WHERE message = ?)",
         message);
-    update("DELETE FROM chat_reference WHERE message = ?", message);
+    sql.update("DELETE FROM chat_reference WHERE message = ?", message);
     forgetChanges(message);
   }
 
   /** Replaces the text of a message and keeps the old one. */
   void edit(Message message, String text, long index, long atMillis) throws SQLException {
-    update(
+    sql.update(
         "INSERT INTO chat_edit (message, log_index, replaced, at) VALUES (?, ?, ?, ?)",
         message.index(),
         index,
         message.text().orElseThrow(),
         atMillis);
     for (String table : List.of("chat_event", "chat_dm")) {
-      update("UPDATE " + table + " SET text = ? WHERE log_index = ?", text, message.index());
+      sql.update("UPDATE " + table + " SET text = ? WHERE log_index = ?", text, message.index());
     }
   }
 
@@ -115,7 +102,7 @@ final class MessageTables {
    * @return false if the reaction already exists
    */
   boolean addReaction(long message, String emoji, long account, long index) throws SQLException {
-    return update(
+    return sql.update(
             "INSERT INTO chat_reaction (message, emoji, account, log_index) VALUES (?, ?, ?, ?)"
                 + " ON CONFLICT (message, emoji, account) DO NOTHING",
             message,
@@ -129,7 +116,7 @@ final class MessageTables {
    * @return false if there is no such reaction
    */
   boolean deleteReaction(long message, String emoji, long account) throws SQLException {
-    return update(
+    return sql.update(
             "DELETE FROM chat_reaction WHERE message = ? AND emoji = ? AND account = ?",
             message,
             emoji,
@@ -139,15 +126,12 @@ final class MessageTables {
 
   /** Returns how many different emoji a message has, not counting this one. */
   int countOtherEmoji(long message, String emoji) throws SQLException {
-    try (PreparedStatement select =
-            prepared(
-                "SELECT count(DISTINCT emoji) FROM chat_reaction WHERE message = ? AND emoji <> ?",
-                message,
-                emoji);
-        ResultSet row = select.executeQuery()) {
-      row.next();
-      return row.getInt(1);
-    }
+    return sql.first(
+            "SELECT count(DISTINCT emoji) FROM chat_reaction WHERE message = ? AND emoji <> ?",
+            row -> row.getInt(1),
+            message,
+            emoji)
+        .orElseThrow();
   }
 
   /**
@@ -158,34 +142,31 @@ final class MessageTables {
    */
   boolean mark(long target, String name, boolean added, long index) throws SQLException {
     return added
-        ? update(
+        ? sql.update(
                 "INSERT INTO chat_mark (name, target, log_index) VALUES (?, ?, ?)"
                     + " ON CONFLICT (name, target) DO NOTHING",
                 name,
                 target,
                 index)
             == 1
-        : update("DELETE FROM chat_mark WHERE name = ? AND target = ?", name, target) == 1;
+        : sql.update("DELETE FROM chat_mark WHERE name = ? AND target = ?", name, target) == 1;
   }
 
   boolean isMarked(long target, String name) throws SQLException {
-    try (PreparedStatement select =
-            prepared("SELECT 1 FROM chat_mark WHERE name = ? AND target = ?", name, target);
-        ResultSet row = select.executeQuery()) {
-      return row.next();
-    }
+    return sql.exists("SELECT 1 FROM chat_mark WHERE name = ? AND target = ?", name, target);
   }
 
   /** Records which message an event answers, edits or reacts to. */
   void refer(long index, Message message) throws SQLException {
-    update("INSERT INTO chat_reference (log_index, message) VALUES (?, ?)", index, message.index());
+    sql.update(
+        "INSERT INTO chat_reference (log_index, message) VALUES (?, ?)", index, message.index());
   }
 
   void insert(PersonalEvent.Direct event) throws SQLException {
     PersonalEvent.Parties parties = event.parties();
     long low = Math.min(parties.from(), parties.to());
     long high = Math.max(parties.from(), parties.to());
-    update(
+    sql.update(
         "INSERT INTO chat_dm (log_index, type, id, sender, recipient, low, high, text, at)"
             + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
         event.index(),
@@ -198,7 +179,7 @@ final class MessageTables {
         // The text after an edit is in the message itself.
         event.type() == PersonalEvent.Direct.Type.EDIT ? "" : event.text().orElseThrow(),
         event.atMillis());
-    update(
+    sql.update(
         "INSERT INTO chat_dm_pair (low, high, last_index) VALUES (?, ?, ?)"
             + " ON CONFLICT (low, high) DO UPDATE SET last_index = excluded.last_index",
         low,
@@ -210,7 +191,7 @@ final class MessageTables {
    * @return false if the marker is already at that index or later
    */
   boolean moveMarker(PersonalEvent.MarkerMoved moved) throws SQLException {
-    return update(
+    return sql.update(
             "INSERT INTO chat_read_marker (account, conversation, marker, changed_index)"
                 + " VALUES (?, ?, ?, ?)"
                 + " ON CONFLICT (account, conversation) DO UPDATE"
@@ -224,20 +205,6 @@ final class MessageTables {
   }
 
   void forgetMarkers(long account) throws SQLException {
-    update("DELETE FROM chat_read_marker WHERE account = ?", account);
-  }
-
-  private int update(String sql, Object... values) throws SQLException {
-    try (PreparedStatement statement = prepared(sql, values)) {
-      return statement.executeUpdate();
-    }
-  }
-
-  private PreparedStatement prepared(String sql, Object... values) throws SQLException {
-    PreparedStatement statement = connection.prepareStatement(sql);
-    for (int i = 0; i < values.length; i++) {
-      statement.setObject(i + 1, values[i]);
-    }
-    return statement;
+    sql.update("DELETE FROM chat_read_marker WHERE account = ?", account);
   }
 }

@@ -3,7 +3,7 @@ package dchat.chat;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
-import java.sql.Connection;
+import dchat.storage.Statements;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -12,14 +12,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Writes policy, roles, restrictions and codes, in the transaction of its connection. */
-final class ModerationTables {
-  private final Statements sql;
-  private final HookTables hooks;
-
-  ModerationTables(Connection connection) {
-    sql = new Statements(connection);
-    hooks = new HookTables(connection);
-  }
+record ModerationTables(Statements sql) {
 
   /** Reads the part that is kept in memory. */
   Moderation load() throws SQLException {
@@ -41,7 +34,7 @@ final class ModerationTables {
         policy.isEmpty() ? Optional.empty() : Optional.of(Policy.DEFAULT.with(policy)),
         roles,
         restrictions,
-        hooks.load());
+        new HookTables(sql).load());
   }
 
   private static Restriction restriction(ResultSet row) throws SQLException {

@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -14,7 +15,7 @@ final class PreparedAccess {
   private final Permissions permissions;
 
   PreparedAccess(CommandBatch batch) {
-    sql = new Statements(batch.tables().connection());
+    sql = batch.tables().sql();
     hooks = batch.tables().hooks();
     permissions = batch.permissions();
   }

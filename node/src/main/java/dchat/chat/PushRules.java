@@ -5,19 +5,14 @@ import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.MemberCommand.SetPush;
 import dchat.chat.command.ModerationCommand.FoundPush;
 import dchat.chat.command.ModerationCommand.RecordPush;
-import java.sql.Connection;
+import dchat.storage.Statements;
 import java.sql.SQLException;
 
 /**
  * The rules for devices that get notifications while the chat is closed there. {@link
  * AccountTables} removes a device with its session.
  */
-final class PushRules {
-  private final Statements sql;
-
-  PushRules(Connection connection) {
-    sql = new Statements(connection);
-  }
+record PushRules(Statements sql) {
 
   /** The session has been checked. Another one on the same device no longer gets anything. */
   ChatResult set(SetPush command, Moment now) throws SQLException {

@@ -21,7 +21,7 @@ final class ReportRules {
 
   ReportRules(CommandBatch batch) {
     this.batch = batch;
-    tables = new ReportTables(batch.tables().connection());
+    tables = new ReportTables(batch.tables().sql());
   }
 
   ChatResult report(Actor actor, Report command, Moment now) throws SQLException {

@@ -2,26 +2,19 @@ package dchat.chat;
 
 import dchat.chat.MessageTables.Message;
 import dchat.chat.command.ModerationCommand.Report;
-import java.sql.Connection;
+import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.Optional;
 
 /** Writes reports and the reported messages, in the transaction of its connection. */
-final class ReportTables {
-  private final Statements sql;
-
-  ReportTables(Connection connection) {
-    sql = new Statements(connection);
-  }
+record ReportTables(Statements sql) {
 
   /** Returns whether the person has reported the message already. */
   boolean hasReported(Account reporter, Message message) throws SQLException {
-    return sql.first(
-            "SELECT 1 FROM chat_report WHERE reporter = ? AND message_index = ?",
-            row -> row.getInt(1),
-            reporter.id(),
-            message.index())
-        .isPresent();
+    return sql.exists(
+        "SELECT 1 FROM chat_report WHERE reporter = ? AND message_index = ?",
+        reporter.id(),
+        message.index());
   }
 
   /**
@@ -50,7 +43,7 @@ final class ReportTables {
     sql.update(
         "INSERT INTO chat_reported (report, account, author, text) VALUES (?, ?, ?, ?)",
         report,
-        message.account().orElse(0),
+        message.account(),
         message.author(),
         message.text().orElse(""));
   }

@@ -1,7 +1,7 @@
 package dchat.chat;
 
 import dchat.chat.command.Policy;
-import java.sql.Connection;
+import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -28,8 +28,8 @@ public final class Retention {
   /**
    * @param followsPresentRules see {@link CommandBatch#followsPresentRules}
    */
-  Retention(Connection connection, BooleanSupplier followsPresentRules) {
-    sql = new Statements(connection);
+  Retention(Statements sql, BooleanSupplier followsPresentRules) {
+    this.sql = sql;
     this.followsPresentRules = followsPresentRules;
   }
 

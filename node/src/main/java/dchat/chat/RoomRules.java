@@ -38,7 +38,7 @@ final class RoomRules {
   /** Sets the creation time of {@code general}. Called for the first log entry. */
   void begin(long atMillis) throws SQLException {
     var general = new Room(Room.GENERAL, 0, atMillis);
-    batch.tables().setRoomTime(general);
+    tables.setCreationTime(general);
     batch.change(general);
   }
 
@@ -64,7 +64,7 @@ final class RoomRules {
   }
 
   void create(Room room) throws SQLException {
-    batch.tables().insert(room);
+    tables.insert(room);
     liftRestrictions(room.name());
     batch.change(room);
   }
@@ -125,7 +125,7 @@ final class RoomRules {
           new PersonalEvent.RoomHidden(
               now.index(), room.name(), room.createdIndex() + 1, Set.of()));
     } else {
-      batch.tables().deleteRoom(room.name());
+      tables.deleteForGood(room);
     }
     batch.forget(room);
   }

@@ -1,7 +1,7 @@
 package dchat.chat;
 
 import dchat.chat.command.Conversation;
-import java.sql.Connection;
+import dchat.storage.Statements;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -13,15 +13,9 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** Writes the settings, members and visibility of rooms, in the transaction of its connection. */
-final class RoomTables {
+record RoomTables(Statements sql) {
   /** Distinguishes private rooms from those that were private for a while. */
   private static final String IS_PRIVATE = " for_members = 1 AND last_index = " + Long.MAX_VALUE;
-
-  private final Statements sql;
-
-  RoomTables(Connection connection) {
-    sql = new Statements(connection);
-  }
 
   /** Reads all rooms by name. A room belongs to its creator, unless it was transferred. */
   Map<String, Room> load() throws SQLException {
@@ -455,5 +449,23 @@ final class RoomTables {
 
   void setTopic(Room room) throws SQLException {
     sql.update("UPDATE chat_room SET topic = ? WHERE name = ?", room.topic(), room.name());
+  }
+
+  void insert(Room room) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_room (name, created_index, created_at) VALUES (?, ?, ?)",
+        room.name(),
+        room.createdIndex(),
+        room.createdAtMillis());
+  }
+
+  void setCreationTime(Room room) throws SQLException {
+    sql.update(
+        "UPDATE chat_room SET created_at = ? WHERE name = ?", room.createdAtMillis(), room.name());
+  }
+
+  /** Deletes a room as the version without a policy does: it can't be restored. */
+  void deleteForGood(Room room) throws SQLException {
+    sql.update("DELETE FROM chat_room WHERE name = ?", room.name());
   }
 }

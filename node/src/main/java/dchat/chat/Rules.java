@@ -111,7 +111,7 @@ final class Rules {
     imports = new ImportRules(batch, rooms);
     hooks = new HookRules(batch, posting);
     hookCalls = new HookCallRules(batch, posting);
-    pushes = new PushRules(batch.tables().connection());
+    pushes = new PushRules(batch.tables().sql());
   }
 
   /** Called for the first log entry. */

@@ -1,10 +1,9 @@
 package dchat.chat;
 
+import dchat.storage.Statements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,33 +25,30 @@ final class SnapshotTables {
   private static final Duration LONGEST_INSTALLATION = Duration.ofMinutes(30);
 
   private final Connection connection;
+  private final Statements sql;
   private final SqlDialect dialect;
 
   SnapshotTables(Connection connection, SqlDialect dialect) {
     this.connection = connection;
+    sql = new Statements(connection);
     this.dialect = dialect;
   }
 
   /** Creates empty tables with the same columns, and drops those of an earlier snapshot. */
   void prepare() throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      for (String table : SnapshotRows.TABLES) {
-        statement.execute("DROP TABLE IF EXISTS staged_" + table);
-        if (table.equals(CONTENT_OF_FILES)) {
-          dialect.createLike(connection, table, "staged_" + table);
-        } else {
-          statement.execute(
-              "CREATE TABLE staged_" + table + " AS SELECT * FROM " + table + " LIMIT 0");
-        }
+    for (String table : SnapshotRows.TABLES) {
+      sql.execute("DROP TABLE IF EXISTS staged_" + table);
+      if (table.equals(CONTENT_OF_FILES)) {
+        dialect.createLike(sql, table, "staged_" + table);
+      } else {
+        sql.execute("CREATE TABLE staged_" + table + " AS SELECT * FROM " + table + " LIMIT 0");
       }
     }
   }
 
   void drop() throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      for (String table : SnapshotRows.TABLES) {
-        statement.execute("DROP TABLE IF EXISTS staged_" + table);
-      }
+    for (String table : SnapshotRows.TABLES) {
+      sql.execute("DROP TABLE IF EXISTS staged_" + table);
     }
   }
 
@@ -105,23 +101,19 @@ final class SnapshotTables {
   private void replaceState(byte[] label) throws SQLException {
     durably(
         () -> {
-          try (Statement statement = connection.createStatement();
-              PreparedStatement labelled =
-                  connection.prepareStatement(
-                      "INSERT INTO installed_snapshot (only_row, label) VALUES (1, ?)"
-                          + " ON CONFLICT (only_row) DO UPDATE SET label = excluded.label")) {
-            for (String table : SnapshotRows.TABLES) {
-              if (table.equals(CONTENT_OF_FILES)) {
-                statement.executeUpdate("DROP TABLE " + table);
-                statement.executeUpdate("ALTER TABLE staged_" + table + " RENAME TO " + table);
-              } else {
-                statement.executeUpdate("DELETE FROM " + table);
-                statement.executeUpdate("INSERT INTO " + table + " SELECT * FROM staged_" + table);
-              }
+          for (String table : SnapshotRows.TABLES) {
+            if (table.equals(CONTENT_OF_FILES)) {
+              sql.execute("DROP TABLE " + table);
+              sql.execute("ALTER TABLE staged_" + table + " RENAME TO " + table);
+            } else {
+              sql.execute("DELETE FROM " + table);
+              sql.execute("INSERT INTO " + table + " SELECT * FROM staged_" + table);
             }
-            labelled.setBytes(1, label);
-            labelled.executeUpdate();
           }
+          sql.update(
+              "INSERT INTO installed_snapshot (only_row, label) VALUES (1, ?)"
+                  + " ON CONFLICT (only_row) DO UPDATE SET label = excluded.label",
+              label);
         });
   }
 
@@ -139,28 +131,18 @@ final class SnapshotTables {
     int invitations = count("chat_invitation");
     durably(
         () -> {
-          try (Statement statement = connection.createStatement();
-              PreparedStatement begin =
-                  connection.prepareStatement(
-                      "UPDATE chat_room SET created_at = ? WHERE name = 'general'")) {
-            begin.setLong(1, begunAtMillis);
-            begin.executeUpdate();
-            statement.executeUpdate("DELETE FROM installed_snapshot");
-            for (String table :
-                List.of(
-                    "chat_session",
-                    "chat_invitation",
-                    "chat_reset",
-                    "chat_hook_call",
-                    "chat_push")) {
-              statement.executeUpdate("DELETE FROM " + table);
-            }
-            statement.executeUpdate(
-                "UPDATE chat_account SET session_token = NULL, session_index = NULL,"
-                    + " session_request = NULL, session_made_at = NULL, session_used_at = NULL,"
-                    + " session_idle_ms = NULL, session_total_ms = NULL, ended_token = NULL,"
-                    + " ended_index = NULL, ended_how = NULL");
+          sql.update("UPDATE chat_room SET created_at = ? WHERE name = 'general'", begunAtMillis);
+          sql.execute("DELETE FROM installed_snapshot");
+          for (String table :
+              List.of(
+                  "chat_session", "chat_invitation", "chat_reset", "chat_hook_call", "chat_push")) {
+            sql.execute("DELETE FROM " + table);
           }
+          sql.execute(
+              "UPDATE chat_account SET session_token = NULL, session_index = NULL,"
+                  + " session_request = NULL, session_made_at = NULL, session_used_at = NULL,"
+                  + " session_idle_ms = NULL, session_total_ms = NULL, ended_token = NULL,"
+                  + " ended_index = NULL, ended_how = NULL");
         });
     return invitations;
   }
@@ -172,9 +154,7 @@ final class SnapshotTables {
   }
 
   private int count(String table) throws SQLException {
-    return new Statements(connection)
-        .first("SELECT count(*) FROM " + table, row -> row.getInt(1))
-        .orElseThrow();
+    return sql.first("SELECT count(*) FROM " + table, row -> row.getInt(1)).orElseThrow();
   }
 
   /**
@@ -182,14 +162,11 @@ final class SnapshotTables {
    * includes them.
    */
   void makeDurable() throws SQLException {
-    durably(() -> execute(dialect.writeAnything()));
+    durably(() -> sql.execute(dialect.writeAnything()));
   }
 
   Optional<byte[]> label() throws SQLException {
-    try (Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("SELECT label FROM installed_snapshot")) {
-      return row.next() ? Optional.of(row.getBytes(1)) : Optional.empty();
-    }
+    return sql.first("SELECT label FROM installed_snapshot", row -> row.getBytes(1));
   }
 
   private interface Change {
@@ -197,7 +174,7 @@ final class SnapshotTables {
   }
 
   private void durably(Change change) throws SQLException {
-    execute(dialect.durableFromNow());
+    sql.execute(dialect.durableFromNow());
     try {
       connection.setAutoCommit(false);
       change.make();
@@ -205,13 +182,7 @@ final class SnapshotTables {
     } finally {
       connection.rollback();
       connection.setAutoCommit(true);
-      execute(dialect.durableAtCheckpoints());
-    }
-  }
-
-  private void execute(String sql) throws SQLException {
-    try (Statement statement = connection.createStatement()) {
-      statement.execute(sql);
+      sql.execute(dialect.durableAtCheckpoints());
     }
   }
 }

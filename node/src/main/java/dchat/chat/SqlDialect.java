@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import dchat.storage.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -33,14 +34,12 @@ public enum SqlDialect {
     }
 
     @Override
-    void createLike(Connection connection, String table, String copy) throws SQLException {
-      var statements = new Statements(connection);
-      String sql =
-          statements
-              .first("SELECT sql FROM sqlite_master WHERE name = ?", row -> row.getString(1), table)
+    void createLike(Statements sql, String table, String copy) throws SQLException {
+      String definition =
+          sql.first("SELECT sql FROM sqlite_master WHERE name = ?", row -> row.getString(1), table)
               .orElseThrow(() -> new SQLException("there is no table " + table));
       // After a table was renamed, its name is in quotes.
-      statements.update(sql.replaceFirst("\"?" + table + "\"?", copy));
+      sql.update(definition.replaceFirst("\"?" + table + "\"?", copy));
     }
   },
 
@@ -77,9 +76,8 @@ public enum SqlDialect {
     }
 
     @Override
-    void createLike(Connection connection, String table, String copy) throws SQLException {
-      new Statements(connection)
-          .update("CREATE TABLE " + copy + " (LIKE " + table + " INCLUDING ALL)");
+    void createLike(Statements sql, String table, String copy) throws SQLException {
+      sql.update("CREATE TABLE " + copy + " (LIKE " + table + " INCLUDING ALL)");
     }
   };
 
@@ -113,5 +111,5 @@ public enum SqlDialect {
   abstract String writeAnything();
 
   /** Creates an empty table with the columns and the key of another one. */
-  abstract void createLike(Connection connection, String table, String copy) throws SQLException;
+  abstract void createLike(Statements sql, String table, String copy) throws SQLException;
 }

@@ -1,10 +1,8 @@
 package dchat.node;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
+import dchat.storage.Statements;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
 
@@ -17,18 +15,13 @@ final class DiskId {
 
   /** Returns the id, and creates it at the first start. Durable on return. */
   static String of(DataSource journal) throws SQLException {
-    try (Connection connection = journal.getConnection();
-        Statement statement = connection.createStatement();
-        PreparedStatement insert =
-            connection.prepareStatement("INSERT INTO disk (only_row, id) VALUES (1, ?)")) {
-      try (ResultSet row = statement.executeQuery("SELECT id FROM disk")) {
-        if (row.next()) {
-          return row.getString(1);
-        }
+    try (Statements sql = Statements.open(journal)) {
+      Optional<String> stored = sql.first("SELECT id FROM disk", row -> row.getString(1));
+      if (stored.isPresent()) {
+        return stored.get();
       }
       String id = UUID.randomUUID().toString();
-      insert.setString(1, id);
-      insert.executeUpdate();
+      sql.update("INSERT INTO disk (only_row, id) VALUES (1, ?)", id);
       return id;
     }
   }

@@ -2,11 +2,8 @@ package dchat.node;
 
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
+import dchat.storage.Statements;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,32 +25,27 @@ final class InitialMembers {
    * @return ids by raft address
    */
   Map<String, NodeId> load() throws SQLException {
-    try (Connection connection = journal.getConnection();
-        Statement statement = connection.createStatement();
-        ResultSet row = statement.executeQuery("SELECT raft_address, node_id FROM learned_peer")) {
+    try (Statements sql = Statements.open(journal)) {
       Map<String, NodeId> ids = new HashMap<>();
-      while (row.next()) {
-        ids.put(row.getString(1), new NodeId(row.getString(2)));
-      }
+      sql.list(
+          "SELECT raft_address, node_id FROM learned_peer",
+          row -> ids.put(row.getString(1), new NodeId(row.getString(2))));
       return ids;
     }
   }
 
   /** Replaces all stored members. Durable on return. */
   void save(List<Member> members) throws SQLException {
-    try (Connection connection = journal.getConnection();
-        Statement clear = connection.createStatement();
-        PreparedStatement insert =
-            connection.prepareStatement(
-                "INSERT INTO learned_peer (raft_address, node_id) VALUES (?, ?)")) {
-      connection.setAutoCommit(false);
-      clear.execute("DELETE FROM learned_peer");
+    try (Statements sql = Statements.open(journal)) {
+      sql.begin();
+      sql.update("DELETE FROM learned_peer");
       for (Member member : members) {
-        insert.setString(1, member.raftAddress());
-        insert.setString(2, member.id().value());
-        insert.executeUpdate();
+        sql.update(
+            "INSERT INTO learned_peer (raft_address, node_id) VALUES (?, ?)",
+            member.raftAddress(),
+            member.id().value());
       }
-      connection.commit();
+      sql.commit();
     }
   }
 }

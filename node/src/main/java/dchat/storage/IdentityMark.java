@@ -1,10 +1,6 @@
 package dchat.storage;
 
-import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Optional;
 
 /** Reads and writes the table that contains a database's owner. */
@@ -14,37 +10,27 @@ final class IdentityMark {
   private IdentityMark() {}
 
   /** Returns the owner, or empty if there is none yet. The table must exist. */
-  static Optional<Identity> read(Statement statement) throws SQLException {
-    try (ResultSet row =
-        statement.executeQuery("SELECT node_id, cluster_name FROM node_identity")) {
-      return row.next()
-          ? Optional.of(new Identity(row.getString(1), row.getString(2)))
-          : Optional.empty();
-    }
+  static Optional<Identity> read(Statements sql) throws SQLException {
+    return sql.first(
+        "SELECT node_id, cluster_name FROM node_identity",
+        row -> new Identity(row.getString(1), row.getString(2)));
   }
 
   /** Marks a database that has no owner. Durable when it returns. */
-  static void put(Connection connection, Identity owner) throws SQLException {
-    connection.setAutoCommit(false);
-    try (Statement create = connection.createStatement()) {
-      create.execute(
-          "CREATE TABLE IF NOT EXISTS node_identity"
-              + " (node_id TEXT NOT NULL, cluster_name TEXT NOT NULL)");
-    }
-    try (PreparedStatement take =
-            connection.prepareStatement(
-                "UPDATE node_identity SET node_id = ?, cluster_name = ? WHERE node_id = ''");
-        PreparedStatement insert =
-            connection.prepareStatement(
-                "INSERT INTO node_identity (node_id, cluster_name) SELECT ?, ?"
-                    + " WHERE NOT EXISTS (SELECT 1 FROM node_identity)")) {
-      take.setString(1, owner.nodeId());
-      take.setString(2, owner.clusterName());
-      take.executeUpdate();
-      insert.setString(1, owner.nodeId());
-      insert.setString(2, owner.clusterName());
-      insert.executeUpdate();
-    }
-    connection.commit();
+  static void put(Statements sql, Identity owner) throws SQLException {
+    sql.begin();
+    sql.execute(
+        "CREATE TABLE IF NOT EXISTS node_identity"
+            + " (node_id TEXT NOT NULL, cluster_name TEXT NOT NULL)");
+    sql.update(
+        "UPDATE node_identity SET node_id = ?, cluster_name = ? WHERE node_id = ''",
+        owner.nodeId(),
+        owner.clusterName());
+    sql.update(
+        "INSERT INTO node_identity (node_id, cluster_name) SELECT ?, ?"
+            + " WHERE NOT EXISTS (SELECT 1 FROM node_identity)",
+        owner.nodeId(),
+        owner.clusterName());
+    sql.commit();
   }
 }

@@ -1,8 +1,6 @@
 package dchat.storage;
 
-import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,11 +48,10 @@ public final class PostgresData implements NodeData {
     PostgresData data = new PostgresData(settings);
     List<PostgresDatabase> databases = List.of(data.journal, data.chat, data.search);
     // Holds the lock until the pools have connections.
-    try (Connection first = data.journal.connect();
-        Statement statement = first.createStatement()) {
-      data.refuseStateWithoutJournal(settings, statement);
+    try (Statements sql = data.journal.connect()) {
+      data.refuseStateWithoutJournal(settings, sql);
       for (PostgresDatabase database : databases) {
-        database.refuseOtherThan(owner, statement);
+        database.refuseOtherThan(owner, sql);
       }
       for (PostgresDatabase database : databases) {
         database.prepare(owner);
@@ -73,17 +70,16 @@ public final class PostgresData implements NodeData {
   /** Returns whether the database has never been used by a node. */
   static boolean isNew(PostgresSettings settings) {
     PostgresDatabase journal = new PostgresData(settings).journal;
-    try (Connection connection = journal.connect();
-        Statement statement = connection.createStatement()) {
-      return !journal.exists(statement);
+    try (Statements sql = journal.connect()) {
+      return !journal.exists(sql);
     } catch (SQLException e) {
       throw new StorageException(StorageException.line(e), e);
     }
   }
 
-  private void refuseStateWithoutJournal(PostgresSettings settings, Statement statement)
+  private void refuseStateWithoutJournal(PostgresSettings settings, Statements sql)
       throws SQLException {
-    if (chat.exists(statement) && !journal.exists(statement)) {
+    if (chat.exists(sql) && !journal.exists(sql)) {
       // As in a data folder: this node has lost its term, votes and entries.
       throw new StorageException(
           settings
@@ -114,9 +110,8 @@ public final class PostgresData implements NodeData {
 
   /** Uses a new connection, because a node that can't open connections can't continue either. */
   private Optional<String> write() {
-    try (Connection connection = journal.connect();
-        Statement statement = connection.createStatement()) {
-      statement.executeUpdate("UPDATE node_identity SET node_id = node_id");
+    try (Statements sql = journal.connect()) {
+      sql.update("UPDATE node_identity SET node_id = node_id");
       return Optional.empty();
     } catch (SQLException e) {
       return Optional.of(StorageException.line(e));

@@ -1,10 +1,7 @@
 package dchat.storage;
 
 import com.zaxxer.hikari.HikariDataSource;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -93,29 +90,29 @@ public final class PostgresDatabase implements Database {
   }
 
   /** Opens a connection for writing, outside the pools. */
-  Connection connect() throws SQLException {
-    return new PostgresDriver().connect(writingUrl, server.credentials());
+  Statements connect() throws SQLException {
+    return new Statements(new PostgresDriver().connect(writingUrl, server.credentials()));
   }
 
   /** Returns whether the schema exists, even if another program created it. */
-  boolean exists(Statement statement) throws SQLException {
-    return isTrue(statement, "SELECT to_regnamespace('" + schema + "') IS NOT NULL");
+  boolean exists(Statements sql) throws SQLException {
+    return sql.exists("SELECT 1 FROM pg_namespace WHERE nspname = ?", schema);
   }
 
   /** Checks the owner without changing anything. */
-  void refuseOtherThan(Identity owner, Statement statement) throws SQLException {
+  void refuseOtherThan(Identity owner, Statements sql) throws SQLException {
     // Look in the catalogue, because a schema's contents are visible only with its owner's
     // permission.
     String relations =
-        "SELECT EXISTS (SELECT 1 FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
-            + " WHERE nspname = '%s' AND relname LIKE '%%s')".formatted(schema);
-    if (isTrue(statement, relations.formatted(IdentityMark.TABLE))) {
-      statement.execute("SET search_path = " + schema);
-      Optional<Identity> found = IdentityMark.read(statement);
+        "SELECT 1 FROM pg_class c JOIN pg_namespace n ON n.oid = c.relnamespace"
+            + " WHERE nspname = ? AND relname LIKE ? LIMIT 1";
+    if (sql.exists(relations, schema, IdentityMark.TABLE)) {
+      sql.execute("SET search_path = " + schema);
+      Optional<Identity> found = IdentityMark.read(sql);
       if (found.isPresent() && !found.get().equals(owner)) {
         throw new StorageException(server + " belongs to " + found.get() + ", not to " + owner);
       }
-    } else if (isTrue(statement, relations.formatted("%"))) {
+    } else if (sql.exists(relations, schema, "%")) {
       throw new StorageException(
           "schema %s of %s belongs to another program".formatted(schema, server));
     }
@@ -123,10 +120,9 @@ public final class PostgresDatabase implements Database {
 
   /** Creates missing tables. Marks the owner first, so that no table exists without one. */
   void prepare(Identity owner) throws SQLException {
-    try (Connection connection = connect();
-        Statement statement = connection.createStatement()) {
-      statement.execute("CREATE SCHEMA IF NOT EXISTS " + schema);
-      IdentityMark.put(connection, owner);
+    try (Statements sql = connect()) {
+      sql.execute("CREATE SCHEMA IF NOT EXISTS " + schema);
+      IdentityMark.put(sql, owner);
     }
     schemaVersion =
         Migrations.apply(
@@ -156,11 +152,5 @@ public final class PostgresDatabase implements Database {
     // Don't fail if the server is unavailable now, because it could become unavailable later, too.
     pool.setInitializationFailTimeout(-1);
     return pool;
-  }
-
-  private static boolean isTrue(Statement statement, String query) throws SQLException {
-    try (ResultSet row = statement.executeQuery(query)) {
-      return row.next() && row.getBoolean(1);
-    }
   }
 }

@@ -4,10 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,11 +13,11 @@ import org.sqlite.SQLiteConfig;
 
 /** Reads a node's database without changing it, whether the node runs or not. */
 public final class ReadOnlyDatabase implements AutoCloseable {
-  private final Connection connection;
+  private final Statements sql;
   private final Path file;
 
   private ReadOnlyDatabase(Connection connection, Path file) {
-    this.connection = connection;
+    sql = new Statements(connection);
     this.file = file;
   }
 
@@ -47,10 +45,8 @@ public final class ReadOnlyDatabase implements AutoCloseable {
 
   /** Lets queries read the tables of another database as {@code schema.table}. */
   public void attach(Path other, String schema) {
-    try (PreparedStatement statement = connection.prepareStatement("ATTACH DATABASE ? AS ?")) {
-      statement.setString(1, other.toAbsolutePath().toString());
-      statement.setString(2, schema);
-      statement.execute();
+    try {
+      sql.update("ATTACH DATABASE ? AS ?", other.toAbsolutePath().toString(), schema);
     } catch (SQLException e) {
       throw unreadable(other, e);
     }
@@ -61,34 +57,28 @@ public final class ReadOnlyDatabase implements AutoCloseable {
    * of the columns.
    */
   public List<Map<String, Object>> rows(String query, Object... values) {
-    try (PreparedStatement statement = connection.prepareStatement(query)) {
-      for (int i = 0; i < values.length; i++) {
-        statement.setObject(i + 1, values[i]);
-      }
-      try (ResultSet row = statement.executeQuery()) {
-        List<Map<String, Object>> rows = new ArrayList<>();
-        int columns = row.getMetaData().getColumnCount();
-        while (row.next()) {
-          Map<String, Object> cells = new LinkedHashMap<>();
-          for (int i = 1; i <= columns; i++) {
-            Object cell = row.getObject(i);
-            cells.put(
-                row.getMetaData().getColumnLabel(i),
-                cell instanceof Number number ? (Object) number.longValue() : cell);
-          }
-          rows.add(cells);
-        }
-        return rows;
-      }
+    try {
+      return sql.list(query, ReadOnlyDatabase::cells, values);
     } catch (SQLException e) {
       throw unreadable(file, e);
     }
   }
 
+  private static Map<String, Object> cells(ResultSet row) throws SQLException {
+    Map<String, Object> cells = new LinkedHashMap<>();
+    for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
+      Object cell = row.getObject(i);
+      cells.put(
+          row.getMetaData().getColumnLabel(i),
+          cell instanceof Number number ? (Object) number.longValue() : cell);
+    }
+    return cells;
+  }
+
   @Override
   public void close() {
     try {
-      connection.close();
+      sql.close();
     } catch (SQLException e) {
       // Nothing can be lost, because the connection was only read from.
     }

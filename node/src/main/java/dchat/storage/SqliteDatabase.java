@@ -7,10 +7,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -121,16 +118,16 @@ public final class SqliteDatabase implements Database {
     }
     SQLiteConfig readOnly = new SQLiteConfig();
     readOnly.setReadOnly(true);
-    try (Connection connection = connect("jdbc:sqlite:" + file, readOnly.toProperties());
-        Statement statement = connection.createStatement()) {
-      if (hasTable(statement, IdentityMark.TABLE)) {
-        Optional<Identity> found = IdentityMark.read(statement);
+    try (Statements sql = connect("jdbc:sqlite:" + file, readOnly.toProperties())) {
+      if (sql.exists(
+          "SELECT 1 FROM sqlite_master WHERE type = 'table' AND name = ?", IdentityMark.TABLE)) {
+        Optional<Identity> found = IdentityMark.read(sql);
         if (found.filter(Identity::isUnset).isPresent()) {
           refuseFormerCluster(found.get(), owner);
         } else if (found.isPresent() && !found.get().equals(owner)) {
           throw new StorageException(file + " belongs to " + found.get() + ", not to " + owner);
         }
-      } else if (count(statement, "SELECT count(*) FROM sqlite_master") > 0) {
+      } else if (sql.exists("SELECT 1 FROM sqlite_master")) {
         throw new StorageException(file + " belongs to another program");
       }
     } catch (SQLException e) {
@@ -149,10 +146,9 @@ public final class SqliteDatabase implements Database {
 
   /** Creates missing tables. Marks the owner first, so that no table exists without one. */
   void prepare(Identity owner) {
-    try (Connection connection = connect(jdbcUrl(), new Properties());
-        Statement statement = connection.createStatement()) {
-      assertDurability(statement);
-      IdentityMark.put(connection, owner);
+    try (Statements sql = connect(jdbcUrl(), new Properties())) {
+      assertDurability(sql);
+      IdentityMark.put(sql, owner);
     } catch (SQLException e) {
       throw unusable(e);
     }
@@ -186,7 +182,7 @@ public final class SqliteDatabase implements Database {
 
   UnusedPages unusedPages() {
     try {
-      return new UnusedPages(connect(url("DEFERRED"), new Properties()));
+      return new UnusedPages(connect(url("DEFERRED"), new Properties()).connection());
     } catch (SQLException e) {
       throw unusable(e);
     }
@@ -198,9 +194,9 @@ public final class SqliteDatabase implements Database {
     writer.close();
   }
 
-  private void assertDurability(Statement statement) throws SQLException {
-    String mode = string(statement, "PRAGMA journal_mode");
-    int synchronous = count(statement, "PRAGMA synchronous");
+  private void assertDurability(Statements sql) throws SQLException {
+    String mode = sql.first("PRAGMA journal_mode", row -> row.getString(1)).orElse("");
+    int synchronous = sql.first("PRAGMA synchronous", row -> row.getInt(1)).orElse(0);
     if (!mode.equalsIgnoreCase("wal") || synchronous != durability.reported) {
       throw new StorageException(
           "%s runs with journal_mode=%s synchronous=%d instead of wal and %d (%s): commits wouldn't"
@@ -237,27 +233,8 @@ public final class SqliteDatabase implements Database {
     return pool;
   }
 
-  private static Connection connect(String url, Properties properties) throws SQLException {
-    return new SqliteDriver().connect(url, properties);
-  }
-
-  private static boolean hasTable(Statement statement, String table) throws SQLException {
-    return count(
-            statement,
-            "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND name = '" + table + "'")
-        > 0;
-  }
-
-  private static int count(Statement statement, String query) throws SQLException {
-    try (ResultSet row = statement.executeQuery(query)) {
-      return row.next() ? row.getInt(1) : 0;
-    }
-  }
-
-  private static String string(Statement statement, String query) throws SQLException {
-    try (ResultSet row = statement.executeQuery(query)) {
-      return row.next() ? row.getString(1) : "";
-    }
+  private static Statements connect(String url, Properties properties) throws SQLException {
+    return new Statements(new SqliteDriver().connect(url, properties));
   }
 
   private StorageException unusable(SQLException e) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dchat.chat.SnapshotRows.Row;
 import dchat.storage.NewData;
 import dchat.storage.NodeData;
+import dchat.storage.Statements;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

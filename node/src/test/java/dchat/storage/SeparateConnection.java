@@ -11,7 +11,7 @@ public final class SeparateConnection {
   public static Connection to(Database database) throws SQLException {
     return switch (database) {
       case SqliteDatabase sqlite -> DriverManager.getConnection(sqlite.jdbcUrl());
-      case PostgresDatabase postgres -> postgres.connect();
+      case PostgresDatabase postgres -> postgres.connect().connection();
     };
   }
 }
