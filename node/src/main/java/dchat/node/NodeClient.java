@@ -4,10 +4,17 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dchat.http.api.AdminToken;
+import dchat.http.api.HttpSettings;
+import dchat.node.NodeClient.Answer;
+import dchat.node.StartException.BadSettings;
 import dchat.raft.cluster.JoinPosition;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
+import dchat.tls.Credentials;
+import dchat.tls.TlsException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -19,8 +26,10 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
@@ -44,6 +54,7 @@ final class NodeClient implements AutoCloseable {
    */
   private static final Duration ANSWER = Duration.ofSeconds(8);
 
+  private static final int MAX_HOPS = 5;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final HttpClient http;
@@ -54,14 +65,39 @@ final class NodeClient implements AutoCloseable {
    * @param adminToken sent with requests for changes
    */
   NodeClient(Optional<SSLContext> trust, Optional<AdminToken> adminToken) {
+    this(trust, adminToken, CONNECT);
+  }
+
+  NodeClient(Optional<SSLContext> trust, Optional<AdminToken> adminToken, Duration connectWithin) {
     this.adminToken = adminToken;
     HttpClient.Builder builder =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .followRedirects(HttpClient.Redirect.NEVER)
-            .connectTimeout(CONNECT);
+            .connectTimeout(connectWithin);
     trust.ifPresent(builder::sslContext);
     http = builder.build();
+  }
+
+  /**
+   * Returns a client for a command. It reads the token from the same environment variables as a
+   * node.
+   *
+   * @param ca the CAs to trust; by default the same as {@code dchat} on this machine
+   */
+  static NodeClient ofOperator(Optional<Path> ca) {
+    Optional<String> usual =
+        Optional.ofNullable(System.getenv("DCHAT_CA")).filter(file -> !file.isBlank());
+    try {
+      Optional<SSLContext> trust =
+          ca.or(() -> usual.map(Path::of))
+              .map(file -> Credentials.clientContext(file, InstantSource.system()));
+      Config defaults = NodeConfig.load(Optional.empty(), ConfigFactory.empty());
+      return new NodeClient(
+          trust, HttpSettings.from(defaults.getConfig("dchat.http")).adminToken());
+    } catch (TlsException | IllegalArgumentException e) {
+      throw new BadSettings(e.getMessage(), e);
+    }
   }
 
   /** What a node reports about its cluster. */
@@ -96,8 +132,10 @@ final class NodeClient implements AutoCloseable {
   /** Asks {@code node} for its cluster's name, members and progress, confirmed by a majority. */
   CompletableFuture<View> look(URI node) {
     // A cluster without guests answers only requests with the admin token.
-    return send(HttpRequest.newBuilder(node.resolve("/v1/cluster?consistency=linearizable")))
-        .handle((answer, failure) -> failure == null ? view(answer) : nothing(failure));
+    return get(node, "/v1/cluster?consistency=linearizable")
+        .handle(
+            (answer, failure) ->
+                failure == null ? view(answer) : new View.Nothing(reason(failure)));
   }
 
   /**
@@ -113,10 +151,7 @@ final class NodeClient implements AutoCloseable {
       body.put("observer", true);
     }
     body.put("withoutData", withoutData);
-    return change(
-        HttpRequest.newBuilder(node.resolve("/v1/cluster/members/" + self.id()))
-            .header("Content-Type", "application/json")
-            .PUT(HttpRequest.BodyPublishers.ofString(body.toString())));
+    return change(put(node, "/v1/cluster/members/" + self.id(), body));
   }
 
   /** The outcome of bringing a message back. */
@@ -147,9 +182,7 @@ final class NodeClient implements AutoCloseable {
     ObjectNode body = message.fields().deepCopy();
     body.put("preview", preview);
     String id = URLEncoder.encode(message.id(), StandardCharsets.UTF_8).replace("+", "%20");
-    return send(HttpRequest.newBuilder(node.resolve("/v1/cluster/messages/" + id))
-            .header("Content-Type", "application/json")
-            .PUT(HttpRequest.BodyPublishers.ofString(body.toString())))
+    return send(put(node, "/v1/cluster/messages/" + id, body))
         .handle(
             (reply, failure) ->
                 failure == null ? recovery(reply, preview) : new Recovery.NotNow(reason(failure)));
@@ -182,12 +215,28 @@ final class NodeClient implements AutoCloseable {
 
   /** Tells {@code node} at which IP address the member {@code id} is now. */
   CompletableFuture<Answer> announce(URI node, NodeId id, InetAddress address) {
-    return change(
-        HttpRequest.newBuilder(node.resolve("/v1/cluster/members/" + id + "/address"))
-            .header("Content-Type", "application/json")
-            .PUT(
-                HttpRequest.BodyPublishers.ofString(
-                    JSON.createObjectNode().put("ip", address.getHostAddress()).toString())));
+    ObjectNode body = JSON.createObjectNode().put("ip", address.getHostAddress());
+    return change(put(node, "/v1/cluster/members/" + id + "/address", body));
+  }
+
+  /** Sends a request to {@code node}, and to the leader if the node names it. */
+  static Answer askLeader(URI node, Function<URI, CompletableFuture<Answer>> request) {
+    Answer answer = request.apply(node).join();
+    for (int hops = 0; hops < MAX_HOPS && answer instanceof Answer.Elsewhere(var leader); hops++) {
+      answer = request.apply(leader).join();
+    }
+    return answer;
+  }
+
+  /** Returns the response as it is. Unlike the other results, this one can fail. */
+  CompletableFuture<HttpResponse<String>> get(URI node, String path) {
+    return send(HttpRequest.newBuilder(node.resolve(path)));
+  }
+
+  private static HttpRequest.Builder put(URI node, String path, ObjectNode body) {
+    return HttpRequest.newBuilder(node.resolve(path))
+        .header("Content-Type", "application/json")
+        .PUT(HttpRequest.BodyPublishers.ofString(body.toString()));
   }
 
   private CompletableFuture<Answer> change(HttpRequest.Builder request) {
@@ -247,10 +296,6 @@ final class NodeClient implements AutoCloseable {
     } catch (IllegalArgumentException e) {
       return new View.Nothing("sent a response that isn't from DChat: " + e.getMessage());
     }
-  }
-
-  private static View nothing(Throwable failure) {
-    return new View.Nothing(reason(failure));
   }
 
   private static Member member(JsonNode json) {

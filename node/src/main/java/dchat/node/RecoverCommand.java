@@ -106,7 +106,7 @@ final class RecoverCommand implements Callable<Integer> {
       owner = LostMessages.ownerOf(data);
     }
     List<Message> all = LostMessages.in(data);
-    try (NodeClient client = new NodeClient(RemoveCommand.trust(ca), RemoveCommand.adminToken())) {
+    try (NodeClient client = NodeClient.ofOperator(ca)) {
       List<Message> missing = new ArrayList<>();
       for (Message message : all) {
         if (!(send(client, message, true) instanceof Recovery.Known)) {
@@ -169,7 +169,7 @@ final class RecoverCommand implements Callable<Integer> {
     if (self.isEmpty() || !isStranger) {
       return;
     }
-    Answer answer = RemoveCommand.askLeader(node, asked -> client.ask(asked, self.get(), true));
+    Answer answer = NodeClient.askLeader(node, asked -> client.ask(asked, self.get(), true));
     if (answer instanceof Answer.Done) {
       out.println(owner + " is a member of the chat now.");
     } else {

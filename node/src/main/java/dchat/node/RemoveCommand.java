@@ -1,27 +1,16 @@
 package dchat.node;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
-import dchat.http.api.AdminToken;
-import dchat.http.api.HttpSettings;
 import dchat.node.NodeClient.Answer;
-import dchat.node.StartException.BadSettings;
 import dchat.node.StartException.InTheWay;
 import dchat.raft.cluster.NodeId;
-import dchat.tls.Credentials;
-import dchat.tls.TlsException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
-import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -39,8 +28,6 @@ import picocli.CommandLine.Option;
       "Exit codes: 0 removed, 1 not removed or unknown, 2 wrong options."
     })
 final class RemoveCommand implements Callable<Integer> {
-  private static final int MAX_HOPS = 5;
-
   private final PrintStream out;
 
   @Option(
@@ -80,7 +67,7 @@ final class RemoveCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     NodeId member = new NodeId(id);
-    try (NodeClient client = new NodeClient(trust(ca), adminToken())) {
+    try (NodeClient client = NodeClient.ofOperator(ca)) {
       remove(client, nodes, member, Duration.ofSeconds(withinSeconds));
     }
     out.println(member + " is no longer a member of the cluster");
@@ -100,7 +87,7 @@ final class RemoveCommand implements Callable<Integer> {
     for (int next = 0; ; next = (next + 1) % nodes.size()) {
       URI node = nodes.get(next);
       String reason;
-      switch (askLeader(node, asked -> client.remove(asked, member))) {
+      switch (NodeClient.askLeader(node, asked -> client.remove(asked, member))) {
         case Answer.Done() -> {
           return;
         }
@@ -116,38 +103,5 @@ final class RemoveCommand implements Callable<Integer> {
       }
       Thread.sleep(pace.next());
     }
-  }
-
-  /** Returns what to trust, by default the same as {@code dchat} on this machine. */
-  static Optional<SSLContext> trust(Optional<Path> ca) {
-    try {
-      return ca.or(
-              () ->
-                  Optional.ofNullable(System.getenv("DCHAT_CA"))
-                      .filter(file -> !file.isBlank())
-                      .map(Path::of))
-          .map(file -> Credentials.clientContext(file, InstantSource.system()));
-    } catch (TlsException e) {
-      throw new BadSettings(e.getMessage(), e);
-    }
-  }
-
-  /** Reads the token from the same environment variables as a node. */
-  static Optional<AdminToken> adminToken() {
-    Config defaults = NodeConfig.load(Optional.empty(), ConfigFactory.empty());
-    try {
-      return HttpSettings.from(defaults.getConfig("dchat.http")).adminToken();
-    } catch (IllegalArgumentException e) {
-      throw new BadSettings(e.getMessage(), e);
-    }
-  }
-
-  /** Sends a request to {@code node}, and to the leader if the node names it. */
-  static Answer askLeader(URI node, Function<URI, CompletableFuture<Answer>> request) {
-    Answer answer = request.apply(node).join();
-    for (int hops = 0; hops < MAX_HOPS && answer instanceof Answer.Elsewhere(var leader); hops++) {
-      answer = request.apply(leader).join();
-    }
-    return answer;
   }
 }

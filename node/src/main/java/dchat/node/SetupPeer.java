@@ -7,10 +7,7 @@ import dchat.node.StartException.InTheWay;
 import dchat.raft.cluster.NodeId;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
@@ -21,12 +18,13 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
+import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLException;
 
 /** Talks to a member of the cluster before this machine joins it. */
 final class SetupPeer implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(8);
+  /** Longer than a node's, because a failed attempt ends the setup. */
+  private static final Duration CONNECT = Duration.ofSeconds(8);
 
   /**
    * The largest accepted difference between clocks. Messages show the leader's time, so clocks
@@ -37,22 +35,15 @@ final class SetupPeer implements AutoCloseable {
   /** Removing a member may have to wait for an election. */
   private static final Duration REMOVAL = Duration.ofSeconds(30);
 
-  private final SSLContext trust;
-  private final HttpClient http;
-  private final String adminToken;
+  private final NodeClient client;
 
   /**
    * @param code a join code from any member
    */
   SetupPeer(JoinCode code) throws GeneralSecurityException {
-    trust = code.authority().clientContext();
-    adminToken = code.authority().derive(SetupPlan.ADMIN_TOKEN);
-    http =
-        HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(PATIENCE)
-            .sslContext(trust)
-            .build();
+    AdminToken token = AdminToken.of(code.authority().derive(SetupPlan.ADMIN_TOKEN));
+    client =
+        new NodeClient(Optional.of(code.authority().clientContext()), Optional.of(token), CONNECT);
   }
 
   /**
@@ -94,9 +85,8 @@ final class SetupPeer implements AutoCloseable {
 
   /** Removes a lost member, so that another machine can take its place. */
   void remove(List<URI> members, NodeId lost) {
-    try (NodeClient nodes =
-        new NodeClient(Optional.of(trust), Optional.of(AdminToken.of(adminToken)))) {
-      RemoveCommand.remove(nodes, members, lost, REMOVAL);
+    try {
+      RemoveCommand.remove(client, members, lost, REMOVAL);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InTheWay("interrupted", e);
@@ -105,14 +95,10 @@ final class SetupPeer implements AutoCloseable {
 
   /** Returns whether the node can be used. */
   boolean isReady(URI node) {
-    try {
-      return http.send(request(node, "/ready"), BodyHandlers.discarding()).statusCode() == 200;
-    } catch (IOException e) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+    return client
+        .get(node, "/ready")
+        .handle((answer, failure) -> failure == null && answer.statusCode() == 200)
+        .join();
   }
 
   private static boolean isAboutTime(Throwable failure) {
@@ -123,35 +109,21 @@ final class SetupPeer implements AutoCloseable {
 
   private HttpResponse<String> get(URI node) {
     try {
-      return http.send(request(node, "/v1/cluster"), BodyHandlers.ofString());
-    } catch (SSLException e) {
-      if (isAboutTime(e)) {
-        throw new InTheWay(
-            "The certificate of %s isn't valid at present. Compare the clocks of both machines."
-                .formatted(node),
-            e);
-      }
-      throw new InTheWay(
-          node
-              + " belongs to another cluster than the join code. Run 'dchat setup --join' with the"
-              + " code of a machine that works.",
-          e);
-    } catch (IOException e) {
-      throw new InTheWay(
-          "%s doesn't answer. Check that DChat runs there and that this machine may connect to its port."
-              .formatted(node),
-          e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InTheWay("interrupted", e);
+      return client.get(node, "/v1/cluster").join();
+    } catch (CompletionException e) {
+      throw new InTheWay(advice(e.getCause()).formatted(node), e);
     }
   }
 
-  private HttpRequest request(URI node, String path) {
-    return HttpRequest.newBuilder(node.resolve(path))
-        .timeout(PATIENCE)
-        .header("Authorization", "Bearer " + adminToken)
-        .build();
+  private static String advice(Throwable failure) {
+    if (!(failure instanceof SSLException)) {
+      return "%s doesn't answer. Check that DChat runs there and that this machine may connect to"
+          + " its port.";
+    }
+    return isAboutTime(failure)
+        ? "The certificate of %s isn't valid at present. Compare the clocks of both machines."
+        : "%s belongs to another cluster than the join code. Run 'dchat setup --join' with the"
+            + " code of a machine that works.";
   }
 
   private static void requireSameTime(URI node, HttpResponse<?> answer, Instant now) {
@@ -177,6 +149,6 @@ final class SetupPeer implements AutoCloseable {
 
   @Override
   public void close() {
-    http.shutdownNow();
+    client.close();
   }
 }
