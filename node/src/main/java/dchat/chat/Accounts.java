@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import dchat.chat.command.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;
@@ -148,7 +149,7 @@ public final class Accounts {
   /** Returns what remains of an erased name. It has more characters than a name can have. */
   static String hash(String name) {
     byte[] key = Account.key(name).getBytes(StandardCharsets.UTF_8);
-    return HexFormat.of().formatHex(Backup.sha256().digest(key));
+    return HexFormat.of().formatHex(Sha256.of(key));
   }
 
   /** The changes of a batch. Invisible to others until they are accepted. */

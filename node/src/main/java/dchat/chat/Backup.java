@@ -3,12 +3,12 @@ package dchat.chat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.Sha256;
 import dchat.raft.StateMachine;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
@@ -97,7 +97,7 @@ public final class Backup implements AutoCloseable {
 
   private final StateMachine.SnapshotReader state;
   private final Header header;
-  private final MessageDigest digest = sha256();
+  private final MessageDigest digest = Sha256.newDigest();
   private Next next = Next.HEADER;
 
   /**
@@ -162,14 +162,6 @@ public final class Backup implements AutoCloseable {
     CRC32C crc = new CRC32C();
     crc.update(part);
     return (int) crc.getValue();
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
   }
 
   @Override

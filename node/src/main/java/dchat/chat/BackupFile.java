@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import dchat.chat.command.Sha256;
 import dchat.raft.StateMachine;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
@@ -76,7 +77,7 @@ public final class BackupFile {
   }
 
   private static Backup.Header read(Path file, Consumer<byte[]> parts) {
-    MessageDigest digest = Backup.sha256();
+    MessageDigest digest = Sha256.newDigest();
     try (InputStream raw = new BufferedInputStream(Files.newInputStream(file), 1 << 16);
         DataInputStream in = new DataInputStream(new DigestInputStream(raw, digest))) {
       requireMagic(file, raw, in);

@@ -10,9 +10,9 @@ import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Policy;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.SessionRef;
+import dchat.chat.command.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +32,7 @@ final class CommandBatch {
 
   private final ChatTables tables;
   private final List<Event> events = new ArrayList<>();
-  private final MessageDigest sha256;
+  private final MessageDigest sha256 = Sha256.newDigest();
   private Map<String, Room> rooms;
   private boolean roomsAreCopied;
   private final Accounts.Draft accounts;
@@ -53,11 +53,6 @@ final class CommandBatch {
         new Permissions(accounts, () -> rooms, view.moderation(), this::followsPresentRules);
     audit = new AuditLog(tables.sql(), events::add);
     retention = new Retention(tables.sql(), this::followsPresentRules);
-    try {
-      sha256 = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
   }
 
   ChatTables tables() {

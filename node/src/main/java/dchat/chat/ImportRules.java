@@ -5,6 +5,7 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.MemberCommand.Pin;
 import dchat.chat.command.ModerationCommand.EndImport;
 import dchat.chat.command.ModerationCommand.ImportMessage;
 import dchat.chat.command.ModerationCommand.ImportRoom;
@@ -185,7 +186,7 @@ final class ImportRules {
         author.map(account -> new SessionRef(account.id(), 0)));
     tables.mark(index, IMPORTED);
     if (command.pinned()) {
-      tables.mark(index, "pinned");
+      tables.mark(index, Pin.MARK);
     }
     if (answered.isPresent()) {
       messages.refer(index, answered.get());

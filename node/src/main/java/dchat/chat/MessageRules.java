@@ -29,9 +29,6 @@ final class MessageRules {
   /** A message has at most this many different emoji. */
   static final int MAX_EMOJI = 20;
 
-  /** The mark of a room in which only the owner and moderators pin messages. */
-  private static final String PINS_RESTRICTED = "pins-restricted";
-
   private final CommandBatch batch;
   private final MessageTables tables;
 
@@ -156,11 +153,11 @@ final class MessageRules {
     }
     Optional<Room> room = change.where().room().flatMap(batch::room);
     if (room.isPresent()
-        && tables.isMarked(room.get().createdIndex(), PINS_RESTRICTED)
+        && tables.isMarked(room.get().createdIndex(), RestrictPins.MARK)
         && !batch.permissions().mayModerate(room.get().name(), change.author())) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    return mark(found.get(), "pinned", command.pinned(), change);
+    return mark(found.get(), Pin.MARK, command.pinned(), change);
   }
 
   private ChatResult restrictPins(RestrictPins command, long index) throws SQLException {
@@ -169,7 +166,8 @@ final class MessageRules {
         ? new Rejected(Reason.UNKNOWN_ROOM)
         : new Accepted(
             index,
-            !tables.mark(room.get().createdIndex(), PINS_RESTRICTED, command.restricted(), index));
+            !tables.mark(
+                room.get().createdIndex(), RestrictPins.MARK, command.restricted(), index));
   }
 
   /**

@@ -1,6 +1,7 @@
 package dchat.chat;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The session of a signed-in user. Only the user knows the token itself.
@@ -55,12 +56,7 @@ public record Session(
     }
 
     static End ofCode(String code) {
-      for (End end : values()) {
-        if (end.code.equals(code)) {
-          return end;
-        }
-      }
-      return LOGGED_OUT;
+      return Stream.of(values()).filter(end -> end.code.equals(code)).findAny().orElse(LOGGED_OUT);
     }
   }
 

@@ -2,6 +2,7 @@ package dchat.node;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.RequestIds;
 import dchat.raft.cluster.NodeId;
 import dchat.storage.ReadOnlyDatabase;
 import java.nio.file.Path;
@@ -62,18 +63,19 @@ final class LostMessages {
   static long countLacking(Path folder, Path present) {
     try (ReadOnlyDatabase chat = ReadOnlyDatabase.open(folder, "chat.db")) {
       chat.attach(present.resolve("chat.db"), "present");
-      // The database counts, because a node has no memory to spare for all messages. The id of a
-      // direct message is that of RequestIds.direct.
+      // The database counts, because a node has no memory to spare for all messages.
       String count =
           """
           SELECT (SELECT count(*) FROM (%s) lost WHERE NOT EXISTS
                    (SELECT 1 FROM present.chat_accepted a WHERE a.id = lost.id))
                + (SELECT count(*) FROM (%s) lost WHERE NOT EXISTS
                    (SELECT 1 FROM present.chat_account s JOIN present.chat_accepted a
-                     ON a.id = 'dm ' || s.id || ' ' || lost.id
+                     ON a.id = %s
                      WHERE lower(s.name) = lower(lost.user) AND s.deleted_at IS NULL)) AS lacking
           """;
-      return (Long) chat.rows(count.formatted(IN_ROOMS, DIRECT)).getFirst().get("lacking");
+      String directId = RequestIds.directInSql("s.id", "lost.id");
+      return (Long)
+          chat.rows(count.formatted(IN_ROOMS, DIRECT, directId)).getFirst().get("lacking");
     }
   }
 

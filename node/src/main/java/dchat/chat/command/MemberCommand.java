@@ -312,7 +312,10 @@ public sealed interface MemberCommand extends LogCommand {
    */
   @Stored(name = "pin", format = 7)
   record Pin(SessionRef session, Conversation conversation, String messageId, boolean pinned)
-      implements Change {}
+      implements Change {
+    /** The mark of a pinned message, in the tables and in the API. */
+    public static final String MARK = "pinned";
+  }
 
   /**
    * Decides who may pin messages in a room.
@@ -322,6 +325,9 @@ public sealed interface MemberCommand extends LogCommand {
   @Stored(name = "restrict_pins", format = 7)
   record RestrictPins(SessionRef session, Conversation conversation, boolean restricted)
       implements Change {
+    /** The mark of a room in which only the owner and moderators pin messages. */
+    public static final String MARK = "pins-restricted";
+
     @Override
     public Need needs() {
       return Need.CHANGE_ROOM;

@@ -5,8 +5,6 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -588,12 +586,7 @@ public sealed interface ModerationCommand extends LogCommand {
   @Stored(name = "once", format = 6)
   record Once(String id, String content, byte[] change) implements ModerationCommand {
     static String digest(byte[] content) {
-      try {
-        byte[] hash = MessageDigest.getInstance("SHA-256").digest(content);
-        return HexFormat.of().formatHex(hash, 0, 16);
-      } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("every Java runtime has SHA-256", e);
-      }
+      return HexFormat.of().formatHex(Sha256.of(content), 0, 16);
     }
 
     @Override

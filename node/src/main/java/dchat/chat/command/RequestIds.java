@@ -5,6 +5,8 @@ package dchat.chat.command;
  * ids of public events, so no request can collide with another person's id.
  */
 public final class RequestIds {
+  private static final String DIRECT = "dm ";
+
   private RequestIds() {}
 
   /** For a registration. */
@@ -14,7 +16,12 @@ public final class RequestIds {
 
   /** For a direct message. */
   public static String direct(long sender, String messageId) {
-    return "dm " + sender + ' ' + messageId;
+    return DIRECT + sender + ' ' + messageId;
+  }
+
+  /** Returns an SQL expression for {@link #direct}, from expressions for its parts. */
+  public static String directInSql(String sender, String messageId) {
+    return "'" + DIRECT + "' || " + sender + " || ' ' || " + messageId;
   }
 
   /** For a change of a room's topic. */

@@ -1,6 +1,7 @@
 package dchat.chat.command;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The permissions of an account. Each role includes the previous ones. */
 public enum Role {
@@ -28,11 +29,6 @@ public enum Role {
   }
 
   public static Optional<Role> ofCode(String code) {
-    for (Role role : values()) {
-      if (role.code.equals(code)) {
-        return Optional.of(role);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(role -> role.code.equals(code)).findAny();
   }
 }

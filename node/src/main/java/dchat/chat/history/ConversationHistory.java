@@ -5,6 +5,7 @@ import dchat.chat.Event;
 import dchat.chat.PersonalEvent;
 import dchat.chat.Room;
 import dchat.chat.command.Conversation;
+import dchat.chat.command.MemberCommand.RestrictPins;
 import dchat.chat.command.RequestIds;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -157,11 +158,12 @@ public final class ConversationHistory {
         handle ->
             handle
                 .createQuery(
-                    "SELECT EXISTS (SELECT 1 FROM chat_mark WHERE name = 'pins-restricted'"
+                    "SELECT EXISTS (SELECT 1 FROM chat_mark WHERE name = :mark"
                         + " AND target = r.created_index) FROM chat_room r WHERE name = :room"
                         + Visibility.ofRoomToMe())
                 .bind("me", account.orElse(0))
                 .bind("room", room)
+                .bind("mark", RestrictPins.MARK)
                 .mapTo(Boolean.class)
                 .findOne());
   }
