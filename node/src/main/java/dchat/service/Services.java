@@ -3,6 +3,8 @@ package dchat.service;
 import dchat.chat.Accounts;
 import dchat.chat.Backup;
 import dchat.chat.ChatView;
+import dchat.chat.Moderation;
+import dchat.chat.Room;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Policy;
@@ -10,6 +12,7 @@ import dchat.chat.history.PublicHistory;
 import dchat.chat.search.SearchIndex;
 import dchat.presence.ActiveUsers;
 import dchat.presence.Presence;
+import dchat.raft.cluster.RaftStatus;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -52,6 +55,21 @@ public record Services(
     return spaceLeft.get().orElse(Long.MAX_VALUE) <= 0;
   }
 
+  /** Returns why the node can't take part in the cluster; empty if it can. */
+  public Optional<String> trouble(RaftStatus status) {
+    return exclusion.get().or(status::trouble);
+  }
+
+  /** Returns the roles, bans and webhooks after the last applied batch. */
+  public Moderation moderation() {
+    return chat.get().moderation();
+  }
+
+  /** Returns the room with this name, whoever may see it. */
+  public Optional<Room> room(String name) {
+    return Optional.ofNullable(chat.get().rooms().get(name));
+  }
+
   /** Returns the policy currently in force. */
   public Policy policy() {
     return policy(chat.get(), accountSettings);
@@ -64,7 +82,7 @@ public record Services(
 
   /** Returns why the author of a rejected command may not write, if they are banned or muted. */
   public Optional<String> restriction(LogCommand rejected) {
-    return Bans.explanation(chat.get().moderation(), rejected, clock.millis());
+    return Bans.explanation(moderation(), rejected, clock.millis());
   }
 
   /**
@@ -73,9 +91,7 @@ public record Services(
    */
   public Duration slowModeLeft(ChatCommand.Chat rejected) {
     long pauseMillis =
-        Optional.ofNullable(chat.get().rooms().get(rejected.room()))
-            .map(room -> 1_000L * room.settings().slowModeSeconds())
-            .orElse(0L);
+        room(rejected.room()).map(room -> 1_000L * room.settings().slowModeSeconds()).orElse(0L);
     long sinceMillis =
         history
             .lastPostMillis(rejected.room(), rejected.user())
@@ -88,7 +104,6 @@ public record Services(
 
   /** Returns why this address may not use the chat, or empty if it may. */
   public Optional<Refusal> refusal(Optional<InetAddress> address, BannedRanges ranges) {
-    return address.flatMap(
-        from -> Bans.refusal(chat.get().moderation(), ranges, from, clock.millis()));
+    return address.flatMap(from -> Bans.refusal(moderation(), ranges, from, clock.millis()));
   }
 }

@@ -66,7 +66,6 @@ public final class AddressBans {
   }
 
   private boolean isOwner(OptionalLong account) {
-    return account.isPresent()
-        && services.chat().get().moderation().role(account.getAsLong()) == Role.OWNER;
+    return account.isPresent() && services.moderation().role(account.getAsLong()) == Role.OWNER;
   }
 }

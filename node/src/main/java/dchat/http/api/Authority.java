@@ -4,7 +4,6 @@ import dchat.chat.Moderation;
 import dchat.chat.Room;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
-import dchat.http.message.ProblemType;
 import dchat.service.Caller;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -30,26 +29,21 @@ public record Authority(Optional<Caller> member, String address) {
     return member.map(Caller::id).orElse(0L);
   }
 
+  /** Returns the account, or empty for an administrator. */
+  public OptionalLong account() {
+    return Caller.idOf(member);
+  }
+
   public Role role(Moderation moderation) {
     return member.map(caller -> moderation.role(caller.id())).orElse(Role.OWNER);
   }
 
   /** Returns whether this is a moderator or the owner of the room, and may see the room. */
   public boolean moderates(Room room, Moderation moderation) {
-    OptionalLong account =
-        member.map(caller -> OptionalLong.of(caller.id())).orElseGet(OptionalLong::empty);
+    OptionalLong account = account();
     boolean owns =
         account.isPresent()
             && room.owner().filter(owner -> owner.account().equals(account)).isPresent();
     return room.isVisibleTo(account) && (owns || role(moderation).includes(Role.MODERATOR));
-  }
-
-  /**
-   * @throws dchat.http.message.ProblemException if the role is lower
-   */
-  public void require(Role role, Moderation moderation) {
-    if (!role(moderation).includes(role)) {
-      throw ProblemType.NOT_ALLOWED.exception("Only " + role.code() + "s may do this.");
-    }
   }
 }

@@ -16,10 +16,8 @@ import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.Role;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
@@ -29,12 +27,12 @@ import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Authenticator;
 import dchat.service.Caller;
+import dchat.service.Refusal;
 import dchat.service.Services;
 import dchat.service.Tokens;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -43,28 +41,22 @@ import org.apache.pekko.http.javadsl.server.Route;
 /**
  * {@code /v1/accounts}: register, find and list accounts, change the password, delete the account.
  */
-public final class AccountEndpoints {
+public final class AccountEndpoints extends Endpoint {
   private static final int MIN_PREFIX_CHARACTERS = 2;
   private static final int MAX_NAMES = 100;
   private static final long DEFAULT_NAMES = 20;
 
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
   private final Authenticator authenticator;
   private final AccountList list;
-  private final Executor blocking;
   private final Tokens tokens = new Tokens();
 
   public AccountEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
+    super(context);
     authenticator = services.authenticator();
     list = new AccountList(services);
-    blocking = context.blocking();
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource(
@@ -93,7 +85,7 @@ public final class AccountEndpoints {
             fields -> {
               String name = Valid.accountName("name", fields.name("name"));
               String password = fields.required("password");
-              requireStrong("password", password, name);
+              requireStrong(services, "password", password, name);
               Optional<String> invitation =
                   fields
                       .optional("invitation")
@@ -139,7 +131,7 @@ public final class AccountEndpoints {
   }
 
   private Role role(long account) {
-    return services.chat().get().moderation().role(account);
+    return services.moderation().role(account);
   }
 
   private CompletionStage<HttpResponse> me(Request request, Caller member) {
@@ -150,17 +142,15 @@ public final class AccountEndpoints {
             .put("role", role(member.id()).code())
             .put("createdAt", Json.time(member.account().createdAtMillis()));
     member.account().displayName().ifPresent(name -> body.put("displayName", name));
-    return CompletableFuture.completedFuture(Json.response(body));
+    return answer(body);
   }
 
-  private void requireStrong(String field, String password, String name) {
-    authenticator
-        .passwords()
-        .weakness(password, name)
-        .ifPresent(
-            refusal -> {
-              throw Rejections.of(refusal).about(field).asException();
-            });
+  /** Refuses a new password that is too short, too long or too common. */
+  static void requireStrong(Services services, String field, String password, String name) {
+    Optional<Refusal> weakness = services.authenticator().passwords().weakness(password, name);
+    if (weakness.isPresent()) {
+      throw Rejections.of(weakness.get()).about(field).asException();
+    }
   }
 
   private CompletionStage<HttpResponse> find(Request request, Optional<Authority> reader) {
@@ -179,13 +169,12 @@ public final class AccountEndpoints {
             ? services.accounts().beginningWith(prefix)
             : services.accounts().matching(search);
     long limit = parameters.number("limit").orElse(DEFAULT_NAMES);
-    Moderation moderation = services.chat().get().moderation();
-    return CompletableFuture.completedFuture(
-        Json.response(
-            reader
-                .filter(by -> list.isShownTo(by.role(moderation)))
-                .map(by -> list.page(by, found, parameters, limit))
-                .orElseGet(() -> names(request, prefix + search, found, parameters, limit))));
+    Moderation moderation = services.moderation();
+    return answer(
+        reader
+            .filter(by -> list.isShownTo(by.role(moderation)))
+            .map(by -> list.page(by, found, parameters, limit))
+            .orElseGet(() -> names(request, prefix + search, found, parameters, limit)));
   }
 
   /** Finds names, without showing who else is here. */
@@ -232,14 +221,9 @@ public final class AccountEndpoints {
     Optional<Account> owner = request.token().flatMap(authenticator::owner);
     return owner.isEmpty() || request.header("Idempotency-Key").isEmpty()
         ? CompletableFuture.completedFuture(Optional.empty())
-        : services
-            .consensus()
-            .find(
-                () ->
-                    services
-                        .history()
-                        .findAccepted(RequestIds.passwordChange(owner.get().id(), id)),
-                blocking);
+        : consensus.find(
+            () -> services.history().findAccepted(RequestIds.passwordChange(owner.get().id(), id)),
+            blocking);
   }
 
   private CompletionStage<HttpResponse> changePassword(Request request, String id, Caller member) {
@@ -249,7 +233,7 @@ public final class AccountEndpoints {
             fields -> {
               String old = fields.required("old");
               String next = fields.required("new");
-              requireStrong("new", next, member.name());
+              requireStrong(services, "new", next, member.name());
               return proposals.orRedirect(
                   request, () -> replacePassword(request, id, member, old, next));
             });

@@ -48,7 +48,7 @@ final class AccountList {
    * @param found the accounts to list, in the order of their names
    */
   ObjectNode page(Authority reader, Stream<Account> found, QueryParameters parameters, long limit) {
-    Moderation moderation = services.chat().get().moderation();
+    Moderation moderation = services.moderation();
     String after = Account.key(parameters.text("after").orElse(""));
     Optional<Role> wanted = parameters.text("role").map(AccountList::role);
     int max = (int) Math.min(limit, MAX_ACCOUNTS);

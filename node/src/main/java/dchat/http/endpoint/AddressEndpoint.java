@@ -2,14 +2,12 @@ package dchat.http.endpoint;
 
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
-import dchat.http.api.Api;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.ProblemType;
 import dchat.raft.AnnouncedAddresses;
 import dchat.raft.cluster.Member;
-import dchat.service.Consensus;
 import dchat.service.Subnet;
 import java.net.InetAddress;
 import java.util.concurrent.CompletionStage;
@@ -20,15 +18,13 @@ import org.apache.pekko.http.javadsl.server.Route;
  * {@code /v1/cluster/members/{id}/address}: a restarted node tells each other node its new IP
  * address, because DNS servers may still remember the old one.
  */
-public final class AddressEndpoint {
-  private final Api api;
-  private final Consensus consensus;
+public final class AddressEndpoint extends Endpoint {
 
   public AddressEndpoint(Context context) {
-    api = context.api();
-    consensus = context.services().consensus();
+    super(context);
   }
 
+  @Override
   public Route routes() {
     return api.resource(
         "/v1/cluster/members/{id}/address",

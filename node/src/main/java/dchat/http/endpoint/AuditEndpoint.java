@@ -7,35 +7,27 @@ import dchat.chat.command.Role;
 import dchat.chat.history.ModerationHistory;
 import dchat.chat.history.ModerationHistory.AuditEntry;
 import dchat.chat.history.Page;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
-import dchat.service.Services;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code GET /v1/audit}: who did what to whom, newest first. */
-public final class AuditEndpoint {
+public final class AuditEndpoint extends Endpoint {
   private static final int MAX_ENTRIES = 1_000;
 
-  private final Api api;
-  private final Services services;
   private final ModerationHistory history;
-  private final Executor blocking;
 
   public AuditEndpoint(Context context) {
-    api = context.api();
-    services = context.services();
+    super(context);
     history = new ModerationHistory(services.history());
-    blocking = context.blocking();
   }
 
+  @Override
   public Route routes() {
     return api.resource("/v1/audit", () -> get(() -> api.authority(this::audit)));
   }
@@ -44,17 +36,15 @@ public final class AuditEndpoint {
     QueryParameters parameters = request.parameters("before", "limit");
     long before = parameters.number("before").orElse(Long.MAX_VALUE);
     int limit = parameters.number("limit", 1, MAX_ENTRIES, 100);
-    by.require(Role.MODERATOR, services.chat().get().moderation());
-    return CompletableFuture.supplyAsync(
-        () -> response(history.audit(by.id(), before, limit)), blocking);
+    require(Role.MODERATOR, by);
+    return answerFromDatabase(() -> page(history.audit(by.id(), before, limit)));
   }
 
-  private static HttpResponse response(Page<AuditEntry> page) {
-    return Json.response(
-        Json.object()
-            .putPOJO("entries", page.items().stream().map(AuditEndpoint::json).toList())
-            .put("more", page.more())
-            .put("prev", page.items().isEmpty() ? null : page.items().getLast().index()));
+  private static ObjectNode page(Page<AuditEntry> page) {
+    return Json.object()
+        .putPOJO("entries", page.items().stream().map(AuditEndpoint::json).toList())
+        .put("more", page.more())
+        .put("prev", page.items().isEmpty() ? null : page.items().getLast().index());
   }
 
   /** Omits empty fields. */

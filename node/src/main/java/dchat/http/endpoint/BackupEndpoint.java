@@ -2,13 +2,10 @@ package dchat.http.endpoint;
 
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
-import dchat.http.api.Api;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Request;
 import dchat.http.message.QueryParameters;
-import dchat.service.Services;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -18,21 +15,15 @@ import org.apache.pekko.http.javadsl.server.Route;
  * direct messages, read while it is being sent. Any node can answer. With {@code
  * consistency=linearizable}, the backup contains everything acknowledged before the request.
  */
-public final class BackupEndpoint {
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
+public final class BackupEndpoint extends Endpoint {
   private final BackupStream stream;
-  private final Consistency consistency;
 
   public BackupEndpoint(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
+    super(context);
     stream = new BackupStream(services.backup());
-    consistency = context.consistency();
   }
 
+  @Override
   public Route routes() {
     return api.resource("/v1/cluster/backup", () -> get(() -> api.administrator(this::backup)));
   }
@@ -43,7 +34,7 @@ public final class BackupEndpoint {
         .await(request, parameters)
         .thenApply(
             fresh -> {
-              proposals.note(request, "backup", services.consensus().status().self().value());
+              proposals.note(request, "backup", consensus.status().self().value());
               return stream.response();
             });
   }

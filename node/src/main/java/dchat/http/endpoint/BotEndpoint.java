@@ -4,10 +4,8 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ModerationCommand.AddBot;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
@@ -22,18 +20,16 @@ import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/bots}: accounts for programs, which nobody has to register and sign in. */
-public final class BotEndpoint {
-  private final Api api;
-  private final Proposals proposals;
+public final class BotEndpoint extends Endpoint {
   private final Passwords passwords;
   private final Tokens tokens = new Tokens();
 
   public BotEndpoint(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    passwords = context.services().authenticator().passwords();
+    super(context);
+    passwords = services.authenticator().passwords();
   }
 
+  @Override
   public Route routes() {
     return api.resource("/v1/bots", () -> post(() -> api.authority(this::add)));
   }

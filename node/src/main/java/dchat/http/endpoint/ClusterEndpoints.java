@@ -5,43 +5,36 @@ import static org.apache.pekko.http.javadsl.server.Directives.get;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.http.api.Api;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
-import dchat.presence.NodeState;
 import dchat.raft.RaftActor.ClusterView;
 import dchat.raft.RaftActor.PeerProgress;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
-import dchat.service.Services;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** The state of this node and its cluster, for clients, scripts and operators. */
-public final class ClusterEndpoints {
-  private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
+public final class ClusterEndpoints extends Endpoint {
+  /** Shorter than the usual timeouts of monitoring, which matters most when consensus is stuck. */
+  static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
+
   private static final long REACHABLE_WITHIN_MILLIS = 1_000;
 
-  private final Api api;
-  private final Services services;
-  private final Consistency consistency;
-
   public ClusterEndpoints(Context context) {
-    api = context.api();
-    services = context.services();
-    consistency = context.consistency();
+    super(context);
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource("/leader", () -> get(() -> api.readerOrAdministrator(this::leader))),
@@ -51,17 +44,13 @@ public final class ClusterEndpoints {
 
   private CompletionStage<HttpResponse> leader(Request request) {
     request.parameters();
-    return done(Json.object().put("leader", leaderId(services.consensus().status())));
+    return answer(Json.object().put("leader", leaderId(consensus.status())));
   }
 
-  /** Returns the members without their progress. */
   private CompletionStage<HttpResponse> instances(Request request) {
     request.parameters();
-    RaftStatus status = services.consensus().status();
-    var body = Json.object();
-    ArrayNode nodes = body.putArray("nodes");
-    status.membership().members().forEach(member -> nodes.add(member(member, status)));
-    return done(body);
+    RaftStatus status = consensus.status();
+    return answer(Json.object().putPOJO("nodes", members(status)));
   }
 
   /**
@@ -72,7 +61,7 @@ public final class ClusterEndpoints {
     QueryParameters parameters = request.parameters(Consistency.PARAMETER);
     return consistency
         .await(request, parameters)
-        .thenCompose(fresh -> services.consensus().clusterView(VIEW_TIMEOUT))
+        .thenCompose(fresh -> consensus.clusterView(VIEW_TIMEOUT))
         .thenApply(
             view -> Json.response(view.map(this::describe).orElseGet(this::describeSilence)));
   }
@@ -82,9 +71,9 @@ public final class ClusterEndpoints {
    * are problems.
    */
   private ObjectNode describeSilence() {
-    RaftStatus status = services.consensus().status();
+    RaftStatus status = consensus.status();
     ObjectNode body = describe(new ClusterView(status, List.of()));
-    if (trouble(status).isEmpty()) {
+    if (services.trouble(status).isEmpty()) {
       body.put("trouble", "consensus didn't answer for " + VIEW_TIMEOUT.toMillis() + " ms");
     }
     return body;
@@ -96,13 +85,13 @@ public final class ClusterEndpoints {
     body.put("cluster", services.clusterName());
     services.chat().get().clusterId().ifPresent(id -> body.put("clusterId", id));
     body.put("node", status.self().value());
-    body.put("role", status.role().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+    body.put("role", lowerCase(status.role()).replace('_', '-'));
     body.put("leader", leaderId(status));
     body.put("term", status.term());
     body.put("commitIndex", status.commitIndex());
     body.put("appliedIndex", status.appliedIndex());
     body.put("lastLogIndex", status.lastLogIndex());
-    body.put("trouble", trouble(status).orElse(null));
+    body.put("trouble", services.trouble(status).orElse(null));
     ArrayNode members = body.putArray("members");
     for (Member member : status.membership().members()) {
       ObjectNode described = member(member, status);
@@ -115,19 +104,19 @@ public final class ClusterEndpoints {
     return body;
   }
 
-  private static String lowerCase(NodeState state) {
-    return state.name().toLowerCase(Locale.ROOT);
+  private static String lowerCase(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
   }
 
-  private Optional<String> trouble(RaftStatus status) {
-    return services.exclusion().get().or(status::trouble);
+  /** Describes the members without their progress. */
+  static List<ObjectNode> members(RaftStatus status) {
+    return status.membership().members().stream().map(member -> member(member, status)).toList();
   }
 
-  /** Describes a member without its progress. */
-  static ObjectNode member(Member member, RaftStatus status) {
+  private static ObjectNode member(Member member, RaftStatus status) {
     return Json.object()
         .put("id", member.id().value())
-        .put("suffrage", member.suffrage().name().toLowerCase(Locale.ROOT))
+        .put("suffrage", lowerCase(member.suffrage()))
         .put("raft", member.raftAddress())
         .put("http", member.clientUrl().orElse(null))
         .put("leader", status.leader().map(Member::id).equals(Optional.of(member.id())));
@@ -166,9 +155,5 @@ public final class ClusterEndpoints {
 
   private static String leaderId(RaftStatus status) {
     return status.leader().map(leader -> leader.id().value()).orElse(null);
-  }
-
-  private static CompletionStage<HttpResponse> done(ObjectNode body) {
-    return CompletableFuture.completedFuture(Json.response(body));
   }
 }

@@ -3,40 +3,29 @@ package dchat.http.endpoint;
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
-import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Conversation;
 import dchat.chat.history.ConversationHistory;
 import dchat.chat.history.ConversationHistory.PageRequest;
-import dchat.http.api.Api;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
-import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
-import dchat.service.Consensus;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/dms} and {@code /v1/unread}: direct messages and unread counts. */
-public final class DirectMessageEndpoints {
-  private final Api api;
-  private final Consistency consistency;
-  private final Consensus consensus;
+public final class DirectMessageEndpoints extends Endpoint {
   private final ConversationHistory history;
-  private final Executor blocking;
   private final ConversationEndpoints messages;
 
   public DirectMessageEndpoints(Context context) {
-    api = context.api();
-    consistency = context.consistency();
-    consensus = context.services().consensus();
-    history = new ConversationHistory(context.services().history());
-    blocking = context.blocking();
+    super(context);
+    history = new ConversationHistory(services.history());
     messages =
         new ConversationEndpoints(
             context,
@@ -46,6 +35,7 @@ public final class DirectMessageEndpoints {
                 partner(member, user).thenApply(partner -> new Conversation.With(partner, user)));
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource("/v1/unread", () -> get(() -> api.member(this::unread))),
@@ -95,23 +85,16 @@ public final class DirectMessageEndpoints {
     return partner(member, Valid.name("user", user))
         .thenCompose(
             partner ->
-                consensus.find(() -> history.directMessage(id, member.id(), partner), blocking))
-        .thenCompose(
-            found ->
-                Pages.versions(
-                    history,
-                    found.orElseThrow(
-                        () -> Rejections.of(ChatResult.Reason.UNKNOWN_MESSAGE, id).asException()),
-                    blocking));
+                lookups.inDatabase(
+                    () -> history.directMessage(id, member.id(), partner),
+                    Reason.UNKNOWN_MESSAGE,
+                    id))
+        .thenCompose(message -> Pages.versions(history, message, blocking));
   }
 
   /** Returns the other user's account. It may be deleted, because its messages remain. */
   private CompletionStage<Long> partner(Caller member, String name) {
-    return consensus
-        .find(() -> history.partner(member.id(), name), blocking)
-        .thenApply(
-            found ->
-                found.orElseThrow(
-                    () -> Rejections.of(ChatResult.Reason.UNKNOWN_ACCOUNT, name).asException()));
+    return lookups.inDatabase(
+        () -> history.partner(member.id(), name), Reason.UNKNOWN_ACCOUNT, name);
   }
 }

@@ -7,27 +7,20 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 import static org.apache.pekko.http.javadsl.server.Directives.withRangeSupport;
 import static org.apache.pekko.http.javadsl.server.Directives.withoutRequestTimeout;
 
-import dchat.chat.command.ChatResult;
-import dchat.chat.command.Conversation;
+import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.MemberCommand.AddFile;
-import dchat.chat.command.MemberCommand.PostFiles;
 import dchat.chat.command.SharedFile;
 import dchat.chat.history.FileHistory;
 import dchat.chat.history.FileHistory.Found;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
-import dchat.http.message.JsonFields;
 import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
-import dchat.service.Consensus;
-import dchat.service.Services;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Locale;
@@ -36,7 +29,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
@@ -50,7 +42,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** {@code /v1/files}: files of messages. They are stored and read in parts. */
-public final class FileEndpoints {
+public final class FileEndpoints extends Endpoint {
   private static final String UNKNOWN_TYPE = "application/octet-stream";
 
   /** Browsers may show these. They are recognized by their content, whatever the client says. */
@@ -60,23 +52,15 @@ public final class FileEndpoints {
   private static final long DAY_MILLIS = 24L * 60 * 60_000;
 
   private final ActorSystem<?> system;
-  private final Api api;
-  private final Proposals proposals;
-  private final Consensus consensus;
   private final FileHistory history;
-  private final Services services;
-  private final Executor blocking;
 
   public FileEndpoints(ActorSystem<?> system, Context context) {
+    super(context);
     this.system = system;
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
-    consensus = services.consensus();
     history = new FileHistory(services.history());
-    blocking = context.blocking();
   }
 
+  @Override
   public Route routes() {
     return api.resource(
         "/v1/files/{id}",
@@ -97,23 +81,6 @@ public final class FileEndpoints {
                     () ->
                         withoutRequestTimeout(
                             () -> api.member((request, member) -> proceed(request, member, id))))));
-  }
-
-  /** Returns whether a message has files. */
-  static boolean hasFiles(JsonFields message) {
-    return !message.ids("files", PostFiles.MAX_FILES).isEmpty();
-  }
-
-  /** Returns the command for a message with files, which may have no text. */
-  static PostFiles message(
-      JsonFields message, Caller member, String id, Conversation where, int maxTextLength) {
-    return new PostFiles(
-        member.session(),
-        id,
-        where,
-        message.ids("files", PostFiles.MAX_FILES),
-        message.optionalText("text", maxTextLength),
-        message.id("replyTo"));
   }
 
   /** Stores a file, or its beginning if there is a longer {@code size}. */
@@ -160,7 +127,7 @@ public final class FileEndpoints {
   }
 
   private void requireRight(Caller member) {
-    if (!services.policy().maySendFiles(services.chat().get().moderation().role(member.id()))) {
+    if (!services.policy().maySendFiles(services.moderation().role(member.id()))) {
       throw ProblemType.NOT_ALLOWED.exception(
           "You can't send files here. An owner of the chat can allow it: the setting is"
               + " files.from.");
@@ -232,11 +199,10 @@ public final class FileEndpoints {
           "offset", "offset must be a multiple of %d.".formatted(SharedFile.PART_BYTES));
     }
     requireSpace(request.contentLength().orElse(0L));
-    return consensus
-        .find(() -> history.find(id, OptionalLong.of(member.id())), blocking)
+    return lookups
+        .inDatabase(() -> history.find(id, OptionalLong.of(member.id())), Reason.UNKNOWN_FILE, id)
         .thenCompose(
-            found -> {
-              Found file = found.orElseThrow(FileEndpoints::unknown);
+            file -> {
               requireEnd(offset + request.contentLength().orElse(0L), file.file().size());
               return store(
                   request,
@@ -270,7 +236,7 @@ public final class FileEndpoints {
   }
 
   private static RuntimeException unknown() {
-    return Rejections.of(ChatResult.Reason.UNKNOWN_FILE, "").asException();
+    return Rejections.of(Reason.UNKNOWN_FILE, "").asException();
   }
 
   /** An administrator can read every file, because exports of personal data name them. */
@@ -279,15 +245,13 @@ public final class FileEndpoints {
     request.parameters();
     String id = Valid.id("id", given);
     boolean administrator = reader.filter(by -> by.member().isEmpty()).isPresent();
-    return consensus
-        .find(
-            () ->
-                administrator
-                    ? history.find(id)
-                    : history.find(id, Caller.idOf(reader.flatMap(Authority::member))),
-            blocking)
-        .thenApplyAsync(
-            found -> answer(request, found.orElseThrow(FileEndpoints::unknown)), blocking);
+    OptionalLong account = Caller.idOf(reader.flatMap(Authority::member));
+    return lookups
+        .inDatabase(
+            () -> administrator ? history.find(id) : history.find(id, account),
+            Reason.UNKNOWN_FILE,
+            id)
+        .thenApplyAsync(found -> content(request, found), blocking);
   }
 
   private String digest(Found found) {
@@ -298,7 +262,7 @@ public final class FileEndpoints {
     return Base64.getEncoder().encodeToString(digest.digest());
   }
 
-  private HttpResponse answer(Request request, Found found) {
+  private HttpResponse content(Request request, Found found) {
     SharedFile file = found.file();
     if (!found.isComplete()) {
       return HttpResponse.create()

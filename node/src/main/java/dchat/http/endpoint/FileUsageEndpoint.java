@@ -7,48 +7,40 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.Role;
 import dchat.chat.history.FileHistory;
 import dchat.chat.history.FileUsage;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
-import dchat.service.Services;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.stream.LongStream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code GET /v1/files}: what uses the space for files, and how much is left. */
-public final class FileUsageEndpoint {
-  private final Api api;
-  private final Services services;
+public final class FileUsageEndpoint extends Endpoint {
   private final FileUsage usage;
   private final FileHistory history;
-  private final Executor blocking;
 
   public FileUsageEndpoint(Context context) {
-    api = context.api();
-    services = context.services();
+    super(context);
     usage = new FileUsage(services.history());
     history = new FileHistory(services.history());
-    blocking = context.blocking();
   }
 
+  @Override
   public Route routes() {
     return api.resource("/v1/files", () -> get(() -> api.authority(this::report)));
   }
 
   private CompletionStage<HttpResponse> report(Request request, Authority by) {
     request.parameters();
-    by.require(Role.MODERATOR, services.chat().get().moderation());
-    return CompletableFuture.supplyAsync(() -> answer(usage.report(by.id())), blocking);
+    require(Role.MODERATOR, by);
+    return answerFromDatabase(() -> json(usage.report(by.id())));
   }
 
-  private HttpResponse answer(FileUsage.Report report) {
+  private ObjectNode json(FileUsage.Report report) {
     ObjectNode body = Json.object();
     body.put("files", report.all().files());
     body.put("bytes", report.all().bytes());
@@ -65,7 +57,7 @@ public final class FileUsageEndpoint {
       one.put("at", Json.time(file.atMillis()));
       one.put("size", file.bytes());
     }
-    return Json.response(body);
+    return body;
   }
 
   /** Returns what the disk or the policy leaves, whichever is less. */

@@ -4,21 +4,17 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.http.api.Api;
 import dchat.http.api.Context;
-import dchat.http.api.HttpSettings;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.RaftStatus;
-import dchat.service.Services;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -29,12 +25,8 @@ import org.apache.pekko.http.javadsl.server.Route;
  * Answers health probes of supervisors and load balancers, with a reason: has the node started,
  * should it get requests, does it still work?
  */
-public final class HealthEndpoints {
-  private final Api api;
-  private final HttpSettings settings;
-  private final Services services;
+public final class HealthEndpoints extends Endpoint {
   private final BooleanSupplier stopping;
-  private final Executor blocking;
 
   /**
    * Whether the journal has been read once. Stays true, because reading it again after a failure
@@ -46,13 +38,11 @@ public final class HealthEndpoints {
    * @param stopping whether the node was asked to stop
    */
   public HealthEndpoints(Context context, BooleanSupplier stopping) {
-    api = context.api();
-    settings = context.settings();
-    services = context.services();
-    blocking = context.blocking();
+    super(context);
     this.stopping = stopping;
   }
 
+  @Override
   public Route routes() {
     return concat(
         probe("/health", this::health),
@@ -68,7 +58,7 @@ public final class HealthEndpoints {
   private CompletionStage<HttpResponse> answer(
       Request request, Function<RaftStatus, CompletionStage<HttpResponse>> probe) {
     request.parameters();
-    return probe.apply(services.consensus().status());
+    return probe.apply(consensus.status());
   }
 
   /** Shows only that the process responds. */
@@ -106,7 +96,7 @@ public final class HealthEndpoints {
     if (stopping.getAsBoolean()) {
       return Optional.of("The node is stopping.");
     }
-    Optional<String> trouble = services.exclusion().get().or(status::trouble);
+    Optional<String> trouble = services.trouble(status);
     if (trouble.isPresent()) {
       return trouble;
     }
@@ -149,8 +139,7 @@ public final class HealthEndpoints {
    * restart: that wouldn't help, and the cluster would lose another member.
    */
   private CompletionStage<HttpResponse> live(RaftStatus status) {
-    return services
-        .consensus()
+    return consensus
         .clusterView(settings.liveWithin())
         .thenApply(
             view ->

@@ -5,23 +5,20 @@ import static org.apache.pekko.http.javadsl.server.Directives.delete;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Account;
 import dchat.chat.Hook;
 import dchat.chat.Room;
 import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.ModerationCommand.AddHook;
 import dchat.chat.command.ModerationCommand.PostByHook;
 import dchat.chat.command.ModerationCommand.RemoveHook;
 import dchat.chat.command.ModerationCommand.RenewHook;
 import dchat.chat.command.Role;
-import dchat.http.api.AllowedTargets;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.hook.ProgramMessage;
@@ -30,41 +27,27 @@ import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
-import dchat.service.Services;
 import dchat.service.Tokens;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/hooks}: addresses at which other programs post messages, as at Slack's. */
-public final class HookEndpoints {
+public final class HookEndpoints extends Endpoint {
   /** Alerts of a large outage may be longer than any command. The message is shortened. */
   private static final int MAX_BODY_BYTES = 1 << 20;
 
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
-  private final int maxTextLength;
-  private final AllowedTargets allowed;
-  private final Executor blocking;
   private final Tokens tokens = new Tokens();
 
   public HookEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
-    maxTextLength = context.settings().maxTextLength();
-    allowed = context.settings().hookTargets();
-    blocking = context.blocking();
+    super(context);
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource(
@@ -86,38 +69,34 @@ public final class HookEndpoints {
 
   private CompletionStage<HttpResponse> list(Request request, Authority by) {
     request.parameters();
-    by.require(Role.MODERATOR, services.chat().get().moderation());
+    require(Role.MODERATOR, by);
     ObjectNode body = Json.object();
-    ArrayNode list = body.putArray("hooks");
-    services.chat().get().moderation().hooks().values().stream()
-        .filter(hook -> room(hook).filter(room -> !isVisible(room, by)).isEmpty())
+    services.moderation().hooks().values().stream()
+        .filter(hook -> room(hook).filter(room -> !room.isVisibleTo(by.account())).isEmpty())
         .sorted(Comparator.comparing(Hook::name))
-        .forEach(
-            hook -> {
-              ObjectNode item = list.addObject().put("name", hook.name());
-              room(hook).ifPresent(room -> item.put("room", room.name()));
-              hook.target()
-                  .ifPresent(target -> item.put("to", target.url()).put("word", target.word()));
-              item.put("by", maker(hook)).put("createdAt", Json.time(hook.madeAtMillis()));
-              if (hook.isStopped()) {
-                item.put("stopped", true);
-              }
-              if (hook.usedAtMillis() > 0) {
-                item.put("lastUsed", Json.time(hook.usedAtMillis()));
-              }
-            });
-    return CompletableFuture.completedFuture(Json.response(body));
+        .map(this::json)
+        .forEach(body.putArray("hooks")::add);
+    return answer(body);
+  }
+
+  private ObjectNode json(Hook hook) {
+    ObjectNode json = Json.object().put("name", hook.name());
+    room(hook).ifPresent(room -> json.put("room", room.name()));
+    hook.target().ifPresent(target -> json.put("to", target.url()).put("word", target.word()));
+    json.put("by", maker(hook)).put("createdAt", Json.time(hook.madeAtMillis()));
+    if (hook.isStopped()) {
+      json.put("stopped", true);
+    }
+    if (hook.usedAtMillis() > 0) {
+      json.put("lastUsed", Json.time(hook.usedAtMillis()));
+    }
+    return json;
   }
 
   private Optional<Room> room(Hook hook) {
     return services.chat().get().rooms().values().stream()
         .filter(room -> room.createdIndex() == hook.room())
         .findAny();
-  }
-
-  private static boolean isVisible(Room room, Authority by) {
-    return room.isVisibleTo(
-        by.member().isPresent() ? OptionalLong.of(by.id()) : OptionalLong.empty());
   }
 
   private String maker(Hook hook) {
@@ -137,9 +116,9 @@ public final class HookEndpoints {
               String token = ChosenToken.in(fields, tokens);
               if (fields.has("to")) {
                 // Others mustn't find out which programs are allowed.
-                by.require(Role.MODERATOR, services.chat().get().moderation());
+                require(Role.MODERATOR, by);
               }
-              Optional<AddHook.Target> target = HookTarget.in(fields, allowed);
+              Optional<AddHook.Target> target = HookTarget.in(fields, settings.hookTargets());
               return proposals.submit(
                   request,
                   new AddHook(by.origin(), id, name, room, Tokens.hash(token), target),
@@ -150,15 +129,15 @@ public final class HookEndpoints {
             });
   }
 
-  private static Problem refusal(ChatResult.Reason reason, String name, String room) {
-    return reason == ChatResult.Reason.NAME_TAKEN
+  private static Problem refusal(Reason reason, String name, String room) {
+    return reason == Reason.NAME_TAKEN
         ? Problem.ofField(
             ProblemType.NAME_TAKEN,
             "name",
             "There is already a webhook or an account with the name "
                 + name
                 + ". Choose another name, or renew the webhook to get a new address.")
-        : Rejections.of(reason, reason == ChatResult.Reason.UNKNOWN_ROOM ? room : name);
+        : Rejections.of(reason, reason == Reason.UNKNOWN_ROOM ? room : name);
   }
 
   private CompletionStage<HttpResponse> renew(Request request, Authority by, String name) {
@@ -176,7 +155,7 @@ public final class HookEndpoints {
   }
 
   private boolean hasTarget(String name) {
-    return services.chat().get().moderation().hook(name).flatMap(Hook::target).isPresent();
+    return services.moderation().hook(name).flatMap(Hook::target).isPresent();
   }
 
   /**
@@ -200,29 +179,17 @@ public final class HookEndpoints {
 
   private CompletionStage<HttpResponse> deliver(Request request, String name, String token) {
     String hash = Tokens.hash(token);
-    return services
-        .consensus()
-        .find(() -> hook(name, hash), Runnable::run)
+    return lookups
+        .inMemory(
+            () -> services.moderation().hook(name).filter(hook -> hook.tokenHash().equals(hash)),
+            () -> Rejections.of(Reason.UNKNOWN_HOOK, name))
         .thenCompose(
-            found -> {
-              Hook hook =
-                  found.orElseThrow(
-                      () -> Rejections.of(ChatResult.Reason.UNKNOWN_HOOK, "").asException());
-              return request
-                  .body(MAX_BODY_BYTES)
-                  // A large one takes a while.
-                  .thenApplyAsync(ProgramMessage::of, blocking)
-                  .thenCompose(message -> publish(request, hook, message));
-            });
-  }
-
-  private Optional<Hook> hook(String name, String tokenHash) {
-    return services
-        .chat()
-        .get()
-        .moderation()
-        .hook(name)
-        .filter(hook -> hook.tokenHash().equals(tokenHash));
+            hook ->
+                request
+                    .body(MAX_BODY_BYTES)
+                    // A large one takes a while.
+                    .thenApplyAsync(ProgramMessage::of, blocking)
+                    .thenCompose(message -> publish(request, hook, message)));
   }
 
   private CompletionStage<HttpResponse> publish(
@@ -232,7 +199,7 @@ public final class HookEndpoints {
           "The message is empty. Send text, attachments or blocks as to Slack, or alerts as"
               + " Alertmanager does.");
     }
-    String text = message.textFor(room(hook).map(Room::name).orElse(""), maxTextLength);
+    String text = message.textFor(room(hook).map(Room::name).orElse(""), settings.maxTextLength());
     Optional<String> user =
         message
             .user()

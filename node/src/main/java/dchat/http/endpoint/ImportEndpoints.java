@@ -18,10 +18,8 @@ import dchat.chat.command.Role;
 import dchat.chat.history.FileHistory;
 import dchat.chat.history.FileHistory.Found;
 import dchat.chat.history.ImportHistory;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
@@ -30,7 +28,6 @@ import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
-import dchat.service.Services;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +37,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -51,28 +47,22 @@ import org.apache.pekko.http.javadsl.server.Route;
  * {@code /v1/imports}: takes over rooms of another chat with their messages. Used by {@code dchat
  * import}. Everything can be repeated without doubling anything.
  */
-public final class ImportEndpoints {
+public final class ImportEndpoints extends Endpoint {
   /** Longer than the messages that people can send here by default. */
   private static final int MAX_TEXT = 16_384;
 
   private static final int MAX_MEMBERS = 10_000;
 
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
   private final ImportHistory history;
   private final FileHistory files;
-  private final Executor blocking;
 
   public ImportEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
+    super(context);
     history = new ImportHistory(services.history());
     files = new FileHistory(services.history());
-    blocking = context.blocking();
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource(
@@ -86,23 +76,18 @@ public final class ImportEndpoints {
             id -> post(() -> api.authority((request, by) -> end(request, by, id)))));
   }
 
-  private void requireOwner(Authority by) {
-    by.require(Role.OWNER, services.chat().get().moderation());
-  }
-
   private CompletionStage<HttpResponse> begin(Request request, Authority by, String given) {
     String id = Valid.id("id", given);
     return request
         .fields("room", "topic", "retention", "preview")
         .thenCompose(
             fields -> {
-              requireOwner(by);
+              require(Role.OWNER, by);
               String wanted = fields.name("room");
               String topic = fields.optionalText("topic", MAX_TEXT);
               Optional<String> retention =
                   fields.optional("retention").map(RoomSettingEndpoints::retention);
-              return services
-                  .consensus()
+              return consensus
                   .awaitLatest()
                   .thenApplyAsync(latest -> history.knows(id), blocking)
                   .thenComposeAsync(
@@ -115,7 +100,7 @@ public final class ImportEndpoints {
                         }
                         String name = freeName(wanted);
                         return fields.flag("preview")
-                            ? CompletableFuture.completedFuture(answer(name, false, false))
+                            ? CompletableFuture.completedFuture(state(name, false, false))
                             : proposals
                                 .submit(
                                     request,
@@ -159,25 +144,23 @@ public final class ImportEndpoints {
     return room(id)
         .thenApply(
             room ->
-                answer(
+                state(
                     room.name(), known, room.settings().members().filter(Set::isEmpty).isEmpty()));
   }
 
-  private static HttpResponse answer(String room, boolean known, boolean visible) {
+  private static HttpResponse state(String room, boolean known, boolean visible) {
     return Json.response(
         Json.object().put("room", room).put("known", known).put("visible", visible));
   }
 
   private CompletionStage<Room> room(String id) {
-    return services
-        .consensus()
-        .find(() -> history.room(id, services.chat().get()), blocking)
-        .thenApply(
-            room ->
-                room.orElseThrow(
-                    () ->
-                        ProblemType.UNKNOWN_ROOM.exception(
-                            "id", "This import hasn't begun, or its room was deleted since.")));
+    return lookups.inDatabase(
+        () -> history.room(id, services.chat().get()),
+        () ->
+            Problem.ofField(
+                ProblemType.UNKNOWN_ROOM,
+                "id",
+                "This import hasn't begun, or its room was deleted since."));
   }
 
   private CompletionStage<HttpResponse> add(Request request, Authority by, String given) {
@@ -186,7 +169,7 @@ public final class ImportEndpoints {
         .fields("messages")
         .thenCompose(
             fields -> {
-              requireOwner(by);
+              require(Role.OWNER, by);
               if (services.diskIsAlmostFull()) {
                 throw ProblemType.STORAGE_FULL.exception(
                     "The server's disk is almost full. Make room, then repeat the import.");
@@ -227,21 +210,14 @@ public final class ImportEndpoints {
     body.put("updated", missing.updated());
     body.put("known", sent - missing.messages().size());
     return missing.messages().isEmpty()
-        ? CompletableFuture.completedFuture(Json.response(body))
-        : proposals.submitAsOne(
-            request,
-            missing.messages(),
-            () -> CompletableFuture.completedFuture(Json.response(body)));
+        ? answer(body)
+        : proposals.submitAsOne(request, missing.messages(), () -> answer(body));
   }
 
   private ImportMessage message(Authority by, Room room, JsonFields fields) {
     Map<String, List<Long>> reactions = new LinkedHashMap<>();
     for (JsonFields reaction : fields.objects("reactions", "emoji", "accounts")) {
-      List<Long> accounts =
-          reaction.ids("accounts", MAX_MEMBERS).stream()
-              .flatMap(name -> services.accounts().named(name).stream())
-              .map(Account::id)
-              .toList();
+      List<Long> accounts = accounts(reaction, "accounts");
       if (!accounts.isEmpty()) {
         reactions.put(Valid.emoji("emoji", reaction.required("emoji")), accounts);
       }
@@ -260,6 +236,14 @@ public final class ImportEndpoints {
         fields.flag("pinned"),
         reactions,
         fields.ids("files", PostFiles.MAX_FILES));
+  }
+
+  /** Leaves out the names that have no account here. */
+  private List<Long> accounts(JsonFields fields, String field) {
+    return fields.ids(field, MAX_MEMBERS).stream()
+        .flatMap(name -> services.accounts().named(name).stream())
+        .map(Account::id)
+        .toList();
   }
 
   private Missing missing(Authority by, List<ImportMessage> messages) {
@@ -308,14 +292,10 @@ public final class ImportEndpoints {
         .optionalFields("members")
         .thenCompose(
             fields -> {
-              requireOwner(by);
+              require(Role.OWNER, by);
               Optional<List<Long>> members =
                   fields.has("members")
-                      ? Optional.of(
-                          fields.ids("members", MAX_MEMBERS).stream()
-                              .flatMap(name -> services.accounts().named(name).stream())
-                              .map(Account::id)
-                              .toList())
+                      ? Optional.of(accounts(fields, "members"))
                       : Optional.empty();
               return proposals.submit(
                   request,

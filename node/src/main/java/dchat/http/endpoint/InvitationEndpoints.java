@@ -14,10 +14,8 @@ import dchat.chat.command.Role;
 import dchat.chat.history.ModerationHistory;
 import dchat.chat.history.ModerationHistory.Invitation;
 import dchat.chat.history.Page;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
@@ -27,36 +25,28 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
-import dchat.service.Services;
 import dchat.service.Tokens;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/invitations}: codes that allow people to register. */
-public final class InvitationEndpoints {
+public final class InvitationEndpoints extends Endpoint {
   private static final int MAX_USES = 10_000;
   private static final int MAX_LISTED = 500;
 
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
   private final ModerationHistory history;
-  private final Executor blocking;
   private final Tokens tokens = new Tokens();
 
   public InvitationEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
+    super(context);
     history = new ModerationHistory(services.history());
-    blocking = context.blocking();
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource(
@@ -75,7 +65,7 @@ public final class InvitationEndpoints {
     QueryParameters parameters = request.parameters("before", "limit");
     int limit = parameters.number("limit", 1, MAX_LISTED, MAX_LISTED);
     Place before = parameters.text("before").map(Place::of).orElse(Place.START);
-    by.require(Role.MODERATOR, services.chat().get().moderation());
+    require(Role.MODERATOR, by);
     return read(before, limit)
         .thenApply(
             page -> {
@@ -172,10 +162,10 @@ public final class InvitationEndpoints {
 
   private CompletionStage<HttpResponse> revokeAll(Request request, Authority by) {
     request.parameters();
-    by.require(Role.MODERATOR, services.chat().get().moderation());
+    require(Role.MODERATOR, by);
     return request
         .optionalFields()
-        .thenCompose(none -> services.consensus().awaitLatest())
+        .thenCompose(none -> consensus.awaitLatest())
         .thenCompose(latest -> revokeRest(request, by, 0));
   }
 
@@ -185,8 +175,7 @@ public final class InvitationEndpoints {
         .thenCompose(
             page ->
                 page.items().isEmpty()
-                    ? CompletableFuture.completedFuture(
-                        Json.response(Json.object().put("revoked", revoked)))
+                    ? answer(Json.object().put("revoked", revoked))
                     : proposals.submitAsOne(
                         request,
                         page.items().stream()

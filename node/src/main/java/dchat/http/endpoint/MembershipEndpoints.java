@@ -5,11 +5,8 @@ import static org.apache.pekko.http.javadsl.server.Directives.delete;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.http.api.Api;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.Problem;
@@ -19,10 +16,8 @@ import dchat.raft.cluster.AddressSyntax;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
-import dchat.service.Consensus;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -36,19 +31,13 @@ import org.apache.pekko.http.javadsl.server.Route;
  * handles them. Other nodes always redirect, even if the request prefers forwarding, because
  * operators can reach every node.
  */
-public final class MembershipEndpoints {
-  private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
-
-  private final Api api;
-  private final Consensus consensus;
-  private final Proposals proposals;
+public final class MembershipEndpoints extends Endpoint {
 
   public MembershipEndpoints(Context context) {
-    api = context.api();
-    consensus = context.services().consensus();
-    proposals = context.proposals();
+    super(context);
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource("/v1/cluster/leader", () -> post(() -> change(this::transferLeadership))),
@@ -109,7 +98,7 @@ public final class MembershipEndpoints {
   /** Asks consensus for the members, because the status may not show the change yet. */
   private CompletionStage<HttpResponse> changed(String what, Optional<NodeId> leader) {
     return consensus
-        .clusterView(VIEW_TIMEOUT)
+        .clusterView(ClusterEndpoints.VIEW_TIMEOUT)
         .thenApply(
             view ->
                 describe(
@@ -124,9 +113,7 @@ public final class MembershipEndpoints {
     body.put("detail", what);
     body.put(
         "leader", leader.or(() -> status.leader().map(Member::id)).map(NodeId::value).orElse(null));
-    ArrayNode members = body.putArray("members");
-    status.membership().members().forEach(m -> members.add(ClusterEndpoints.member(m, status)));
-    return Json.response(body);
+    return Json.response(body.putPOJO("members", ClusterEndpoints.members(status)));
   }
 
   private static Problem problem(RaftActor.Refusal why, String reason) {

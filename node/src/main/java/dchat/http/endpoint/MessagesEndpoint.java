@@ -8,21 +8,16 @@ import dchat.chat.command.ChatSyntax;
 import dchat.chat.history.Page;
 import dchat.chat.history.PublicHistory;
 import dchat.chat.history.PublicHistory.Range;
-import dchat.http.api.Api;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
-import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
 import dchat.service.Caller;
-import dchat.service.Consensus;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -33,27 +28,19 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** {@code GET /messages}: the public history. Keeps only one page in memory at a time. */
-public final class MessagesEndpoint {
+public final class MessagesEndpoint extends Endpoint {
   private static final int PAGE_EVENTS = 256;
   private static final ByteString BEGIN = ByteString.fromString("[");
   private static final ByteString END = ByteString.fromString("]\n");
 
-  private final Api api;
-  private final Consistency consistency;
-  private final Consensus consensus;
   private final PublicHistory history;
-  private final Supplier<ChatView> view;
-  private final Executor blocking;
 
   public MessagesEndpoint(Context context) {
-    api = context.api();
-    consistency = context.consistency();
-    consensus = context.services().consensus();
-    history = context.services().history();
-    view = context.services().chat();
-    blocking = context.blocking();
+    super(context);
+    history = services.history();
   }
 
+  @Override
   public Route routes() {
     return api.resource("/messages", () -> get(() -> api.reader(this::messages)));
   }
@@ -68,20 +55,16 @@ public final class MessagesEndpoint {
       throw QueryParameters.invalid(
           "room", "room must be 1 to 32 characters of A-Z a-z 0-9 _ . -.");
     }
+    OptionalLong account = Caller.idOf(reader);
     return consistency
         .await(request, parameters)
         .thenCompose(
-            fresh -> consensus.find(() -> range(after, room, Caller.idOf(reader)), Runnable::run))
+            fresh ->
+                lookups.inMemory(
+                    () -> range(after, room, account),
+                    lookups.unknownRoom(room.orElse(""), account)))
         .thenApplyAsync(
-            found -> {
-              Range range =
-                  found.orElseThrow(
-                      () ->
-                          Rejections.unknownRoom(room.orElse(""), view.get(), Caller.idOf(reader))
-                              .asException());
-              return HttpResponse.create().withEntity(entity(new Rest(range, limit)));
-            },
-            blocking);
+            range -> HttpResponse.create().withEntity(entity(new Rest(range, limit))), blocking);
   }
 
   /** Sends a single page as a whole. Reads a longer result while sending it. */
@@ -100,7 +83,7 @@ public final class MessagesEndpoint {
 
   /** Returns empty if the reader can't see such a room. */
   private Optional<Range> range(long after, Optional<String> room, OptionalLong reader) {
-    ChatView chat = view.get();
+    ChatView chat = services.chat().get();
     return room.isEmpty()
         ? Optional.of(Range.of(chat, after))
         : Optional.ofNullable(chat.rooms().get(room.get()))

@@ -2,14 +2,11 @@ package dchat.http.endpoint;
 
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
-import dchat.http.api.Api;
 import dchat.http.api.Context;
 import dchat.http.api.HttpMeter;
 import dchat.http.api.Request;
 import dchat.raft.RaftActor.ClusterView;
-import dchat.service.Consensus;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
@@ -22,15 +19,11 @@ import org.apache.pekko.http.javadsl.server.Route;
  * {@code GET /metrics} for Prometheus. Reads values that change with every message only on request,
  * so that monitoring costs almost nothing.
  */
-public final class MetricsEndpoint {
-  /** Shorter than usual scrape timeouts, because metrics matter most when consensus is stuck. */
-  private static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
+public final class MetricsEndpoint extends Endpoint {
 
   private static final ContentType PROMETHEUS_TEXT =
       ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
 
-  private final Api api;
-  private final Consensus consensus;
   private final HttpMeter meter;
   private final HealthEndpoints health;
   private final IntSupplier eventStreams;
@@ -40,13 +33,13 @@ public final class MetricsEndpoint {
    */
   public MetricsEndpoint(
       Context context, HttpMeter meter, HealthEndpoints health, IntSupplier eventStreams) {
-    api = context.api();
-    consensus = context.services().consensus();
+    super(context);
     this.meter = meter;
     this.health = health;
     this.eventStreams = eventStreams;
   }
 
+  @Override
   public Route routes() {
     return api.resource("/metrics", () -> get(() -> api.anyone(this::metrics)));
   }
@@ -54,7 +47,7 @@ public final class MetricsEndpoint {
   private CompletionStage<HttpResponse> metrics(Request request) {
     request.parameters();
     return consensus
-        .clusterView(VIEW_TIMEOUT)
+        .clusterView(ClusterEndpoints.VIEW_TIMEOUT)
         .thenApply(
             view -> page(view.orElseGet(() -> new ClusterView(consensus.status(), List.of()))));
   }

@@ -2,7 +2,6 @@ package dchat.http.endpoint;
 
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
-import dchat.http.api.Api;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import java.io.IOException;
@@ -19,17 +18,16 @@ import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code GET /openapi.yaml}: a description of this API for programs. */
-public final class OpenApiEndpoint {
+public final class OpenApiEndpoint extends Endpoint {
   private static final ContentType YAML =
       MediaTypes.customWithFixedCharset("application", "yaml", HttpCharsets.UTF_8, Map.of(), false)
           .toContentType();
 
-  private final Api api;
-
   public OpenApiEndpoint(Context context) {
-    api = context.api();
+    super(context);
   }
 
+  @Override
   public Route routes() {
     return api.resource("/openapi.yaml", () -> get(() -> api.anyone(OpenApiEndpoint::describe)));
   }

@@ -9,7 +9,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Account;
 import dchat.chat.Session;
-import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Role;
 import dchat.chat.history.ModerationHistory.AuditEntry;
@@ -19,18 +19,14 @@ import dchat.chat.history.PersonHistory.Details;
 import dchat.chat.history.PersonHistory.Person;
 import dchat.chat.history.PersonHistory.Reaction;
 import dchat.chat.history.PersonHistory.Written;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
-import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.LongAnswer;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
-import dchat.service.Services;
 import dchat.service.Tokens;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,7 +36,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -48,25 +43,19 @@ import org.apache.pekko.http.javadsl.server.Route;
  * What moderators and owners can do with other people's accounts: reset passwords, export and
  * erase.
  */
-public final class PersonEndpoints {
+public final class PersonEndpoints extends Endpoint {
   private static final Duration RESET_CODE_VALID = Duration.ofHours(24);
   private static final int AT_A_TIME = 500;
 
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
   private final PersonHistory history;
-  private final Executor blocking;
   private final Tokens tokens = new Tokens();
 
   public PersonEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
+    super(context);
     history = new PersonHistory(services.history());
-    blocking = context.blocking();
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource(
@@ -117,48 +106,29 @@ public final class PersonEndpoints {
             fields -> {
               String code = Tokens.typedCode(fields.required("resetCode"));
               String password = fields.required("new");
-              services
-                  .authenticator()
-                  .passwords()
-                  .weakness(password, name)
-                  .ifPresent(
-                      refusal -> {
-                        throw Rejections.of(refusal).about("new").asException();
-                      });
+              AccountEndpoints.requireStrong(services, "new", password, name);
               services.authenticator().limits().beforeRegistration(request.addressName());
               return proposals.orRedirect(
-                  request,
-                  () ->
-                      services
-                          .authenticator()
-                          .passwords()
-                          .hash(password, id, name)
-                          .thenApplyAsync(phc -> new NewPassword(phc, accountOf(name)), blocking)
-                          .thenCompose(
-                              set ->
-                                  proposals.submit(
-                                      request,
-                                      new ModerationCommand.ResetPassword(
-                                          id,
-                                          set.account(),
-                                          Tokens.hash(code),
-                                          set.phc(),
-                                          request.addressName()),
-                                      name,
-                                      Responses::ok)));
+                  request, () -> resetPassword(request, id, name, code, password));
             });
   }
 
-  private record NewPassword(String phc, long account) {}
-
-  /** Returns the id of a present or deleted account, or 0. */
-  private long accountOf(String name) {
+  private CompletionStage<HttpResponse> resetPassword(
+      Request request, String id, String name, String code, String password) {
     return services
-        .accounts()
-        .named(name)
-        .map(Account::id)
-        .or(() -> history.former(name).map(Person::account))
-        .orElse(0L);
+        .authenticator()
+        .passwords()
+        .hash(password, id, name)
+        .thenApplyAsync(
+            phc ->
+                new ModerationCommand.ResetPassword(
+                    id,
+                    person(name).map(Person::account).orElse(0L),
+                    Tokens.hash(code),
+                    phc,
+                    request.addressName()),
+            blocking)
+        .thenCompose(command -> proposals.submit(request, command, name, Responses::ok));
   }
 
   private CompletionStage<HttpResponse> export(Request request, Authority by, String name) {
@@ -168,16 +138,14 @@ public final class PersonEndpoints {
             person -> {
               boolean own = by.member().isPresent() && by.id() == person.account();
               if (!own) {
-                by.require(Role.OWNER, services.chat().get().moderation());
+                require(Role.OWNER, by);
               }
               if (by.member().isEmpty()) {
                 // Without the name, which an erasure has to remove everywhere.
                 proposals.note(request, "export", "a person's data");
               }
               // Owners see no more than elsewhere. Administrators could read a backup anyway.
-              return export(
-                  person,
-                  own || by.member().isEmpty() ? OptionalLong.empty() : OptionalLong.of(by.id()));
+              return export(person, own ? OptionalLong.empty() : by.account());
             });
   }
 
@@ -189,26 +157,20 @@ public final class PersonEndpoints {
     if (name.startsWith("~")) {
       return CompletableFuture.completedFuture(Person.guest(Valid.name("name", name.substring(1))));
     }
-    String valid = Valid.name("name", name);
-    return services
-        .consensus()
-        .find(
-            () ->
-                services
-                    .accounts()
-                    .named(valid)
-                    .map(PersonEndpoints::person)
-                    .or(() -> history.former(valid)),
-            blocking)
-        .thenApply(
-            found ->
-                found.orElseThrow(
-                    () -> Rejections.of(ChatResult.Reason.UNKNOWN_ACCOUNT, valid).asException()));
+    Valid.name("name", name);
+    return lookups.inDatabase(() -> person(name), Reason.UNKNOWN_ACCOUNT, name);
   }
 
-  private static Person person(Account account) {
-    return new Person(
-        account.id(), account.name(), account.createdAtMillis(), OptionalLong.empty());
+  /** Returns a present or deleted account. */
+  private Optional<Person> person(String name) {
+    return services
+        .accounts()
+        .named(name)
+        .map(
+            account ->
+                new Person(
+                    account.id(), account.name(), account.createdAtMillis(), OptionalLong.empty()))
+        .or(() -> history.former(name));
   }
 
   private CompletionStage<HttpResponse> export(Person person, OptionalLong reader) {
@@ -249,8 +211,7 @@ public final class PersonEndpoints {
     person.deletedAtMillis().ifPresent(at -> json.put("deletedAt", Json.time(at)));
     Optional<Account> account = services.accounts().withId(person.account());
     account.flatMap(Account::displayName).ifPresent(name -> json.put("displayName", name));
-    account.ifPresent(
-        present -> json.put("role", services.chat().get().moderation().role(present.id()).code()));
+    account.ifPresent(present -> json.put("role", services.moderation().role(present.id()).code()));
     List<Session> sessions = account.map(Account::sessions).orElse(List.of());
     return json.putPOJO("sessions", sessions.stream().map(SessionEndpoints::json).toList());
   }
@@ -311,9 +272,7 @@ public final class PersonEndpoints {
     return find(name)
         .thenApplyAsync(
             person -> {
-              by.require(
-                  person.account() == 0 ? Role.MODERATOR : Role.OWNER,
-                  services.chat().get().moderation());
+              require(person.account() == 0 ? Role.MODERATOR : Role.OWNER, by);
               PersonHistory.Extent extent = history.extentOf(person);
               ObjectNode answer =
                   Json.object()

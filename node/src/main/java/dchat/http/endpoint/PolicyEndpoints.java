@@ -9,35 +9,27 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
-import dchat.service.Services;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/policy} and the roles of accounts. */
-public final class PolicyEndpoints {
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
+public final class PolicyEndpoints extends Endpoint {
 
   public PolicyEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
+    super(context);
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource(
@@ -53,7 +45,7 @@ public final class PolicyEndpoints {
 
   private CompletionStage<HttpResponse> policy(Request request) {
     request.parameters();
-    return CompletableFuture.completedFuture(Json.response(json(services.policy())));
+    return answer(json(services.policy()));
   }
 
   private static ObjectNode json(Policy policy) {
@@ -90,12 +82,19 @@ public final class PolicyEndpoints {
     Json.readObject(body)
         .properties()
         .forEach(field -> changes.put(field.getKey(), field.getValue().asText()));
+    changed(Policy.DEFAULT, changes);
+    return changes;
+  }
+
+  /**
+   * @throws dchat.http.message.ProblemException if a setting or a value is unknown
+   */
+  static Policy changed(Policy policy, Map<String, String> changes) {
     try {
-      Policy.DEFAULT.with(changes);
+      return policy.with(changes);
     } catch (IllegalArgumentException e) {
       throw ProblemType.INVALID_POLICY.exception(e.getMessage());
     }
-    return changes;
   }
 
   private CompletionStage<HttpResponse> setRole(Request request, Authority by, String name) {
@@ -104,7 +103,8 @@ public final class PolicyEndpoints {
         .thenApply(PolicyEndpoints::role)
         .thenCompose(
             role ->
-                Names.account(services, name)
+                lookups
+                    .account(name)
                     .thenCompose(
                         account ->
                             proposals.submit(

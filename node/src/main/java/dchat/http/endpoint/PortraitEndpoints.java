@@ -9,15 +9,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Account;
 import dchat.chat.Accounts;
-import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.MemberCommand.SetPicture;
 import dchat.chat.command.ModerationCommand.SetDisplayName;
 import dchat.chat.command.SharedFile;
 import dchat.chat.history.FileHistory;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
@@ -25,7 +23,6 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
-import dchat.service.Services;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +30,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -41,24 +37,18 @@ import org.apache.pekko.http.javadsl.server.Route;
  * {@code /v1/people}: how people look, with their display names and pictures. Clients read that
  * once instead of getting it with each message. A picture is a file that belongs to an account.
  */
-public final class PortraitEndpoints {
+public final class PortraitEndpoints extends Endpoint {
   /** Everybody loads the pictures of everybody. */
   private static final int MAX_BYTES = 128 * 1024;
 
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
   private final FileHistory history;
-  private final Executor blocking;
 
   public PortraitEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
+    super(context);
     history = new FileHistory(services.history());
-    blocking = context.blocking();
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource("/v1/people", () -> get(() -> api.reader((request, reader) -> list(request)))),
@@ -82,60 +72,47 @@ public final class PortraitEndpoints {
 
   private CompletionStage<HttpResponse> list(Request request) {
     request.parameters();
-    return CompletableFuture.supplyAsync(
-        () -> {
-          Accounts accounts = services.accounts();
-          Set<Long> mistakable = accounts.mistakable(services.clock().millis());
-          Map<String, String> pictures = new HashMap<>();
-          history.portraits().forEach(one -> pictures.put(one.user(), one.file()));
-          ObjectNode body = Json.object();
-          ArrayNode people = body.putArray("people");
-          accounts
-              .beginningWith("")
-              .filter(a -> a.displayName().isPresent() || pictures.containsKey(a.name()))
-              .forEach(
-                  account -> {
-                    ObjectNode person = people.addObject().put("name", account.name());
-                    account.displayName().ifPresent(name -> person.put("displayName", name));
-                    if (mistakable.contains(account.id())) {
-                      person.put("mistakable", true);
-                    }
-                    if (pictures.containsKey(account.name())) {
-                      person.put("picture", pictures.get(account.name()));
-                    }
-                  });
-          return Json.response(body);
-        },
-        blocking);
+    return answerFromDatabase(this::people);
+  }
+
+  private ObjectNode people() {
+    Accounts accounts = services.accounts();
+    Set<Long> mistakable = accounts.mistakable(services.clock().millis());
+    Map<String, String> pictures = new HashMap<>();
+    history.portraits().forEach(one -> pictures.put(one.user(), one.file()));
+    ObjectNode body = Json.object();
+    ArrayNode people = body.putArray("people");
+    for (Account account : accounts.beginningWith("").toList()) {
+      Optional<String> picture = Optional.ofNullable(pictures.get(account.name()));
+      if (account.displayName().isPresent() || picture.isPresent()) {
+        ObjectNode person = people.addObject().put("name", account.name());
+        account.displayName().ifPresent(name -> person.put("displayName", name));
+        if (mistakable.contains(account.id())) {
+          person.put("mistakable", true);
+        }
+        picture.ifPresent(file -> person.put("picture", file));
+      }
+    }
+    return body;
   }
 
   private CompletionStage<HttpResponse> choose(Request request, Caller member, String name) {
     if (!name.equals("me") && !name.equals(member.name())) {
-      throw Rejections.of(ChatResult.Reason.NOT_ALLOWED, name).asException();
+      throw Rejections.of(Reason.NOT_ALLOWED, name).asException();
     }
     return request
         .fields("file")
+        .thenApply(fields -> fields.requiredId("file"))
         .thenCompose(
-            fields -> {
-              String id = fields.requiredId("file");
-              return services
-                  .consensus()
-                  .find(() -> history.find(id, OptionalLong.of(member.id())), blocking)
-                  .thenCompose(
-                      found -> {
-                        requirePicture(
-                            found
-                                .orElseThrow(
-                                    () ->
-                                        Rejections.of(ChatResult.Reason.UNKNOWN_FILE, "")
-                                            .asException())
-                                .file());
-                        return proposals.submit(
-                            request,
-                            new SetPicture(member.session(), member.id(), Optional.of(id)),
-                            "",
-                            Responses::ok);
-                      });
+            id ->
+                lookups.inDatabase(
+                    () -> history.find(id, OptionalLong.of(member.id())), Reason.UNKNOWN_FILE, id))
+        .thenCompose(
+            found -> {
+              requirePicture(found.file());
+              var command =
+                  new SetPicture(member.session(), member.id(), Optional.of(found.file().id()));
+              return proposals.submit(request, command, "", Responses::ok);
             });
   }
 
@@ -150,7 +127,7 @@ public final class PortraitEndpoints {
   private CompletionStage<HttpResponse> remove(Request request, Caller member, String name) {
     return (name.equals("me")
             ? CompletableFuture.completedFuture(member.account())
-            : Names.account(services, name))
+            : lookups.account(name))
         .thenCompose(
             account ->
                 proposals.submit(
@@ -176,7 +153,7 @@ public final class PortraitEndpoints {
       Request request, Authority by, String name, Optional<String> displayName) {
     return (name.equals("me") && by.member().isPresent()
             ? CompletableFuture.completedFuture(by.id())
-            : Names.account(services, name).thenApply(Account::id))
+            : lookups.account(name).thenApply(Account::id))
         .thenCompose(
             account ->
                 proposals.submit(

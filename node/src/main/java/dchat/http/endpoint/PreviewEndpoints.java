@@ -3,46 +3,35 @@ package dchat.http.endpoint;
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Retention;
 import dchat.chat.Room;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
 import dchat.chat.history.Forecast;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
-import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
-import dchat.service.Caller;
-import dchat.service.Services;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** What a change would erase or hide, for clients that ask before they send it. */
-public final class PreviewEndpoints {
-  private final Api api;
-  private final Services services;
+public final class PreviewEndpoints extends Endpoint {
   private final Forecast forecast;
-  private final Executor blocking;
 
   public PreviewEndpoints(Context context) {
-    api = context.api();
-    services = context.services();
+    super(context);
     forecast = new Forecast(services.history());
-    blocking = context.blocking();
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource("/v1/policy/preview", () -> get(() -> api.authority(this::policy))),
@@ -58,47 +47,35 @@ public final class PreviewEndpoints {
     for (String setting : settings) {
       parameters.text(setting).ifPresent(value -> changes.put(setting, value));
     }
-    by.require(Role.MODERATOR, services.chat().get().moderation());
+    require(Role.MODERATOR, by);
     Policy present = services.policy();
-    Policy next = with(present, changes);
-    return CompletableFuture.supplyAsync(
-        () -> {
-          ObjectNode body = Json.object();
-          add(body, forecast.of(present, next, services.clock().millis()));
-          return Json.response(body);
-        },
-        blocking);
+    Policy next = PolicyEndpoints.changed(present, changes);
+    return answerFromDatabase(
+        () -> add(Json.object(), forecast.of(present, next, services.clock().millis())));
   }
 
-  private static Policy with(Policy present, Map<String, String> changes) {
-    try {
-      return present.with(changes);
-    } catch (IllegalArgumentException e) {
-      throw ProblemType.INVALID_POLICY.exception(e.getMessage());
-    }
+  private static ObjectNode add(ObjectNode body, Stream<Forecast.Erasure> erasures) {
+    return body.putPOJO("erasures", erasures.map(PreviewEndpoints::json).toList());
   }
 
-  private static void add(ObjectNode body, Stream<Forecast.Erasure> erasures) {
-    ArrayNode list = body.putArray("erasures");
-    erasures.forEach(
-        erasure -> {
-          ObjectNode one = list.addObject();
-          one.put("setting", erasure.setting());
-          one.put("former", erasure.former());
-          one.put("begins", Json.time(erasure.beginsAtMillis()));
-          switch (erasure.setting()) {
-            case Retention.DELETED_ROOMS -> one.put("rooms", erasure.count());
-            case Retention.FILES ->
-                one.put("files", erasure.count()).put("people", erasure.people());
-            default -> one.put("messages", erasure.count()).put("people", erasure.people());
-          }
-        });
+  private static ObjectNode json(Forecast.Erasure erasure) {
+    ObjectNode json =
+        Json.object()
+            .put("setting", erasure.setting())
+            .put("former", erasure.former())
+            .put("begins", Json.time(erasure.beginsAtMillis()));
+    return switch (erasure.setting()) {
+      case Retention.DELETED_ROOMS -> json.put("rooms", erasure.count());
+      case Retention.FILES -> json.put("files", erasure.count()).put("people", erasure.people());
+      default -> json.put("messages", erasure.count()).put("people", erasure.people());
+    };
   }
 
   private CompletionStage<HttpResponse> room(Request request, Authority by, String name) {
     Optional<String> retention =
         request.parameters("retention").text("retention").map(RoomSettingEndpoints::retention);
-    return Names.room(services, name, Caller.idOf(by.member()))
+    return lookups
+        .room(name, by.account())
         .thenApplyAsync(room -> preview(room, by, retention), blocking);
   }
 

@@ -8,9 +8,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.MemberCommand.SetPush;
 import dchat.chat.history.PushHistory;
-import dchat.http.api.Api;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
@@ -19,33 +17,24 @@ import dchat.http.message.Responses;
 import dchat.http.push.Encryption;
 import dchat.http.push.SenderKeys;
 import dchat.service.Caller;
-import dchat.service.Services;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/session/push}: notifications for this device while the chat is closed there. */
-public final class PushEndpoint {
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
-  private final Context context;
+public final class PushEndpoint extends Endpoint {
+
   private final PushHistory history;
-  private final Executor blocking;
 
   public PushEndpoint(Context context) {
-    this.context = context;
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
+    super(context);
     history = new PushHistory(services.history());
-    blocking = context.blocking();
   }
 
+  @Override
   public Route routes() {
     return api.resource(
         "/v1/session/push",
@@ -60,19 +49,17 @@ public final class PushEndpoint {
   private CompletionStage<HttpResponse> state(Request request, Caller member) {
     request.parameters();
     if (!services.policy().sendsPush()) {
-      return CompletableFuture.completedFuture(Json.response(Json.object().put("on", false)));
+      return answer(Json.object().put("on", false));
     }
     return CompletableFuture.supplyAsync(() -> state(member), blocking)
         .thenCompose(
             state ->
                 state.isPresent()
-                    ? CompletableFuture.completedFuture(Json.response(state.get()))
+                    ? answer(state.get())
                     : proposals.submitAsOne(
                         request,
                         List.of(SenderKeys.create()),
-                        () ->
-                            CompletableFuture.supplyAsync(
-                                () -> Json.response(state(member).orElseThrow()), blocking)));
+                        () -> answerFromDatabase(() -> state(member).orElseThrow())));
   }
 
   private Optional<ObjectNode> state(Caller member) {
@@ -91,8 +78,7 @@ public final class PushEndpoint {
   }
 
   private SetPush device(JsonFields fields, Caller member) {
-    String address =
-        HookTarget.url("address", fields.required("address"), context.settings().pushServices());
+    String address = HookTarget.url("address", fields.required("address"), settings.pushServices());
     String key = fields.required("key");
     String secret = fields.required("secret");
     if (!Encryption.isUsable(key, secret)) {

@@ -6,9 +6,7 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.RequestIds;
-import dchat.http.api.Api;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
@@ -16,11 +14,9 @@ import dchat.http.message.JsonFields;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Valid;
-import dchat.service.Services;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -29,23 +25,14 @@ import org.apache.pekko.http.javadsl.server.Route;
  * {@code /v1/cluster/messages/{id}}: brings back a message that only the data of a single node
  * still contains. Used by {@code dchat recover}.
  */
-public final class RecoveryEndpoint {
+public final class RecoveryEndpoint extends Endpoint {
   private static final int MAX_READERS = 10_000;
 
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
-  private final Executor blocking;
-  private final int maxTextLength;
-
   public RecoveryEndpoint(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
-    blocking = context.blocking();
-    maxTextLength = context.settings().maxTextLength();
+    super(context);
   }
 
+  @Override
   public Route routes() {
     return api.resource(
         "/v1/cluster/messages/{id}",
@@ -62,7 +49,7 @@ public final class RecoveryEndpoint {
             fields -> {
               boolean isPreview = fields.flag("preview");
               // The chat may have a message that is longer than new ones may be.
-              int maxLength = isPreview ? Integer.MAX_VALUE : maxTextLength;
+              int maxLength = isPreview ? Integer.MAX_VALUE : settings.maxTextLength();
               var message =
                   new ModerationCommand.Recover(
                       Origin.administrator(request.addressName()),
@@ -89,8 +76,7 @@ public final class RecoveryEndpoint {
 
   /** Tells whether the chat has the message, without posting it. */
   private CompletionStage<HttpResponse> preview(ModerationCommand.Recover message) {
-    return CompletableFuture.supplyAsync(
-        () -> Json.response(Json.object().put("known", isKnown(message))), blocking);
+    return answerFromDatabase(() -> Json.object().put("known", isKnown(message)));
   }
 
   private boolean isKnown(ModerationCommand.Recover message) {
@@ -108,8 +94,7 @@ public final class RecoveryEndpoint {
   /** A missing room needs a command of its own, because a log entry has at most one event. */
   private CompletionStage<HttpResponse> postWithRoom(
       Request request, ModerationCommand.Recover message) {
-    Optional<String> missing =
-        message.room().filter(room -> !services.chat().get().rooms().containsKey(room));
+    Optional<String> missing = message.room().filter(room -> services.room(room).isEmpty());
     if (missing.isEmpty() || message.hidden()) {
       return post(request, message);
     }

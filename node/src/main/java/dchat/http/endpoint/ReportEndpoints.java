@@ -5,47 +5,36 @@ import static org.apache.pekko.http.javadsl.server.Directives.delete;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.ChatView;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
 import dchat.chat.history.ReportHistory;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
-import dchat.service.Services;
-import java.util.concurrent.CompletableFuture;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/reports}: messages that people have reported to the moderators. */
-public final class ReportEndpoints {
+public final class ReportEndpoints extends Endpoint {
   private static final int MAX_REASON_LENGTH = 256;
 
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
   private final ReportHistory history;
-  private final Executor blocking;
 
   public ReportEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
+    super(context);
     history = new ReportHistory(services.history());
-    blocking = context.blocking();
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource("/v1/reports", () -> get(() -> api.authority(this::list))),
@@ -59,17 +48,16 @@ public final class ReportEndpoints {
 
   private CompletionStage<HttpResponse> list(Request request, Authority by) {
     request.parameters();
-    return CompletableFuture.supplyAsync(() -> history.reports(by.id()), blocking)
-        .thenApply(
-            reports -> {
-              ChatView chat = services.chat().get();
-              ObjectNode body = Json.object();
-              ArrayNode list = body.putArray("reports");
-              reports.stream()
-                  .filter(report -> mayRead(by, report, chat))
-                  .forEach(report -> write(list.addObject(), report));
-              return Json.response(body);
-            });
+    return answerFromDatabase(() -> Json.object().putPOJO("reports", shownTo(by)));
+  }
+
+  private List<ObjectNode> shownTo(Authority by) {
+    List<ReportHistory.Report> reports = history.reports(by.id());
+    ChatView chat = services.chat().get();
+    return reports.stream()
+        .filter(report -> mayRead(by, report, chat))
+        .map(ReportEndpoints::json)
+        .toList();
   }
 
   private static boolean mayRead(Authority by, ReportHistory.Report report, ChatView chat) {
@@ -80,15 +68,16 @@ public final class ReportEndpoints {
                     room.createdIndex() == report.room() && by.moderates(room, chat.moderation()));
   }
 
-  private static void write(ObjectNode json, ReportHistory.Report report) {
-    json.put("id", report.id());
-    json.put("at", Json.time(report.atMillis()));
-    json.put("by", report.by());
-    json.put("room", report.roomName());
-    json.put("message", report.message());
-    json.put("author", report.author());
-    json.put("text", report.text());
-    json.put("reason", report.reason());
+  private static ObjectNode json(ReportHistory.Report report) {
+    return Json.object()
+        .put("id", report.id())
+        .put("at", Json.time(report.atMillis()))
+        .put("by", report.by())
+        .put("room", report.roomName())
+        .put("message", report.message())
+        .put("author", report.author())
+        .put("text", report.text())
+        .put("reason", report.reason());
   }
 
   private CompletionStage<HttpResponse> report(Request request, Caller member, String id) {

@@ -13,10 +13,8 @@ import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Restriction.Subject;
 import dchat.chat.command.Role;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
@@ -36,22 +34,17 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/restrictions}: bans and mutes. */
-public final class RestrictionEndpoints {
+public final class RestrictionEndpoints extends Endpoint {
   private static final int MAX_REASON_LENGTH = 256;
 
   /** How long a kicked user stays out. */
   private static final Duration KICKED_FOR = Duration.ofMinutes(1);
 
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
-
   public RestrictionEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
+    super(context);
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource("/v1/restrictions", () -> get(() -> api.authority(this::list))),
@@ -68,7 +61,7 @@ public final class RestrictionEndpoints {
     ObjectNode body = Json.object();
     ArrayNode list = body.putArray("restrictions");
     shownTo(by, services).forEach(restriction -> write(list.addObject(), restriction));
-    return CompletableFuture.completedFuture(Json.response(body));
+    return answer(body);
   }
 
   /** Returns the restrictions that are in force now and that this person may see. */
@@ -161,7 +154,8 @@ public final class RestrictionEndpoints {
           .asException();
     }
     if (account.isPresent()) {
-      return Names.account(services, account.get())
+      return lookups
+          .account(account.get())
           .thenApply(found -> Subject.account(found.id(), account.get()));
     }
     if (guest.isPresent()) {

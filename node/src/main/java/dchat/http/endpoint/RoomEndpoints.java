@@ -9,19 +9,16 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 import dchat.chat.ChatView;
 import dchat.chat.Room;
 import dchat.chat.command.ChatCommand;
-import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
 import dchat.chat.history.ConversationHistory;
-import dchat.chat.history.ConversationHistory.Edited;
 import dchat.chat.history.ConversationHistory.PageRequest;
-import dchat.http.api.Api;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
@@ -30,7 +27,6 @@ import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
-import dchat.service.Services;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -38,32 +34,22 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/rooms}: rooms and their messages. */
-public final class RoomEndpoints {
+public final class RoomEndpoints extends Endpoint {
   private static final int MAX_TOPIC_LENGTH = 256;
 
-  private final Api api;
-  private final Proposals proposals;
-  private final Consistency consistency;
-  private final Services services;
   private final ConversationHistory history;
-  private final Executor blocking;
-  private final RoomSettingEndpoints settings;
+  private final RoomSettingEndpoints roomSettings;
   private final ConversationEndpoints messages;
 
   public RoomEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    consistency = context.consistency();
-    services = context.services();
+    super(context);
     history = new ConversationHistory(services.history());
-    blocking = context.blocking();
-    settings = new RoomSettingEndpoints(context);
+    roomSettings = new RoomSettingEndpoints(context);
     messages =
         new ConversationEndpoints(
             context,
@@ -72,6 +58,7 @@ public final class RoomEndpoints {
             (member, room) -> CompletableFuture.completedFuture(new Conversation.InRoom(room)));
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource("/v1/rooms", () -> get(() -> api.reader(this::list))),
@@ -80,7 +67,9 @@ public final class RoomEndpoints {
             room ->
                 concat(
                     put(() -> api.member((request, member) -> createRoom(request, member, room))),
-                    patch(() -> api.authority((request, by) -> settings.change(request, by, room))),
+                    patch(
+                        () ->
+                            api.authority((request, by) -> roomSettings.change(request, by, room))),
                     delete(
                         () -> api.member((request, member) -> deleteRoom(request, member, room))))),
         api.resource(
@@ -151,7 +140,7 @@ public final class RoomEndpoints {
                           member.session(), new ChatCommand.RoomAdd(id, member.name(), room)),
                   accepted -> Responses.index(StatusCodes.CREATED, accepted),
                   reason ->
-                      reason == ChatResult.Reason.ROOM_EXISTS && isThere(member, room, hidden)
+                      reason == Reason.ROOM_EXISTS && isThere(member, room, hidden)
                           ? Json.response(Json.object().put("name", room))
                           : Rejections.of(reason, room).response());
             });
@@ -159,11 +148,13 @@ public final class RoomEndpoints {
 
   /** Returns whether the existing room is what the user wanted to create. */
   private boolean isThere(Caller member, String room, boolean hidden) {
-    Room found = services.chat().get().rooms().get(room);
     // A room that this node doesn't know yet was created a moment ago.
-    return found == null
-        ? !hidden
-        : found.isVisibleTo(OptionalLong.of(member.id())) && (found.isPrivate() || !hidden);
+    return services
+        .room(room)
+        .map(
+            found ->
+                found.isVisibleTo(OptionalLong.of(member.id())) && (found.isPrivate() || !hidden))
+        .orElse(!hidden);
   }
 
   private CompletionStage<HttpResponse> deleteRoom(Request request, Caller member, String name) {
@@ -200,21 +191,14 @@ public final class RoomEndpoints {
     String room = Valid.name("room", name);
     QueryParameters parameters = Pages.parameters(request);
     PageRequest page = Pages.requested(parameters);
+    OptionalLong account = Caller.idOf(reader);
     return consistency
         .await(request, parameters)
         .thenCompose(
             fresh ->
-                services
-                    .consensus()
-                    .find(() -> history.room(Caller.idOf(reader), room, page), blocking))
-        .thenApply(
-            found ->
-                found
-                    .map(messages -> Pages.response(page, messages))
-                    .orElseGet(
-                        () ->
-                            Rejections.unknownRoom(room, services.chat().get(), Caller.idOf(reader))
-                                .response()));
+                lookups.inDatabase(
+                    () -> history.room(account, room, page), lookups.unknownRoom(room, account)))
+        .thenApply(messages -> Pages.response(page, messages));
   }
 
   private CompletionStage<HttpResponse> restrictPins(Request request, Caller member, String name) {
@@ -237,17 +221,10 @@ public final class RoomEndpoints {
       Request request, Optional<Caller> reader, String name) {
     String room = Valid.name("room", name);
     request.parameters();
-    return services
-        .consensus()
-        .find(() -> history.restrictsPins(Caller.idOf(reader), room), blocking)
-        .thenApply(
-            found ->
-                found
-                    .map(restricted -> Json.response(Json.object().put("restricted", restricted)))
-                    .orElseGet(
-                        () ->
-                            Rejections.unknownRoom(room, services.chat().get(), Caller.idOf(reader))
-                                .response()));
+    OptionalLong account = Caller.idOf(reader);
+    return lookups
+        .inDatabase(() -> history.restrictsPins(account, room), lookups.unknownRoom(room, account))
+        .thenApply(restricted -> Json.response(Json.object().put("restricted", restricted)));
   }
 
   /** Returns earlier texts only to the author and to moderators. */
@@ -256,24 +233,16 @@ public final class RoomEndpoints {
     request.parameters();
     String room = Valid.name("room", name);
     String id = Valid.id("id", messageId);
-    return services
-        .consensus()
-        .find(() -> history.message(OptionalLong.of(member.id()), id, room), blocking)
+    OptionalLong account = OptionalLong.of(member.id());
+    return lookups
+        .inDatabase(() -> history.message(account, id, room), Reason.UNKNOWN_MESSAGE, id)
         .thenCompose(
-            found -> {
-              Edited message =
-                  found.orElseThrow(
-                      () -> Rejections.of(ChatResult.Reason.UNKNOWN_MESSAGE, id).asException());
+            message -> {
               boolean allowed =
-                  message.author().equals(OptionalLong.of(member.id()))
-                      || services
-                          .chat()
-                          .get()
-                          .moderation()
-                          .role(member.id())
-                          .includes(Role.MODERATOR);
+                  message.author().equals(account)
+                      || services.moderation().role(member.id()).includes(Role.MODERATOR);
               if (!allowed) {
-                throw Rejections.of(ChatResult.Reason.NOT_YOURS, id).asException();
+                throw Rejections.of(Reason.NOT_YOURS, id).asException();
               }
               return Pages.versions(history, message, blocking);
             });

@@ -15,10 +15,8 @@ import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
 import dchat.chat.history.DeletedRooms;
-import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
@@ -28,36 +26,27 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
-import dchat.service.Services;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** Settings and members of rooms, and deleted rooms. */
-public final class RoomSettingEndpoints {
+public final class RoomSettingEndpoints extends Endpoint {
   private static final int MAX_SLOW_MODE_SECONDS = 3_600;
 
-  private final Api api;
-  private final Proposals proposals;
-  private final Services services;
   private final DeletedRooms deletedRooms;
-  private final Executor blocking;
 
   public RoomSettingEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    services = context.services();
+    super(context);
     deletedRooms = new DeletedRooms(services.history());
-    blocking = context.blocking();
   }
 
   /** All routes except {@link #change}, because its path also has methods of another class. */
+  @Override
   public Route routes() {
     return concat(
         api.resource("/v1/deleted-rooms", () -> get(() -> api.authority(this::deleted))),
@@ -88,7 +77,8 @@ public final class RoomSettingEndpoints {
               OptionalInt slowMode = slowMode(fields);
               Optional<String> retention =
                   fields.optional("retention").map(RoomSettingEndpoints::retention);
-              return Names.account(services, fields.optional("owner"))
+              return lookups
+                  .account(fields.optional("owner"))
                   .thenCompose(
                       owner ->
                           proposals.submit(
@@ -142,7 +132,10 @@ public final class RoomSettingEndpoints {
 
   static String retention(String value) {
     try {
-      return value.equals("policy") || Policy.days(value) != null ? value : "";
+      if (!value.equals("policy")) {
+        Policy.days(value);
+      }
+      return value;
     } catch (IllegalArgumentException e) {
       throw ProblemType.WRONG_FIELD_TYPE.exception("retention", e.getMessage());
     }
@@ -150,7 +143,7 @@ public final class RoomSettingEndpoints {
 
   private CompletionStage<HttpResponse> members(Request request, Caller member, String name) {
     request.parameters();
-    return Names.room(services, name, OptionalLong.of(member.id())).thenApply(this::members);
+    return lookups.room(name, OptionalLong.of(member.id())).thenApply(this::members);
   }
 
   private HttpResponse members(Room room) {
@@ -171,17 +164,15 @@ public final class RoomSettingEndpoints {
    */
   private CompletionStage<Account> memberOf(String name, String account) {
     String room = Valid.name("room", name);
-    Supplier<Optional<Room>> look =
-        () -> Optional.ofNullable(services.chat().get().rooms().get(room));
-    return services
-        .consensus()
-        .find(() -> look.get().filter(Room::isPrivate), Runnable::run)
+
+    return consensus
+        .find(() -> services.room(room).filter(Room::isPrivate), Runnable::run)
         .thenCompose(
             found -> {
-              if (found.isEmpty() && look.get().isPresent()) {
+              if (found.isEmpty() && services.room(room).isPresent()) {
                 throw ProblemType.ROOM_PUBLIC.exception("room", "Everybody can read " + room + ".");
               }
-              return Names.account(services, account);
+              return lookups.account(account);
             });
   }
 
@@ -216,22 +207,21 @@ public final class RoomSettingEndpoints {
 
   private CompletionStage<HttpResponse> deleted(Request request, Authority by) {
     request.parameters();
-    Role role = by.role(services.chat().get().moderation());
-    return CompletableFuture.supplyAsync(() -> deletedRooms.of(by.id(), role), blocking)
-        .thenApply(
-            rooms -> {
-              ObjectNode body = Json.object();
-              ArrayNode list = body.putArray("rooms");
-              for (DeletedRooms.Room room : rooms) {
-                ObjectNode one = list.addObject();
-                one.put("id", room.id()).put("name", room.name());
-                one.put("deletedAt", Json.time(room.deletedAtMillis()));
-                if (room.isPrivate()) {
-                  one.put("private", true);
-                }
-              }
-              return Json.response(body);
-            });
+    Role role = by.role(services.moderation());
+    return answerFromDatabase(() -> json(deletedRooms.of(by.id(), role)));
+  }
+
+  private static ObjectNode json(List<DeletedRooms.Room> rooms) {
+    ObjectNode body = Json.object();
+    ArrayNode list = body.putArray("rooms");
+    for (DeletedRooms.Room room : rooms) {
+      ObjectNode one = list.addObject().put("id", room.id()).put("name", room.name());
+      one.put("deletedAt", Json.time(room.deletedAtMillis()));
+      if (room.isPrivate()) {
+        one.put("private", true);
+      }
+    }
+    return body;
   }
 
   private CompletionStage<HttpResponse> restore(Request request, Authority by, String name) {

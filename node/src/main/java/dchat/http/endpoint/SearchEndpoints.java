@@ -9,7 +9,6 @@ import dchat.chat.Account;
 import dchat.chat.Event;
 import dchat.chat.history.Page;
 import dchat.chat.search.SearchIndex;
-import dchat.http.api.Api;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
@@ -18,17 +17,14 @@ import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.presence.ActiveUsers;
 import dchat.service.Caller;
-import dchat.service.Services;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/users/active} and {@code /v1/search}: finds people and messages. */
-public final class SearchEndpoints {
+public final class SearchEndpoints extends Endpoint {
   private static final Duration ACTIVE_FOR = Duration.ofMinutes(5);
 
   /**
@@ -40,18 +36,11 @@ public final class SearchEndpoints {
   private static final int MAX_RESULTS = 100;
   private static final int MAX_QUERY_LENGTH = 256;
 
-  private final Api api;
-  private final Services services;
-  private final Consistency consistency;
-  private final Executor blocking;
-
   public SearchEndpoints(Context context) {
-    api = context.api();
-    services = context.services();
-    consistency = context.consistency();
-    blocking = context.blocking();
+    super(context);
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource(
@@ -76,7 +65,7 @@ public final class SearchEndpoints {
         one.put("member", true);
       }
     }
-    return CompletableFuture.completedFuture(Json.response(body));
+    return answer(body);
   }
 
   private CompletionStage<HttpResponse> search(Request request, Optional<Caller> reader) {

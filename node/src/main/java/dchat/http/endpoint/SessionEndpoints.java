@@ -7,16 +7,13 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.ChatView;
 import dchat.chat.Session;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
 import dchat.chat.history.ConversationHistory;
-import dchat.http.api.Api;
 import dchat.http.api.Context;
-import dchat.http.api.Proposals;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.Numbers;
@@ -28,42 +25,29 @@ import dchat.service.Authenticator.Verified;
 import dchat.service.Caller;
 import dchat.service.Tokens;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/session}: sign in and out. {@code /v1/sessions}: the devices of an account. */
-public final class SessionEndpoints {
+public final class SessionEndpoints extends Endpoint {
   private static final int MAX_DEVICE_LENGTH = 64;
   static final Duration OF_BOTS = Duration.ofDays(3_650);
 
-  private final Api api;
-  private final Proposals proposals;
   private final Authenticator authenticator;
-  private final AccountSettings settings;
-  private final Supplier<ChatView> chat;
   private final ConversationHistory history;
-  private final Executor blocking;
-  private final InstantSource clock;
   private final Tokens tokens = new Tokens();
 
   public SessionEndpoints(Context context) {
-    api = context.api();
-    proposals = context.proposals();
-    authenticator = context.services().authenticator();
-    settings = context.services().accountSettings();
-    chat = context.services().chat();
-    history = new ConversationHistory(context.services().history());
-    blocking = context.blocking();
-    clock = context.services().clock();
+    super(context);
+    authenticator = services.authenticator();
+    history = new ConversationHistory(services.history());
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource(
@@ -84,9 +68,10 @@ public final class SessionEndpoints {
 
   /** Nobody is there to sign a script in again. */
   private Lifetime lifetime(long account) {
-    return chat.get().moderation().role(account) == Role.BOT
+    AccountSettings people = services.accountSettings();
+    return services.moderation().role(account) == Role.BOT
         ? new Lifetime(OF_BOTS, OF_BOTS)
-        : new Lifetime(settings.sessionIdle(), settings.sessionTotal());
+        : new Lifetime(people.sessionIdle(), people.sessionTotal());
   }
 
   private CompletionStage<HttpResponse> signIn(Request request) {
@@ -170,13 +155,13 @@ public final class SessionEndpoints {
     ObjectNode body = Json.object();
     ArrayNode list = body.putArray("sessions");
     for (Session session : member.account().sessions()) {
-      if (session.livesAt(clock.millis())) {
+      if (session.livesAt(services.clock().millis())) {
         ObjectNode one = list.addObject().put("id", Long.toString(session.index()));
         one.setAll(json(session));
         one.put("current", session.index() == member.session().session());
       }
     }
-    return CompletableFuture.completedFuture(Json.response(body));
+    return answer(body);
   }
 
   static ObjectNode json(Session session) {

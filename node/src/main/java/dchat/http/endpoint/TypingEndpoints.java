@@ -7,7 +7,6 @@ import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
-import dchat.http.api.Api;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
@@ -16,7 +15,6 @@ import dchat.http.message.Valid;
 import dchat.presence.Typing;
 import dchat.service.Caller;
 import dchat.service.RateLimiter;
-import dchat.service.Services;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,19 +27,17 @@ import org.apache.pekko.http.javadsl.server.Route;
  * {@code PUT …/typing}: notifies others that someone is typing. Any node accepts it. Nothing is
  * stored, and the notice may get lost.
  */
-public final class TypingEndpoints {
+public final class TypingEndpoints extends Endpoint {
   /** Far more than people need. There is a limit because each notice goes to many readers. */
   private static final RateLimiter.Rate NOTICES = new RateLimiter.Rate(10, Duration.ofSeconds(1));
 
-  private final Api api;
-  private final Services services;
   private final RateLimiter limiter = new RateLimiter(NOTICES, System::nanoTime);
 
   public TypingEndpoints(Context context) {
-    api = context.api();
-    services = context.services();
+    super(context);
   }
 
+  @Override
   public Route routes() {
     return concat(
         api.resource(
@@ -58,7 +54,7 @@ public final class TypingEndpoints {
     return request
         .optionalFields("user")
         .thenCombine(
-            Names.room(services, room, Caller.idOf(reader)),
+            lookups.room(room, Caller.idOf(reader)),
             (fields, found) -> {
               Optional<String> given = fields.optional("user");
               String user = reader.map(Caller::name).orElseGet(() -> guest(given));
@@ -88,7 +84,7 @@ public final class TypingEndpoints {
     Valid.name("user", user);
     return request
         .optionalFields()
-        .thenCompose(none -> Names.account(services, user))
+        .thenCompose(none -> lookups.account(user))
         .thenApply(
             recipient ->
                 publish(

@@ -71,7 +71,7 @@ public final class OutgoingHooks {
     if (!services.consensus().status().isLeader()) {
       return;
     }
-    for (Hook hook : services.chat().get().moderation().hooks().values()) {
+    for (Hook hook : services.moderation().hooks().values()) {
       if (next(hook).isPresent() && busy.add(hook.key())) {
         answerNext(hook.key())
             .whenComplete(
@@ -96,7 +96,7 @@ public final class OutgoingHooks {
         .awaitLatest()
         .thenComposeAsync(
             latest -> {
-              Optional<Hook> hook = services.chat().get().moderation().hook(key);
+              Optional<Hook> hook = services.moderation().hook(key);
               Optional<Hook.Call> call = hook.flatMap(OutgoingHooks::next);
               return call.isEmpty()
                   ? CompletableFuture.completedFuture(false)

@@ -1,0 +1,79 @@
+package dchat.http.endpoint;
+
+import dchat.chat.Account;
+import dchat.chat.Room;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.http.api.Rejections;
+import dchat.http.message.Problem;
+import dchat.http.message.Valid;
+import dchat.service.Services;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+
+/**
+ * Finds what a request names, even if it was created on another node a moment ago. Fails with a
+ * {@link dchat.http.message.ProblemException} if it doesn't exist.
+ */
+final class Lookups {
+  private final Services services;
+  private final Executor blocking;
+
+  Lookups(Services services, Executor blocking) {
+    this.services = services;
+    this.blocking = blocking;
+  }
+
+  CompletionStage<Account> account(String name) {
+    Valid.name("name", name);
+    return inMemory(
+        () -> services.accounts().named(name), () -> Rejections.of(Reason.UNKNOWN_ACCOUNT, name));
+  }
+
+  /** Returns the account if there is a name. */
+  CompletionStage<Optional<Account>> account(Optional<String> name) {
+    return name.map(given -> account(given).thenApply(Optional::of))
+        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+  }
+
+  /**
+   * @param reader the account that must be able to see the room; empty for a guest
+   */
+  CompletionStage<Room> room(String name, OptionalLong reader) {
+    Valid.name("room", name);
+    return inMemory(
+        () -> services.room(name).filter(room -> room.isVisibleTo(reader)),
+        unknownRoom(name, reader));
+  }
+
+  /** Returns the problem for a room that doesn't exist, or that the reader can't see. */
+  Supplier<Problem> unknownRoom(String name, OptionalLong reader) {
+    return () -> Rejections.unknownRoom(name, services.chat().get(), reader);
+  }
+
+  <T> CompletionStage<T> inMemory(Supplier<Optional<T>> look, Supplier<Problem> missing) {
+    return find(look, Runnable::run, missing);
+  }
+
+  <T> CompletionStage<T> inDatabase(Supplier<Optional<T>> look, Supplier<Problem> missing) {
+    return find(look, blocking, missing);
+  }
+
+  /**
+   * @param about the name or id that the request contains
+   */
+  <T> CompletionStage<T> inDatabase(Supplier<Optional<T>> look, Reason missing, String about) {
+    return inDatabase(look, () -> Rejections.of(missing, about));
+  }
+
+  private <T> CompletionStage<T> find(
+      Supplier<Optional<T>> look, Executor executor, Supplier<Problem> missing) {
+    return services
+        .consensus()
+        .find(look, executor)
+        .thenApply(found -> found.orElseThrow(() -> missing.get().asException()));
+  }
+}
