@@ -21,6 +21,7 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
+import dchat.service.Tokens;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Locale;
@@ -29,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
@@ -37,6 +39,7 @@ import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.server.Route;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
@@ -106,12 +109,8 @@ public final class FileEndpoints extends Endpoint {
             allowed ->
                 store(
                     request,
-                    Upload.begun(
-                        consensus,
-                        history,
-                        blocking,
-                        member,
-                        beginning -> described(id, name, type, size.get(), beginning))));
+                    upload(member)
+                        .begin(beginning -> described(id, name, type, size.get(), beginning))));
   }
 
   private static SharedFile described(
@@ -204,10 +203,7 @@ public final class FileEndpoints extends Endpoint {
         .thenCompose(
             file -> {
               requireEnd(offset + request.contentLength().orElse(0L), file.file().size());
-              return store(
-                  request,
-                  Upload.continued(
-                      consensus, history, blocking, member, file, offset / SharedFile.PART_BYTES));
+              return store(request, upload(member).proceed(file, offset / SharedFile.PART_BYTES));
             });
   }
 
@@ -218,9 +214,14 @@ public final class FileEndpoints extends Endpoint {
     }
   }
 
-  private CompletionStage<HttpResponse> store(Request request, Upload upload) {
+  private Upload upload(Caller member) {
+    return new Upload(consensus, history, blocking, member);
+  }
+
+  private CompletionStage<HttpResponse> store(
+      Request request, Flow<ByteString, Found, NotUsed> upload) {
     return request.stream()
-        .via(upload.store())
+        .via(upload)
         .runWith(Sink.lastOption(), system)
         .thenApplyAsync(
             stored -> {
@@ -235,7 +236,7 @@ public final class FileEndpoints extends Endpoint {
             blocking);
   }
 
-  private static RuntimeException unknown() {
+  static RuntimeException unknown() {
     return Rejections.of(Reason.UNKNOWN_FILE, "").asException();
   }
 
@@ -255,7 +256,7 @@ public final class FileEndpoints extends Endpoint {
   }
 
   private String digest(Found found) {
-    MessageDigest digest = WebFiles.sha256();
+    MessageDigest digest = Tokens.sha256();
     for (long number = 0; number < found.file().parts(); number++) {
       digest.update(history.part(found, number).orElseThrow(FileEndpoints::unknown));
     }

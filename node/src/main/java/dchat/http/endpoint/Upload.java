@@ -15,6 +15,7 @@ import dchat.service.Caller;
 import dchat.service.Consensus;
 import dchat.service.Outcome;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -47,44 +48,15 @@ final class Upload {
   private final FileHistory history;
   private final Executor blocking;
   private final Caller member;
-  private final long firstPart;
-
-  /** Returns the file, which the first part of a new one describes. */
-  private final Function<byte[], CompletionStage<Found>> announce;
 
   /** Set by the first part, before the others arrive. */
   private CompletionStage<Found> announced = CompletableFuture.failedFuture(new AssertionError());
 
-  private Upload(
-      Consensus consensus,
-      FileHistory history,
-      Executor blocking,
-      Caller member,
-      long firstPart,
-      Function<byte[], CompletionStage<Found>> announce) {
+  Upload(Consensus consensus, FileHistory history, Executor blocking, Caller member) {
     this.consensus = consensus;
     this.history = history;
     this.blocking = blocking;
     this.member = member;
-    this.firstPart = firstPart;
-    this.announce = announce;
-  }
-
-  /** Continues a file. */
-  static Upload continued(
-      Consensus consensus,
-      FileHistory history,
-      Executor blocking,
-      Caller member,
-      Found file,
-      long firstPart) {
-    return new Upload(
-        consensus,
-        history,
-        blocking,
-        member,
-        firstPart,
-        bytes -> CompletableFuture.completedFuture(file));
   }
 
   /**
@@ -92,32 +64,31 @@ final class Upload {
    *
    * @param described returns the file that begins with these bytes
    */
-  static Upload begun(
-      Consensus consensus,
-      FileHistory history,
-      Executor blocking,
-      Caller member,
-      Function<byte[], SharedFile> described) {
-    return new Upload(
-        consensus,
-        history,
-        blocking,
-        member,
-        0,
-        beginning -> {
-          SharedFile file = described.apply(beginning);
-          long deadline = System.nanoTime() + GIVE_UP_AFTER_NANOS;
-          return propose(consensus, new AddFile(member.session(), file), deadline)
-              .thenCompose(
-                  done ->
-                      consensus.find(
-                          () -> history.find(file.id(), OptionalLong.of(member.id())), blocking))
-              .thenApply(found -> found.orElseThrow(() -> unknown().asException()));
-        });
+  Flow<ByteString, Found, NotUsed> begin(Function<byte[], SharedFile> described) {
+    return store(0, beginning -> announce(described.apply(beginning)));
   }
 
-  /** Stores the bytes, and returns the file for each part. */
-  Flow<ByteString, Found, NotUsed> store() {
+  /** Continues a file. */
+  Flow<ByteString, Found, NotUsed> proceed(Found file, long firstPart) {
+    return store(firstPart, bytes -> CompletableFuture.completedFuture(file));
+  }
+
+  private CompletionStage<Found> announce(SharedFile file) {
+    return propose(new AddFile(member.session(), file))
+        .thenCompose(
+            done ->
+                consensus.find(
+                    () -> history.find(file.id(), OptionalLong.of(member.id())), blocking))
+        .thenApply(found -> found.orElseThrow(FileEndpoints::unknown));
+  }
+
+  /**
+   * Stores the bytes, and returns the file for each part.
+   *
+   * @param announce returns the file, which the first part of a new one describes
+   */
+  private Flow<ByteString, Found, NotUsed> store(
+      long firstPart, Function<byte[], CompletionStage<Found>> announce) {
     return parts()
         .zipWithIndex()
         .mapAsync(
@@ -163,7 +134,7 @@ final class Upload {
   }
 
   private static List<ByteString> cut(ByteString bytes) {
-    List<ByteString> parts = new java.util.ArrayList<>();
+    List<ByteString> parts = new ArrayList<>();
     for (ByteString rest = bytes; !rest.isEmpty(); rest = rest.drop(SharedFile.PART_BYTES)) {
       parts.add(rest.take(SharedFile.PART_BYTES));
     }
@@ -181,10 +152,7 @@ final class Upload {
             there ->
                 there
                     ? CompletableFuture.completedFuture(file)
-                    : propose(
-                            consensus,
-                            new AddFilePart(member.session(), file.file().id(), number, bytes),
-                            System.nanoTime() + GIVE_UP_AFTER_NANOS)
+                    : propose(new AddFilePart(member.session(), file.file().id(), number, bytes))
                         .thenApply(stored -> file));
   }
 
@@ -197,12 +165,11 @@ final class Upload {
     return stored.isPresent();
   }
 
-  private static Problem unknown() {
-    return Rejections.of(ChatResult.Reason.UNKNOWN_FILE, "");
+  private CompletionStage<ChatResult.Accepted> propose(LogCommand command) {
+    return propose(command, System.nanoTime() + GIVE_UP_AFTER_NANOS);
   }
 
-  private static CompletionStage<ChatResult.Accepted> propose(
-      Consensus consensus, LogCommand command, long deadlineNanos) {
+  private CompletionStage<ChatResult.Accepted> propose(LogCommand command, long deadlineNanos) {
     return consensus
         .submitAnywhere(command)
         .thenCompose(
@@ -223,7 +190,7 @@ final class Upload {
                           .asException();
                     }
                     yield after(AGAIN_AFTER_NANOS, command)
-                        .thenCompose(again -> propose(consensus, again, deadlineNanos));
+                        .thenCompose(again -> propose(again, deadlineNanos));
                   }
                 });
   }

@@ -1,12 +1,12 @@
 package dchat.http.endpoint;
 
+import dchat.service.Tokens;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -135,7 +135,7 @@ final class WebFiles {
   private final int firstVisit;
 
   private WebFiles() {
-    MessageDigest all = sha256();
+    MessageDigest all = Tokens.sha256();
     Map<String, byte[]> contents = new HashMap<>();
     for (String name : SCRIPTS) {
       contents.put(name, name.equals("preact.js") ? preact() : script(name));
@@ -153,7 +153,7 @@ final class WebFiles {
     all.update(emoji);
 
     version = HexFormat.of().formatHex(all.digest(), 0, 6);
-    styleHash = Base64.getEncoder().encodeToString(sha256().digest(bytes(style)));
+    styleHash = Base64.getEncoder().encodeToString(Tokens.sha256().digest(bytes(style)));
     String base = "/web/" + version;
     contents.forEach((name, content) -> put(base + "/" + name, name, content, true));
     String preloads =
@@ -253,14 +253,6 @@ final class WebFiles {
       throw new UncheckedIOException("can't happen in memory", e);
     }
     return bytes.toByteArray();
-  }
-
-  static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
   }
 
   private static String text(byte[] content) {
