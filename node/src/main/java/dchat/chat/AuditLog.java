@@ -3,20 +3,12 @@ package dchat.chat;
 import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Records who did what to whom. It is part of the replicated state and never contains the texts of
  * messages.
  */
-final class AuditLog {
-  private final Statements sql;
-  private final Consumer<Event> events;
-
-  AuditLog(Statements sql, Consumer<Event> events) {
-    this.sql = sql;
-    this.events = events;
-  }
+record AuditLog(Statements sql) {
 
   /**
    * An action to record.
@@ -41,11 +33,6 @@ final class AuditLog {
     }
   }
 
-  void record(Actor actor, Act act, Moment now) throws SQLException {
-    long account = actor.account().map(Account::id).orElse(0L);
-    record(new Author(account, actor.name(), actor.address()), act, now);
-  }
-
   /**
    * Who did something.
    *
@@ -53,7 +40,8 @@ final class AuditLog {
    */
   record Author(long account, String name, String address) {}
 
-  void record(Author author, Act act, Moment now) throws SQLException {
+  /** Adds an entry, and returns the event about it. */
+  PersonalEvent.Audited record(Author author, Act act, Moment now) throws SQLException {
     sql.update(
         "INSERT INTO chat_audit"
             + " (log_index, at, account, actor, action, subject, target, reason, address, room)"
@@ -68,14 +56,13 @@ final class AuditLog {
         act.reason(),
         author.address(),
         act.room().map(Room::createdIndex).orElse(null));
-    events.accept(
-        new PersonalEvent.Audited(
-            now.index(),
-            author.name(),
-            act.action(),
-            // The log of a node must not reveal private rooms.
-            act.room().isPresent() ? "in a private room" : act.target(),
-            act.room().isPresent() ? "" : act.reason(),
-            author.address()));
+    return new PersonalEvent.Audited(
+        now.index(),
+        author.name(),
+        act.action(),
+        // The log of a node must not reveal private rooms.
+        act.room().isPresent() ? "in a private room" : act.target(),
+        act.room().isPresent() ? "" : act.reason(),
+        author.address());
   }
 }

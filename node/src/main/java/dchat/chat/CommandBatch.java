@@ -37,7 +37,6 @@ final class CommandBatch {
   private boolean roomsAreCopied;
   private final Accounts.Draft accounts;
   private final Permissions permissions;
-  private final AuditLog audit;
   private final Retention retention;
   private int highestFormat;
 
@@ -51,16 +50,11 @@ final class CommandBatch {
     this.accounts = accounts;
     permissions =
         new Permissions(accounts, () -> rooms, view.moderation(), this::followsPresentRules);
-    audit = new AuditLog(tables.sql(), events::add);
     retention = new Retention(tables.sql(), this::followsPresentRules);
   }
 
   ChatTables tables() {
     return tables;
-  }
-
-  AuditLog audit() {
-    return audit;
   }
 
   Retention retention() {
@@ -210,6 +204,15 @@ final class CommandBatch {
   void addEvent(PersonalEvent.Direct event) throws SQLException {
     tables.conversations().insert(event);
     events.add(event);
+  }
+
+  void audit(Actor actor, AuditLog.Act act, Moment now) throws SQLException {
+    long account = actor.account().map(Account::id).orElse(0L);
+    audit(new AuditLog.Author(account, actor.name(), actor.address()), act, now);
+  }
+
+  void audit(AuditLog.Author author, AuditLog.Act act, Moment now) throws SQLException {
+    events.add(new AuditLog(tables.sql()).record(author, act, now));
   }
 
   /** Records that any earlier event may have been erased, or can be read again. */

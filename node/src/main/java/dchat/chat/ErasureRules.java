@@ -70,17 +70,15 @@ final class ErasureRules {
     }
     if (returns) {
       // An owner can bring the account back, so everything else stays.
-      batch
-          .audit()
-          .record(
-              actor,
-              new AuditLog.Act(
-                  "erase-account",
-                  command.account(),
-                  "account " + account.orElseThrow().name(),
-                  "",
-                  Optional.empty()),
-              now);
+      batch.audit(
+          actor,
+          new AuditLog.Act(
+              "erase-account",
+              command.account(),
+              "account " + account.orElseThrow().name(),
+              "",
+              Optional.empty()),
+          now);
       return new Accepted(now.index(), false);
     }
     forgetRestrictions(command.account());
@@ -88,13 +86,11 @@ final class ErasureRules {
     if (command.messages()) {
       tables.eraseMessagesLater(command.account(), now.index());
     }
-    batch
-        .audit()
-        .record(
-            actor,
-            // Don't record the name, because it is erased as well.
-            AuditLog.Act.of("erase-account", "account " + command.account()),
-            now);
+    batch.audit(
+        actor,
+        // Don't record the name, because it is erased as well.
+        AuditLog.Act.of("erase-account", "account " + command.account()),
+        now);
     return new Accepted(now.index(), false);
   }
 
@@ -104,7 +100,7 @@ final class ErasureRules {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     tables.eraseGuestLater(command.name(), now.index());
-    batch.audit().record(actor, AuditLog.Act.of("erase-guest", "~" + command.name()), now);
+    batch.audit(actor, AuditLog.Act.of("erase-guest", "~" + command.name()), now);
     return new Accepted(now.index(), false);
   }
 

@@ -148,7 +148,7 @@ final class HookRules {
   private void audit(Actor actor, String action, String name, Optional<Room> room, Moment now)
       throws SQLException {
     AuditLog.Act act = AuditLog.Act.of(action, name + room.map(r -> " for " + r.name()).orElse(""));
-    batch.audit().record(actor, room.map(act::in).orElse(act), now);
+    batch.audit(actor, room.map(act::in).orElse(act), now);
   }
 
   ChatResult post(PostByHook command, Moment now) throws SQLException {

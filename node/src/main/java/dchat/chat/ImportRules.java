@@ -228,12 +228,10 @@ final class ImportRules {
         return new Rejected(Reason.UNKNOWN_ACCOUNT);
       }
       rooms.show(actor, room.get(), members, now);
-      batch
-          .audit()
-          .record(
-              actor,
-              AuditLog.Act.of("import", room.get().name()).in(batch.room(room.get().name()).get()),
-              now);
+      batch.audit(
+          actor,
+          AuditLog.Act.of("import", room.get().name()).in(batch.room(room.get().name()).get()),
+          now);
     } else {
       // Clients that show the room have to read it again.
       batch.addEvent(

@@ -60,7 +60,7 @@ final class PolicyRules {
             .sorted(Map.Entry.comparingByKey())
             .map(change -> change.getKey() + "=" + change.getValue())
             .collect(Collectors.joining(" "));
-    batch.audit().record(actor, AuditLog.Act.of("policy", changes), now);
+    batch.audit(actor, AuditLog.Act.of("policy", changes), now);
     // Guests may have lost access, so their event streams must check it.
     batch.tell(new PersonalEvent.AccessChanged(now.index()));
     return new Accepted(now.index(), false);
@@ -91,7 +91,7 @@ final class PolicyRules {
       accountRules.revokePreparedAccess(account.get());
     }
     accountRules.revokeReset(command.account());
-    batch.audit().record(actor, AuditLog.Act.on(account.get(), "role", command.role().code()), now);
+    batch.audit(actor, AuditLog.Act.on(account.get(), "role", command.role().code()), now);
     batch.tell(new PersonalEvent.RoleChanged(now.index(), command.account(), command.role()));
     return new Accepted(now.index(), false);
   }

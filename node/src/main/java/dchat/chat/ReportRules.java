@@ -64,14 +64,12 @@ final class ReportRules {
       return new Accepted(now.index(), true);
     }
     tables.delete(command.id());
-    batch
-        .audit()
-        .record(
-            actor,
-            visible
-                .map(r -> AuditLog.Act.of("close-report", r.name()).in(r))
-                .orElse(AuditLog.Act.of("close-report", "")),
-            now);
+    batch.audit(
+        actor,
+        visible
+            .map(r -> AuditLog.Act.of("close-report", r.name()).in(r))
+            .orElse(AuditLog.Act.of("close-report", "")),
+        now);
     return new Accepted(now.index(), false);
   }
 }

@@ -56,7 +56,7 @@ final class RestrictionRules {
       tables.began(command.id(), now.atMillis());
     }
     batch.change(batch.moderation().with(restriction));
-    batch.audit().record(actor, act(command.kind().code(), restriction), now);
+    batch.audit(actor, act(command.kind().code(), restriction), now);
     if (command.kind() == Restriction.Kind.BAN) {
       remove(actor, restriction, now);
     }
@@ -146,7 +146,7 @@ final class RestrictionRules {
     }
     tables.delete(restriction);
     batch.change(batch.moderation().without(restriction::equals));
-    batch.audit().record(actor, act("lift-" + restriction.kind().code(), restriction), now);
+    batch.audit(actor, act("lift-" + restriction.kind().code(), restriction), now);
     readmit(actor, restriction, now);
     return new Accepted(now.index(), false);
   }

@@ -62,12 +62,8 @@ final class RoomMemberRules {
       return new Rejected(Reason.BANNED);
     }
     admit(actor, room.get(), account.get(), now);
-    batch
-        .audit()
-        .record(
-            actor,
-            AuditLog.Act.on(account.get(), "room-add", room.get().name()).in(room.get()),
-            now);
+    batch.audit(
+        actor, AuditLog.Act.on(account.get(), "room-add", room.get().name()).in(room.get()), now);
     return new Accepted(now.index(), false);
   }
 
@@ -112,12 +108,10 @@ final class RoomMemberRules {
     remove(actor, room.get(), command.account(), now);
     Optional<Account> removed = batch.account(command.account());
     if (removed.isPresent()) {
-      batch
-          .audit()
-          .record(
-              actor,
-              AuditLog.Act.on(removed.get(), "room-remove", room.get().name()).in(room.get()),
-              now);
+      batch.audit(
+          actor,
+          AuditLog.Act.on(removed.get(), "room-remove", room.get().name()).in(room.get()),
+          now);
     }
     return new Accepted(now.index(), false);
   }

@@ -119,7 +119,7 @@ final class RoomRules {
           session
               .map(ref -> new AuditLog.Author(ref.account(), command.user(), ""))
               .orElseGet(() -> new AuditLog.Author(0, "~" + command.user(), ""));
-      batch.audit().record(author, AuditLog.Act.of("room-delete", room.name()).in(room), now);
+      batch.audit(author, AuditLog.Act.of("room-delete", room.name()).in(room), now);
       tables.delete(room, now.index(), now.atMillis());
       batch.tell(
           new PersonalEvent.RoomHidden(
@@ -303,10 +303,8 @@ final class RoomRules {
     }
     // A room that was public isn't secret, and others have to learn who has hidden it.
     boolean isSecret = !hides || !batch.followsPresentRules();
-    batch
-        .audit()
-        .record(
-            actor, AuditLog.Act.of("room", summary(command)).in(isSecret ? changed : room), now);
+    batch.audit(
+        actor, AuditLog.Act.of("room", summary(command)).in(isSecret ? changed : room), now);
     return new Accepted(now.index(), false);
   }
 

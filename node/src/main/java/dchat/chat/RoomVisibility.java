@@ -97,7 +97,7 @@ final class RoomVisibility {
     if (hidden.isPresent()) {
       batch.storeEvents();
       reveal(actor, hidden.get(), ChatEvent.Type.ROOM_CHANGE, now);
-      batch.audit().record(actor, AuditLog.Act.of("room-restore", name), now);
+      batch.audit(actor, AuditLog.Act.of("room-restore", name), now);
       return new Accepted(now.index(), false);
     }
     Optional<RoomTables.Deleted> deleted =
@@ -137,7 +137,7 @@ final class RoomVisibility {
     }
     Room present = batch.room(name).orElseThrow();
     String what = name.equals(deleted.name()) ? name : deleted.name() + " as " + name;
-    batch.audit().record(actor, AuditLog.Act.of("room-restore", what).in(present), now);
+    batch.audit(actor, AuditLog.Act.of("room-restore", what).in(present), now);
   }
 
   /**

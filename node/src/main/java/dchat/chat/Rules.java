@@ -300,7 +300,7 @@ final class Rules {
     if (!actor.role().includes(Role.OWNER)) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    batch.audit().record(actor, AuditLog.Act.of(command.action(), command.target()), now);
+    batch.audit(actor, AuditLog.Act.of(command.action(), command.target()), now);
     return new Accepted(now.index(), false);
   }
 }

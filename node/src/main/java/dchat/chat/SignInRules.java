@@ -46,9 +46,7 @@ final class SignInRules {
     long expiresAt = now.atMillis() + command.validMillis();
     boolean isNew = tables.invite(command.code(), actor.name(), command.uses(), expiresAt, now);
     if (isNew) {
-      batch
-          .audit()
-          .record(actor, AuditLog.Act.of("invite", "for " + command.uses() + " people"), now);
+      batch.audit(actor, AuditLog.Act.of("invite", "for " + command.uses() + " people"), now);
     }
     return new Accepted(now.index(), !isNew);
   }
@@ -59,7 +57,7 @@ final class SignInRules {
     }
     boolean existed = tables.revokeInvitation(command.code());
     if (existed) {
-      batch.audit().record(actor, AuditLog.Act.of("revoke-invitation", ""), now);
+      batch.audit(actor, AuditLog.Act.of("revoke-invitation", ""), now);
     }
     return new Accepted(now.index(), !existed);
   }
@@ -103,7 +101,7 @@ final class SignInRules {
     accountRules.setDisplayName(account.get(), command.name(), now.index());
     if (!own) {
       String action = command.name().isEmpty() ? "remove-display-name" : "set-display-name";
-      batch.audit().record(actor, AuditLog.Act.on(account.get(), action, ""), now);
+      batch.audit(actor, AuditLog.Act.on(account.get(), action, ""), now);
     }
     return new Accepted(now.index(), false);
   }
@@ -152,7 +150,7 @@ final class SignInRules {
     batch.change(batch.moderation().with(bot.id(), Role.BOT));
     batch.tell(new PersonalEvent.SessionsChanged(now.index(), bot.id()));
     if (earlier.isEmpty()) {
-      batch.audit().record(actor, AuditLog.Act.on(bot, "bot-add", ""), now);
+      batch.audit(actor, AuditLog.Act.on(bot, "bot-add", ""), now);
       if (actor.account().isPresent()) {
         preparedAccess.saveMaker(bot, actor.account().get());
       }
@@ -173,12 +171,10 @@ final class SignInRules {
           "its maker may still have the token; set a new password with 'dchat account reset "
               + bot.get().name()
               + "'";
-      batch
-          .audit()
-          .record(
-              new Actor(Optional.empty(), Role.OWNER, ""),
-              AuditLog.Act.on(bot.get(), "bot-exposed", advice),
-              now);
+      batch.audit(
+          new Actor(Optional.empty(), Role.OWNER, ""),
+          AuditLog.Act.on(bot.get(), "bot-exposed", advice),
+          now);
     }
     return exposed.isPresent();
   }
@@ -198,7 +194,7 @@ final class SignInRules {
         && !replayed
         && account.isPresent()) {
       var actor = new Actor(account, Role.MEMBER, address);
-      batch.audit().record(actor, AuditLog.Act.on(account.get(), action, reason), now);
+      batch.audit(actor, AuditLog.Act.on(account.get(), action, reason), now);
     }
   }
 
@@ -208,7 +204,7 @@ final class SignInRules {
       accountRules.passwordFailed(failed.account(), now);
       if (isWorthRecording(batch.account(failed.account()).orElseThrow().failures())) {
         var nobody = new Actor(Optional.empty(), Role.MEMBER, failed.address());
-        batch.audit().record(nobody, AuditLog.Act.on(account.get(), "sign-in-failed", ""), now);
+        batch.audit(nobody, AuditLog.Act.on(account.get(), "sign-in-failed", ""), now);
       }
     }
     return new Accepted(now.index(), false);
@@ -270,7 +266,7 @@ final class SignInRules {
     }
     tables.allowReset(
         command.account(), command.codeHash(), now.atMillis() + command.validMillis());
-    batch.audit().record(actor, AuditLog.Act.on(account.get(), "reset-password", ""), now);
+    batch.audit(actor, AuditLog.Act.on(account.get(), "reset-password", ""), now);
     return new Accepted(now.index(), false);
   }
 
@@ -309,12 +305,10 @@ final class SignInRules {
           accountTables.setPassword(command.account(), command.phc());
           tables.forgetReset(command.account());
           batch.tell(new PersonalEvent.SessionsChanged(now.index(), command.account()));
-          batch
-              .audit()
-              .record(
-                  new Actor(account, Role.MEMBER, command.address()),
-                  AuditLog.Act.on(account.get(), "new-password", "with a reset code"),
-                  now);
+          batch.audit(
+              new Actor(account, Role.MEMBER, command.address()),
+              AuditLog.Act.on(account.get(), "new-password", "with a reset code"),
+              now);
         });
   }
 }
