@@ -46,7 +46,7 @@ abstract class Endpoint {
   public abstract Route routes();
 
   /**
-   * Checks a role before a read. For a command, the state machine has the last word.
+   * Checks the role as this node knows it. The state machine checks it again for a command.
    *
    * @throws dchat.http.message.ProblemException if the sender has a lower role
    */
