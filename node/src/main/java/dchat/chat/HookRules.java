@@ -11,6 +11,7 @@ import dchat.chat.command.ModerationCommand.RemoveHook;
 import dchat.chat.command.ModerationCommand.RenewHook;
 import dchat.chat.command.Role;
 import java.sql.SQLException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -155,7 +156,8 @@ final class HookRules {
     Optional<Hook> found =
         batch.moderation().hooks().values().stream()
             .filter(hook -> !hook.isStopped() && hook.tokenHash().equals(command.tokenHash()))
-            .findAny();
+            // Clients choose tokens, so two may be equal. All replicas must take the same webhook.
+            .min(Comparator.comparingLong(Hook::madeAtMillis).thenComparing(Hook::key));
     if (found.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_HOOK);
     }

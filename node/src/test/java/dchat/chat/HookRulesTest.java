@@ -171,6 +171,19 @@ class HookRulesTest {
     assertThat(texts()).endsWith("alerts: the room is back");
   }
 
+  /** Clients choose tokens. The order of a map differs between processes, so it mustn't decide. */
+  @Test
+  void of_webhooks_with_the_same_token_every_replica_chooses_the_oldest() throws Exception {
+    for (int i = 0; i < 20; i++) {
+      people.accepted(add("mona", "older" + i, "token" + i));
+      people.now += 1_000;
+      people.accepted(add("mona", "later" + i, "token" + i));
+      // The name belongs to an account, so the message has that of the webhook.
+      people.accepted(post("token" + i, "bob", "hi", "", ""));
+    }
+    assertThat(texts()).hasSize(20).allMatch(text -> text.startsWith("older"));
+  }
+
   @Test
   void webhooks_survive_a_restart() throws Exception {
     people.accepted(alert("before", ""));
