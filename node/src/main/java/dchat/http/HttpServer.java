@@ -258,9 +258,13 @@ public final class HttpServer {
                     .completeOnTimeout(
                         Done.getInstance(), deadline.toMillis() / 2, TimeUnit.MILLISECONDS))
         .thenRunAsync(() -> {}, afterLastBytes())
-        .thenCompose(
-            ended -> binding.terminate(Duration.ofNanos(Math.max(1, endNanos - System.nanoTime()))))
+        .thenCompose(ended -> binding.terminate(timeUntil(endNanos)))
         .thenApply(terminated -> Done.getInstance());
+  }
+
+  /** At least a millisecond, because Pekko refuses shorter deadlines. */
+  private static Duration timeUntil(long nanos) {
+    return Duration.ofMillis(Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos - System.nanoTime())));
   }
 
   /** The end of a stream takes a moment to pass through the connection. */

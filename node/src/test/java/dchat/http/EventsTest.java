@@ -178,6 +178,11 @@ class EventsTest extends HttpTest {
   }
 
   @Test
+  void a_server_stops_even_if_its_time_is_already_up() {
+    assertThat(node.server.stop(Duration.ZERO)).succeedsWithin(TIMEOUT);
+  }
+
+  @Test
   void a_removed_node_ends_its_streams_and_accepts_no_new_ones() throws Exception {
     try (EventReader stream = node.events("/v1/events?after=0")) {
       stream.nextCluster();
