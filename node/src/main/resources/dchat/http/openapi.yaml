@@ -2562,7 +2562,9 @@ components:
     ChosenToken:
       type: string
       pattern: "^[A-Za-z0-9_-]{32,128}$"
-      description: "Random characters, so that a repeated request gives the same result; the node chooses if missing"
+      description: >-
+        Random characters, so that a repeated request gives the same result; the node chooses if missing. Each bot and
+        webhook needs a different token
     HookAddress:
       type: object
       required: [name]

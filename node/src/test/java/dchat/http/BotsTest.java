@@ -3,6 +3,7 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.http.HttpFixture.Reply;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +91,31 @@ class BotsTest extends HttpTest {
         400,
         "wrong-field-type",
         "token");
+  }
+
+  /** One program would otherwise post as the other, and in the other's room. */
+  @Test
+  void two_bots_or_two_webhooks_cannot_have_the_same_token() {
+    chat.join("olga");
+    String token = "\"token\":\"" + "t".repeat(43) + '"';
+    String bot = "{\"name\":\"%s\",%s}";
+    String hook = "{\"name\":\"%s\",\"room\":\"general\",%s}";
+    String otherToken = token.replace("tt", "uu");
+    assertThat(
+            List.of(
+                chat.ask("olga", "POST", "/v1/bots", bot.formatted("b1", token)),
+                chat.ask("olga", "POST", "/v1/hooks", hook.formatted("h1", token)),
+                chat.ask("olga", "POST", "/v1/hooks", hook.formatted("h2", otherToken))))
+        .extracting(Reply::status)
+        .containsOnly(201);
+    for (Reply refused :
+        List.of(
+            chat.ask("olga", "POST", "/v1/bots", bot.formatted("b2", token)),
+            chat.ask("olga", "POST", "/v1/hooks", hook.formatted("h3", token)),
+            chat.ask("olga", "POST", "/v1/hooks/h2", "{" + token + "}"))) {
+      assertProblem(refused, 400, "wrong-field-type", "token");
+    }
+    assertThat(chat.ask("olga", "POST", "/v1/hooks/H1", "{" + token + "}").status()).isEqualTo(200);
   }
 
   @Test
