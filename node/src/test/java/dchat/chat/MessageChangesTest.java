@@ -342,12 +342,12 @@ class MessageChangesTest {
     accepted(apply(new Pin(cat, ops, "m2", true)));
 
     accepted(apply(new RestrictPins(bob, ops, true)));
-    assertThat(history().restrictsPins(OptionalLong.empty(), "ops")).contains(true);
+    assertThat(history().isMarked(OptionalLong.empty(), "ops", RestrictPins.MARK)).contains(true);
     assertThat(apply(new Pin(cat, ops, "m2", false))).isEqualTo(new Rejected(Reason.NOT_ALLOWED));
     accepted(apply(new Pin(bob, ops, "m2", false)));
 
     accepted(apply(new RestrictPins(bob, ops, false)));
-    assertThat(history().restrictsPins(OptionalLong.empty(), "ops")).contains(false);
+    assertThat(history().isMarked(OptionalLong.empty(), "ops", RestrictPins.MARK)).contains(false);
     accepted(apply(new Pin(cat, ops, "m2", true)));
   }
 

@@ -5,7 +5,6 @@ import dchat.chat.Event;
 import dchat.chat.PersonalEvent;
 import dchat.chat.Room;
 import dchat.chat.command.Conversation;
-import dchat.chat.command.MemberCommand.RestrictPins;
 import dchat.chat.command.RequestIds;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -149,11 +148,11 @@ public final class ConversationHistory {
   }
 
   /**
-   * Returns whether only the owner and moderators of a room may pin messages.
+   * Returns whether a room has the mark with this name.
    *
    * @return empty if the reader can't see such a room
    */
-  public Optional<Boolean> restrictsPins(OptionalLong account, String room) {
+  public Optional<Boolean> isMarked(OptionalLong account, String room, String mark) {
     return reading.withHandle(
         handle ->
             handle
@@ -163,7 +162,7 @@ public final class ConversationHistory {
                         + Visibility.ofRoomToMe())
                 .bind("me", account.orElse(0))
                 .bind("room", room)
-                .bind("mark", RestrictPins.MARK)
+                .bind("mark", mark)
                 .mapTo(Boolean.class)
                 .findOne());
   }

@@ -223,7 +223,9 @@ public final class RoomEndpoints extends Endpoint {
     request.parameters();
     OptionalLong account = Caller.idOf(reader);
     return lookups
-        .inDatabase(() -> history.restrictsPins(account, room), lookups.unknownRoom(room, account))
+        .inDatabase(
+            () -> history.isMarked(account, room, MemberCommand.RestrictPins.MARK),
+            lookups.unknownRoom(room, account))
         .thenApply(restricted -> Json.response(Json.object().put("restricted", restricted)));
   }
 
