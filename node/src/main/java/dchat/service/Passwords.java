@@ -1,11 +1,10 @@
 package dchat.service;
 
+import dchat.chat.command.Sha256;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -146,14 +145,8 @@ public final class Passwords {
   }
 
   private static byte[] salt(String requestId, String name) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-256")
-              .digest(("dchat salt\0" + requestId + '\0' + name).getBytes(StandardCharsets.UTF_8));
-      return Arrays.copyOf(digest, SALT_BYTES);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
-    }
+    String seed = "dchat salt\0" + requestId + '\0' + name;
+    return Arrays.copyOf(Sha256.of(seed.getBytes(StandardCharsets.UTF_8)), SALT_BYTES);
   }
 
   private static Set<String> commonPasswords() {

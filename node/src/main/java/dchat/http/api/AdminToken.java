@@ -1,6 +1,7 @@
 package dchat.http.api;
 
 import com.typesafe.config.Config;
+import dchat.chat.command.Sha256;
 import dchat.service.Subnet;
 import dchat.service.Tokens;
 import java.io.IOException;
@@ -178,7 +179,7 @@ public final class AdminToken {
   }
 
   private static byte[] digest(String token) {
-    return Tokens.sha256().digest(token.getBytes(StandardCharsets.UTF_8));
+    return Sha256.of(token.getBytes(StandardCharsets.UTF_8));
   }
 
   @Override

@@ -9,6 +9,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.withoutRequestTime
 
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.MemberCommand.AddFile;
+import dchat.chat.command.Sha256;
 import dchat.chat.command.SharedFile;
 import dchat.chat.history.FileHistory;
 import dchat.chat.history.FileHistory.Found;
@@ -21,7 +22,6 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
-import dchat.service.Tokens;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.Locale;
@@ -256,7 +256,7 @@ public final class FileEndpoints extends Endpoint {
   }
 
   private String digest(Found found) {
-    MessageDigest digest = Tokens.sha256();
+    MessageDigest digest = Sha256.newDigest();
     for (long number = 0; number < found.file().parts(); number++) {
       digest.update(history.part(found, number).orElseThrow(FileEndpoints::unknown));
     }

@@ -1,6 +1,6 @@
 package dchat.http.endpoint;
 
-import dchat.service.Tokens;
+import dchat.chat.command.Sha256;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -135,7 +135,7 @@ final class WebFiles {
   private final int firstVisit;
 
   private WebFiles() {
-    MessageDigest all = Tokens.sha256();
+    MessageDigest all = Sha256.newDigest();
     Map<String, byte[]> contents = new HashMap<>();
     for (String name : SCRIPTS) {
       contents.put(name, name.equals("preact.js") ? preact() : script(name));
@@ -153,7 +153,7 @@ final class WebFiles {
     all.update(emoji);
 
     version = HexFormat.of().formatHex(all.digest(), 0, 6);
-    styleHash = Base64.getEncoder().encodeToString(Tokens.sha256().digest(bytes(style)));
+    styleHash = Base64.getEncoder().encodeToString(Sha256.of(bytes(style)));
     String base = "/web/" + version;
     contents.forEach((name, content) -> put(base + "/" + name, name, content, true));
     String preloads =
