@@ -72,7 +72,7 @@ public final class Accounts {
    * @param takeover whether to end the session of another device
    */
   public SignInOutcome signIn(String name, String password, boolean takeover, String key) {
-    Delivered delivered =
+    Outcome outcome =
         proven(
             password,
             form ->
@@ -80,17 +80,12 @@ public final class Accounts {
                     .body(Json.signIn(name, form, takeover))
                     .with(ToLeader.Trait.SECRET)
                     .key(key));
-    return switch (delivered) {
-      case Delivered.Done(JsonNode body, boolean replayed) ->
+    return switch (outcome) {
+      case Outcome.Done(JsonNode body, boolean replayed) ->
           new SignInOutcome.SignedIn(
               new Session(
                   asRegistered(name, body), Json.text(body, "token"), cluster.chatOfLeader()));
-      case Delivered.Rejected(String code, String detail) ->
-          code.equals("already-logged-in")
-              ? new SignInOutcome.Elsewhere()
-              : new SignInOutcome.Refused(code, detail);
-      case Delivered.Unknown(String detail) -> new SignInOutcome.Failed(detail);
-      case Delivered.NoLeader(String detail) -> new SignInOutcome.Failed(detail);
+      case Outcome.Failed failed -> SignInOutcome.of(failed);
     };
   }
 
@@ -104,12 +99,10 @@ public final class Accounts {
 
   /** Ends the session. No node accepts its token afterwards. */
   public Outcome signOut(Session session) {
-    return cluster
-        .deliver(
-            ToLeader.of("DELETE", "/v1/session", PATIENCE).as(Optional.of(session)),
-            GOODBYE,
-            progress -> {})
-        .outcome();
+    return cluster.deliver(
+        ToLeader.of("DELETE", "/v1/session", PATIENCE).as(Optional.of(session)),
+        GOODBYE,
+        progress -> {});
   }
 
   /**
@@ -119,7 +112,7 @@ public final class Accounts {
    */
   public Outcome changePassword(
       Session session, String old, String fresh, String key, Consumer<Session> renewed) {
-    Delivered delivered =
+    Outcome outcome =
         proven(
             old,
             form ->
@@ -129,24 +122,23 @@ public final class Accounts {
                     .with(ToLeader.Trait.SECRET)
                     .with(ToLeader.Trait.ENDS_SESSION)
                     .key(key));
-    if (delivered instanceof Delivered.Done(JsonNode body, boolean replayed)) {
-      Json.optional(body, "token")
-          .ifPresent(token -> renewed.accept(new Session(session.name(), token, session.chat())));
-    }
-    return delivered.outcome();
+    outcome
+        .answer()
+        .flatMap(body -> Json.optional(body, "token"))
+        .ifPresent(token -> renewed.accept(new Session(session.name(), token, session.chat())));
+    return outcome;
   }
 
   /** Deletes the account. Its messages stay and are marked. */
   public Outcome delete(Session session, String password) {
     return proven(
-            password,
-            form ->
-                ToLeader.of("DELETE", "/v1/accounts/me", PATIENCE)
-                    .as(Optional.of(session))
-                    .body(Json.of("password", form))
-                    .with(ToLeader.Trait.SECRET)
-                    .with(ToLeader.Trait.ENDS_SESSION))
-        .outcome();
+        password,
+        form ->
+            ToLeader.of("DELETE", "/v1/accounts/me", PATIENCE)
+                .as(Optional.of(session))
+                .body(Json.of("password", form))
+                .with(ToLeader.Trait.SECRET)
+                .with(ToLeader.Trait.ENDS_SESSION));
   }
 
   /** Returns a new password in NFC, so that all systems and programs send the same characters. */
@@ -158,17 +150,15 @@ public final class Accounts {
    * Sends a request with a password that must match. If NFC is refused, sends the password as it
    * was typed, because an older client may have registered it like that.
    */
-  private Delivered proven(String password, Function<String, ToLeader> request) {
+  private Outcome proven(String password, Function<String, ToLeader> request) {
     String usual = usual(password);
-    Delivered first = cluster.deliver(request.apply(usual), budget, progress -> {});
-    return first instanceof Delivered.Rejected(String code, String detail)
-            && code.equals(WRONG_PASSWORD)
-            && !usual.equals(password)
-        ? cluster.deliver(request.apply(password), budget, progress -> {})
+    Outcome first = run(request.apply(usual));
+    return first.isRejected(WRONG_PASSWORD) && !usual.equals(password)
+        ? run(request.apply(password))
         : first;
   }
 
   private Outcome run(ToLeader request) {
-    return cluster.deliver(request, budget, progress -> {}).outcome();
+    return cluster.deliver(request, budget, progress -> {});
   }
 }

@@ -168,7 +168,7 @@ public final class ClusterClient implements AutoCloseable {
   public Outcome send(
       Command command, Optional<Session> speaker, Duration budget, Consumer<Progress> progress) {
     ToLeader request = CommandRequest.of(command, settings.attemptTimeout());
-    return deliver(request.as(speaker), budget, progress).outcome();
+    return deliver(request.as(speaker), budget, progress);
   }
 
   /** Marks a conversation as read up to an index, on all devices. */
@@ -176,14 +176,14 @@ public final class ClusterClient implements AutoCloseable {
     String path = Talk.path(talk) + "/read-marker";
     ToLeader request =
         ToLeader.of("PUT", path, settings.attemptTimeout()).body(Json.index(index)).as(session());
-    return deliver(request, settings.attemptTimeout(), progress -> {}).outcome();
+    return deliver(request, settings.attemptTimeout(), progress -> {});
   }
 
   /**
    * Requests a change to the cluster until its outcome is certain or {@code budget} is spent.
    * Follows the leader, and waits for elections and other changes to end.
    */
-  public Delivered change(ClusterChange change, Duration budget, Consumer<Progress> progress) {
+  public Outcome change(ClusterChange change, Duration budget, Consumer<Progress> progress) {
     return deliver(ChangeRequest.of(change).as(adminTokens), budget, progress);
   }
 
@@ -193,7 +193,7 @@ public final class ClusterClient implements AutoCloseable {
    * the user gave one, otherwise with the session, otherwise with the token of a node on this
    * machine.
    */
-  public Delivered request(
+  public Outcome request(
       String method,
       String path,
       Optional<JsonNode> body,
@@ -210,7 +210,7 @@ public final class ClusterClient implements AutoCloseable {
         body.map(JsonNode::toString).map(request::body).orElse(request), budget, progress);
   }
 
-  Delivered deliver(ToLeader request, Duration budget, Consumer<Progress> progress) {
+  Outcome deliver(ToLeader request, Duration budget, Consumer<Progress> progress) {
     return new Delivery(http(), this, settings, addresses, request, budget, progress).run();
   }
 
@@ -260,7 +260,7 @@ public final class ClusterClient implements AutoCloseable {
    * @param sent receives the number of bytes that the cluster has
    * @throws IOException if the content can't be read
    */
-  public Delivered upload(
+  public Outcome upload(
       SharedFile file,
       FileChannel content,
       Duration patience,
@@ -269,7 +269,7 @@ public final class ClusterClient implements AutoCloseable {
       throws IOException, InterruptedException {
     Optional<Session> sender = session();
     return sender.isEmpty()
-        ? new Delivered.Rejected("sign-in-required", "Sign in to send files.")
+        ? new Outcome.Rejected("sign-in-required", "Sign in to send files.")
         : new FileUpload(http(), chats, addresses, settings, sender.get(), patience, progress)
             .run(file, content, sent);
   }

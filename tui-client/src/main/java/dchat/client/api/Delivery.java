@@ -78,7 +78,7 @@ final class Delivery {
     this.deadline = started + budget.toNanos();
   }
 
-  Delivered run() {
+  Outcome run() {
     addresses.leader().ifPresent(round::add);
     addresses.all().stream().filter(node -> !round.contains(node)).forEach(round::add);
     while (left().isPositive()) {
@@ -87,14 +87,14 @@ final class Delivery {
       }
       URI node = round.poll();
       if (request.is(ToLeader.Trait.SECRET) && !cluster.mayHavePasswords(node)) {
-        return new Delivered.Rejected(Accounts.UNENCRYPTED, Failures.show(node));
+        return new Outcome.Rejected(Accounts.UNENCRYPTED, Failures.show(node));
       }
       progress.accept(new Progress.Asking(node));
       try {
         switch (ask(node)) {
           case Answer.Done(JsonNode body, boolean replayed) -> {
             addresses.leaderIs(node);
-            return new Delivered.Done(body, replayed);
+            return new Outcome.Done(body, replayed);
           }
           case Answer.Rejected(String code, String detail) -> {
             boolean mayHaveEndedSession =
@@ -102,8 +102,8 @@ final class Delivery {
                     && request.is(ToLeader.Trait.ENDS_SESSION)
                     && code.equals(SESSION_ENDED);
             return mayHaveEndedSession
-                ? new Delivered.Unknown("the session has ended since")
-                : new Delivered.Rejected(
+                ? new Outcome.Unknown("the session has ended since")
+                : new Outcome.Rejected(
                     code, isAboutToken(node, code, detail) ? WRONG_TOKEN : detail);
           }
           case Answer.AdminTokenRequired(
@@ -115,7 +115,7 @@ final class Delivery {
                     .map(tokens -> tokens.find(node, file, detail))
                     .orElse(Optional.of(detail));
             if (refusal.isPresent()) {
-              return new Delivered.Rejected(code, refusal.get());
+              return new Outcome.Rejected(code, refusal.get());
             }
             round.addFirst(node);
           }
@@ -125,14 +125,14 @@ final class Delivery {
           case Answer.NotThere(String reason) -> tryNext(node, reason);
           case Answer.Unknown(String reason) -> {
             if (request.is(ToLeader.Trait.ONCE)) {
-              return new Delivered.Unknown(Failures.show(node) + ": " + reason);
+              return new Outcome.Unknown(Failures.show(node) + ": " + reason);
             }
             tryAgain(node, reason);
           }
         }
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        return new Delivered.Unknown("interrupted");
+        return new Outcome.Unknown("interrupted");
       }
     }
     return gaveUp();
@@ -252,19 +252,19 @@ final class Delivery {
     }
   }
 
-  private Delivered gaveUp() {
+  private Outcome gaveUp() {
     if (mayHaveHappened) {
-      return new Delivered.Unknown(lastReason);
+      return new Outcome.Unknown(lastReason);
     }
     String each =
         failures.entrySet().stream()
             .map(f -> Failures.show(f.getKey()) + " " + f.getValue())
             .collect(Collectors.joining(", "));
     if (electing) {
-      return new Delivered.NoLeader("no leader elected" + (each.isEmpty() ? "" : "; " + each));
+      return new Outcome.NoLeader("no leader elected" + (each.isEmpty() ? "" : "; " + each));
     }
     String reason = lastReason.isEmpty() ? "no leader elected" : lastReason;
-    return new Delivered.NoLeader(each.isEmpty() ? reason : each);
+    return new Outcome.NoLeader(each.isEmpty() ? reason : each);
   }
 
   private Duration left() {

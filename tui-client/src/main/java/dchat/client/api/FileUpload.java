@@ -70,11 +70,11 @@ final class FileUpload {
   /**
    * @param file its id, name, type and size
    * @param sent receives the number of bytes that the cluster has
-   * @return {@link Delivered.NoLeader} if it is incomplete. It can be continued later with the same
+   * @return {@link Outcome.NoLeader} if it is incomplete. It can be continued later with the same
    *     id
    * @throws IOException if the content can't be read
    */
-  Delivered run(SharedFile file, FileChannel content, LongConsumer sent)
+  Outcome run(SharedFile file, FileChannel content, LongConsumer sent)
       throws IOException, InterruptedException {
     while (true) {
       URI node = next();
@@ -87,7 +87,7 @@ final class FileUpload {
           at = body.path("received").asLong();
           sent.accept(at);
           if (at >= file.size()) {
-            return new Delivered.Done(body, replayed);
+            return new Outcome.Done(body, replayed);
           }
           lastSuccess = System.nanoTime();
           backoff.reset();
@@ -102,10 +102,10 @@ final class FileUpload {
           reason = detail;
         }
         case Answer.Rejected(String code, String detail) -> {
-          return new Delivered.Rejected(code, detail);
+          return new Outcome.Rejected(code, detail);
         }
         case Answer.AdminTokenRequired(String tokenFile, Answer.Rejected refusal) -> {
-          return new Delivered.Rejected(refusal.code(), refusal.detail());
+          return new Outcome.Rejected(refusal.code(), refusal.detail());
         }
         case Answer.Busy(Duration wish, String detail) -> {
           reason = detail;
@@ -119,7 +119,7 @@ final class FileUpload {
       }
       Duration left = patience.minusNanos(System.nanoTime() - lastSuccess);
       if (!left.isPositive()) {
-        return new Delivered.NoLeader(reason);
+        return new Outcome.NoLeader(reason);
       }
       if (round.isEmpty() || pause.isPositive()) {
         Duration usual = backoff.next();

@@ -1,22 +1,44 @@
 package dchat.client.api;
 
-/** The outcome of a command. */
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
+import java.util.Optional;
+
+/** The outcome of a request to the cluster. */
 public sealed interface Outcome {
   /**
-   * The command is committed.
+   * The request was executed. A change is committed.
    *
-   * @param index its log index
-   * @param replayed whether the id was already committed before, so that the cluster only repeated
-   *     its answer
+   * @param replayed whether it was committed before, so that the cluster only repeated its answer
    */
-  record Committed(long index, boolean replayed) implements Outcome {}
+  record Done(JsonNode body, boolean replayed) implements Outcome {
+    /** Returns the log index of a command. */
+    public long index() {
+      return body.path("index").asLong();
+    }
+  }
 
-  /** The cluster refused the command. Sending it again gives the same answer. */
-  record Rejected(String code, String detail) implements Outcome {}
+  /** Every other outcome. */
+  sealed interface Failed extends Outcome {
+    String detail();
+  }
 
-  /** The command may or may not be committed. Retry with the same id to find out. */
-  record Unknown(String detail) implements Outcome {}
+  /** The cluster refused the request. Sending it again gives the same answer. */
+  record Rejected(String code, String detail) implements Failed {}
 
-  /** No leader accepted the command in time. It was not executed. */
-  record NoLeader(String detail) implements Outcome {}
+  /** A change may or may not be committed. Retry with the same id to find out. */
+  record Unknown(String detail) implements Failed {}
+
+  /** No node accepted the request in time. It was not executed. */
+  record NoLeader(String detail) implements Failed {}
+
+  /** Returns the body of the answer if the request was executed. */
+  default Optional<JsonNode> answer() {
+    return this instanceof Done done ? Optional.of(done.body()) : Optional.empty();
+  }
+
+  /** Returns whether the cluster refused the request with one of these codes. */
+  default boolean isRejected(String... codes) {
+    return this instanceof Rejected rejected && List.of(codes).contains(rejected.code());
+  }
 }

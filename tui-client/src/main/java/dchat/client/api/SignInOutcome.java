@@ -12,4 +12,12 @@ public sealed interface SignInOutcome {
 
   /** No node could answer. It is safe to try again. */
   record Failed(String detail) implements SignInOutcome {}
+
+  /** Returns what it means if signing in, or the step before it, has failed. */
+  static SignInOutcome of(Outcome.Failed failed) {
+    if (failed instanceof Outcome.Rejected(String code, String detail)) {
+      return code.equals("already-logged-in") ? new Elsewhere() : new Refused(code, detail);
+    }
+    return new Failed(failed.detail());
+  }
 }

@@ -125,7 +125,7 @@ public final class LoadRun {
       Command room = new Command.AddRoom(UUID.randomUUID().toString(), "bench", LoadPlan.room(i));
       Outcome outcome = cluster.send(room, ROOM_PATIENCE, p -> {});
       switch (outcome) {
-        case Outcome.Committed c -> {}
+        case Outcome.Done c -> {}
         case Outcome.Rejected(String code, String detail) -> {
           if (!code.equals("room-exists")) {
             throw new IOException("no room to measure in: " + detail);

@@ -3,7 +3,7 @@ package dchat.client.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Restriction;
 import dchat.client.tui.text.Loss;
@@ -70,11 +70,11 @@ final class AccountCommand implements Runnable {
 
   /** The same for a list that comes in parts. */
   static int sendForAll(ApiOptions api, PeopleRequest request) {
-    Delivered whole = api.send(request);
+    Outcome whole = api.send(request);
     Optional<PeopleRequest> rest = rest(whole, request);
     while (rest.isPresent()) {
-      Delivered part = api.send(rest.get());
-      if (!(part instanceof Delivered.Done(JsonNode more, boolean replayed))) {
+      Outcome part = api.send(rest.get());
+      if (!(part instanceof Outcome.Done(JsonNode more, boolean replayed))) {
         return api.print(part, answer -> List.of());
       }
       append(whole, more);
@@ -83,14 +83,14 @@ final class AccountCommand implements Runnable {
     return api.print(whole, answer -> lines(answer, request));
   }
 
-  private static Optional<PeopleRequest> rest(Delivered part, PeopleRequest request) {
-    return part instanceof Delivered.Done(JsonNode body, boolean replayed)
+  private static Optional<PeopleRequest> rest(Outcome part, PeopleRequest request) {
+    return part instanceof Outcome.Done(JsonNode body, boolean replayed)
         ? request.rest(body)
         : Optional.empty();
   }
 
-  private static void append(Delivered whole, JsonNode more) {
-    if (whole instanceof Delivered.Done(ObjectNode all, boolean replayed)) {
+  private static void append(Outcome whole, JsonNode more) {
+    if (whole instanceof Outcome.Done(ObjectNode all, boolean replayed)) {
       more.properties()
           .forEach(
               field -> {
@@ -325,10 +325,10 @@ final class AccountCommand implements Runnable {
     @Override
     public Integer call() {
       Restriction ban = Restriction.parse("ban", name, "");
-      Delivered found = api.send(PeopleRequest.restrictions());
-      if (found instanceof Delivered.Done(JsonNode body, boolean replayed)) {
+      Outcome found = api.send(PeopleRequest.restrictions());
+      if (found instanceof Outcome.Done(JsonNode body, boolean replayed)) {
         found =
-            new Delivered.Rejected(
+            new Outcome.Rejected(
                 "unknown-restriction", name + " isn't banned; 'dchat account bans' lists who is");
         for (JsonNode present : body.path("restrictions")) {
           if (ban.concerns(present)) {
@@ -406,21 +406,17 @@ final class AccountCommand implements Runnable {
 
     @Override
     public Integer call() {
-      Delivered preview = api.send(PeopleRequest.previewErasure(name));
-      if (preview instanceof Delivered.Done(JsonNode body, boolean replayed)) {
+      Outcome preview = api.send(PeopleRequest.previewErasure(name));
+      if (preview instanceof Outcome.Done(JsonNode body, boolean replayed)) {
         show(body);
-      } else if (!isFromEarlierVersion(preview)) {
+      } else if (!preview.isRejected("not-found")) {
+        // Only nodes of earlier versions have no preview.
         return api.print(preview, answer -> List.of());
       }
       String lost = name.startsWith("~") ? "a guest's messages" : "an account and its messages";
       return agreement.given("erasing " + lost + " can't be undone", name)
           ? send(api, PeopleRequest.erase(name))
           : ExitCode.FAILED;
-    }
-
-    private static boolean isFromEarlierVersion(Delivered preview) {
-      return preview instanceof Delivered.Rejected(String code, String detail)
-          && code.equals("not-found");
     }
 
     private void show(JsonNode preview) {

@@ -1,7 +1,7 @@
 package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.tui.text.Sanitizer;
 import java.io.PrintWriter;
 import java.util.function.ToIntFunction;
@@ -16,13 +16,13 @@ final class Answers {
    *
    * @param done handles the answer if it was, and returns the exit code
    */
-  static int print(CommandSpec spec, Delivered delivered, ToIntFunction<JsonNode> done) {
-    return switch (delivered) {
-      case Delivered.Done(JsonNode body, boolean replayed) -> done.applyAsInt(body);
-      case Delivered.Rejected(String code, String detail) -> refused(spec, code, detail);
-      case Delivered.Unknown(String detail) ->
+  static int print(CommandSpec spec, Outcome outcome, ToIntFunction<JsonNode> done) {
+    return switch (outcome) {
+      case Outcome.Done(JsonNode body, boolean replayed) -> done.applyAsInt(body);
+      case Outcome.Rejected(String code, String detail) -> refused(spec, code, detail);
+      case Outcome.Unknown(String detail) ->
           fail(spec, "outcome unknown: " + detail, ExitCode.UNKNOWN);
-      case Delivered.NoLeader(String detail) ->
+      case Outcome.NoLeader(String detail) ->
           fail(spec, "nothing was changed: " + detail, ExitCode.NO_LEADER);
     };
   }

@@ -2,8 +2,8 @@ package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Delivered;
 import dchat.client.api.Download;
+import dchat.client.api.Outcome;
 import dchat.client.api.SharedFile;
 import dchat.client.tui.files.DownloadFolder;
 import dchat.client.tui.model.PeopleRequest;
@@ -34,7 +34,7 @@ final class ApiOptions {
   @Mixin private OutputOption output;
 
   /** Sends a request and returns the answer. */
-  Delivered send(PeopleRequest request) {
+  Outcome send(PeopleRequest request) {
     try (ClusterClient client = connect()) {
       return client.request(
           request.method(),
@@ -99,10 +99,10 @@ final class ApiOptions {
    *
    * @param text converts the answer to readable lines, which must be safe for a terminal
    */
-  int print(Delivered delivered, Function<JsonNode, List<String>> text) {
+  int print(Outcome outcome, Function<JsonNode, List<String>> text) {
     return Answers.print(
         spec,
-        delivered,
+        outcome,
         answer -> {
           output.print(answer, text);
           return ExitCode.OK;

@@ -3,7 +3,7 @@ package dchat.client.cli;
 import dchat.client.api.ClusterChange;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ClusterStatus;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.api.Survey;
 import dchat.client.tui.text.Sanitizer;
 import java.io.PrintWriter;
@@ -60,9 +60,9 @@ final class ChangeOptions {
    * @param done handles the cluster's description of a change that was made
    */
   int change(ClusterClient client, ClusterChange change, ToIntFunction<String> done) {
-    Delivered outcome = client.change(change, left(), new ProgressNotes(spec));
-    if (outcome instanceof Delivered.Unknown(String detail)) {
-      outcome = new Delivered.Unknown(detail + "; it is safe to run the command again");
+    Outcome outcome = client.change(change, left(), new ProgressNotes(spec));
+    if (outcome instanceof Outcome.Unknown(String detail)) {
+      outcome = new Outcome.Unknown(detail + "; it is safe to run the command again");
     }
     return Answers.print(
         spec, outcome, answer -> done.applyAsInt(answer.path("detail").asText("done")));

@@ -2,7 +2,7 @@ package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.api.Survey;
 import dchat.client.tui.files.MembersFile;
 import dchat.client.tui.text.PlainFormat;
@@ -100,13 +100,12 @@ final class ClusterCommand implements Runnable {
     private int printJson(ClusterClient client) {
       return switch (client.request(
           "GET", "/v1/cluster", Optional.empty(), PATIENCE, progress -> {})) {
-        case Delivered.Done(JsonNode body, boolean replayed) -> {
+        case Outcome.Done(JsonNode body, boolean replayed) -> {
           output.print(body, json -> List.of());
           yield body.path("leader").isTextual() ? ExitCode.OK : ExitCode.NO_LEADER;
         }
-        case Delivered.Rejected(String code, String detail) -> Answers.refused(spec, code, detail);
-        case Delivered.Unknown(String detail) -> Answers.fail(spec, detail, ExitCode.NO_LEADER);
-        case Delivered.NoLeader(String detail) -> Answers.fail(spec, detail, ExitCode.NO_LEADER);
+        case Outcome.Rejected(String code, String detail) -> Answers.refused(spec, code, detail);
+        case Outcome.Failed failed -> Answers.fail(spec, failed.detail(), ExitCode.NO_LEADER);
       };
     }
   }

@@ -236,7 +236,7 @@ final class FaultTour {
     Outcome outcome =
         client.send(line, Optional.of(sessions.get("carol")), NO_MAJORITY, progress -> {});
     Duration took = since(began);
-    if (outcome instanceof Outcome.Committed || outcome instanceof Outcome.Rejected) {
+    if (outcome instanceof Outcome.Done || outcome instanceof Outcome.Rejected) {
       throw new Failure("without a majority the answer was " + outcome);
     }
     screen.unknown(line.user(), line.text());
@@ -373,7 +373,7 @@ final class FaultTour {
   private long commit(Command.Say line) throws Failure {
     Optional<Session> session = Optional.ofNullable(sessions.get(line.user()));
     Outcome outcome = client.send(line, session, PATIENCE, progress -> {});
-    if (!(outcome instanceof Outcome.Committed committed)) {
+    if (!(outcome instanceof Outcome.Done committed)) {
       throw new Failure("'" + line.text() + "' was not committed: " + outcome);
     }
     acknowledged.put(line.id(), committed.index());

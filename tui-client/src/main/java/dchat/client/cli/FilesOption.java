@@ -2,9 +2,8 @@ package dchat.client.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.api.SharedFile;
 import dchat.client.tui.files.LocalFile;
 import dchat.client.tui.terminal.Shell;
@@ -104,14 +103,14 @@ final class FilesOption {
    * @param stored receives the files
    * @return the last answer
    */
-  Delivered store(
+  Outcome store(
       ClusterClient client,
       List<LocalFile> files,
       String message,
       Duration patience,
       List<SharedFile> stored)
       throws IOException, InterruptedException {
-    Delivered last = new Delivered.NoLeader("no file");
+    Outcome last = new Outcome.NoLeader("no file");
     for (LocalFile file : files) {
       String id =
           UUID.nameUUIDFromBytes((message + " " + stored.size()).getBytes(UTF_8)).toString();
@@ -127,7 +126,7 @@ final class FilesOption {
                 meter.accept(bytes);
               },
               new ProgressNotes(spec));
-      if (!(last instanceof Delivered.Done(JsonNode body, boolean replayed))) {
+      if (last instanceof Outcome.Failed) {
         return last;
       }
       stored.add(shared);

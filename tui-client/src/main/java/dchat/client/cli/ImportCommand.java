@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.exports.Attachment;
 import dchat.client.exports.Export;
@@ -252,9 +252,8 @@ final class ImportCommand implements Callable<Integer> {
 
   private JsonNode preview(Room room) {
     ObjectNode body = JSON.createObjectNode().put("room", room.name()).put("preview", true);
-    Delivered answer = send("PUT", path(room), Optional.of(body));
-    return answer instanceof Delivered.Rejected(String code, String detail)
-            && code.equals("unknown-room")
+    Outcome answer = send("PUT", path(room), Optional.of(body));
+    return answer.isRejected("unknown-room")
         ? JSON.createObjectNode().put("gone", true)
         : done(answer);
   }
@@ -328,7 +327,7 @@ final class ImportCommand implements Callable<Integer> {
                 person ->
                     PeopleRequest.displayName(person.getKey(), Optional.of(person.getValue())))
             // Some names there aren't valid here.
-            .filter(name -> send("PUT", name.path(), name.body()) instanceof Delivered.Done)
+            .filter(name -> send("PUT", name.path(), name.body()) instanceof Outcome.Done)
             .count();
     if (taken > 0) {
       out.println(ImportPlan.count(taken, "person has", "people have") + " a real name now.");
@@ -376,9 +375,8 @@ final class ImportCommand implements Callable<Integer> {
       ObjectNode body = JSON.createObjectNode();
       body.set("messages", JSON.readTree(json.toByteArray()));
       json.reset();
-      Delivered sent = ImportCommand.this.send("POST", path(room) + "/messages", Optional.of(body));
-      if (sent instanceof Delivered.Rejected(String code, String detail)
-          && code.equals("unknown-file")) {
+      Outcome sent = ImportCommand.this.send("POST", path(room) + "/messages", Optional.of(body));
+      if (sent.isRejected("unknown-file")) {
         // Only now it's clear that these messages are new.
         store(body, export, spool);
         sent = ImportCommand.this.send("POST", path(room) + "/messages", Optional.of(body));
@@ -395,33 +393,28 @@ final class ImportCommand implements Callable<Integer> {
     for (JsonNode message : messages.path("messages")) {
       for (Iterator<JsonNode> ids = message.path("files").iterator(); ids.hasNext(); ) {
         Attachment attachment = spool.files().get(ids.next().asText());
-        Delivered stored = store(attachment, export);
-        if (stored instanceof Delivered.Rejected(String code, String detail)
+        Outcome stored = store(attachment, export);
+        if (stored instanceof Outcome.Rejected(String code, String detail)
             && UNSUITABLE.contains(code)) {
           ids.remove();
           String text = message.path("text").asText() + "\n📎 " + attachment.name();
           ((ObjectNode) message).put("text", Sanitizer.sendable(text));
           Answers.complain(spec, attachment.name() + " is left out: " + detail);
-        } else if (!isElsewhere(stored)) {
+        } else if (!stored.isRejected("unknown-file")) {
+          // With that code, the file belongs to an earlier message, which this person can't see.
           done(stored);
         }
       }
     }
   }
 
-  /** The file belongs to an earlier message already, which this person can't see. */
-  private static boolean isElsewhere(Delivered stored) {
-    return stored instanceof Delivered.Rejected(String code, String detail)
-        && code.equals("unknown-file");
-  }
-
-  private Delivered store(Attachment attachment, Export export) throws IOException {
+  private Outcome store(Attachment attachment, Export export) throws IOException {
     try (InputStream content = export.open(attachment);
         LocalFile copy = copy(attachment, content)) {
       return client.upload(
           copy.as(attachment.id()), copy.content(), PATIENCE, sent -> {}, new ProgressNotes(spec));
     } catch (UnsuitableException e) {
-      return new Delivered.Rejected(UNSUITABLE.getFirst(), e.getMessage());
+      return new Outcome.Rejected(UNSUITABLE.getFirst(), e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
@@ -447,7 +440,7 @@ final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private Delivered send(String method, String path, Optional<JsonNode> body) {
+  private Outcome send(String method, String path, Optional<JsonNode> body) {
     return client.request(method, path, body, PATIENCE, new ProgressNotes(spec));
   }
 
@@ -455,8 +448,8 @@ final class ImportCommand implements Callable<Integer> {
     return done(send(method, path, body.map(JsonNode.class::cast)));
   }
 
-  private JsonNode done(Delivered answer) {
-    if (answer instanceof Delivered.Done(JsonNode body, boolean replayed)) {
+  private JsonNode done(Outcome answer) {
+    if (answer instanceof Outcome.Done(JsonNode body, boolean replayed)) {
       return body;
     }
     out.flush();

@@ -1,11 +1,10 @@
 package dchat.client.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.BrowserTrust;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Codes;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.tui.model.PeopleRequest;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -72,14 +71,13 @@ final class InviteCommand implements Callable<Integer> {
                 .map(Codes::clean)
                 .map(PeopleRequest::revoke)
                 .orElse(PeopleRequest.invite(uses, expires));
-    Delivered delivered = api.send(request);
-    if (delivered instanceof Delivered.Done(JsonNode body, boolean replayed)
-        && body instanceof ObjectNode answer
+    Outcome outcome = api.send(request);
+    if (outcome instanceof Outcome.Done(ObjectNode answer, boolean replayed)
         && isRefused(answer.path("link").asText(""))) {
       answer.put(TRUSTED, false);
     }
     return api.print(
-        delivered,
+        outcome,
         answer -> {
           List<String> lines = new ArrayList<>(AccountCommand.lines(answer, request));
           if (answer.has(TRUSTED)) {

@@ -35,7 +35,7 @@ final class LogoutCommand implements Callable<Integer> {
       }
       Outcome outcome = client.accounts(PATIENCE).signOut(session.get());
       SessionFolder.of(System.getenv(), client::nodes).delete(session.get());
-      boolean ended = outcome instanceof Outcome.Committed || outcome instanceof Outcome.Rejected;
+      boolean ended = outcome instanceof Outcome.Done || outcome instanceof Outcome.Rejected;
       spec.commandLine()
           .getOut()
           .println(

@@ -2,7 +2,7 @@ package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.api.Talk;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.text.Sanitizer;
@@ -76,12 +76,12 @@ final class PinCommand implements Callable<Integer> {
   }
 
   /** Returns all pages as one, or the first failure. */
-  private Delivered allPins(String talk) {
-    Delivered all = page(talk, "");
-    while (all instanceof Delivered.Done(ObjectNode newer, boolean replayed)
+  private Outcome allPins(String talk) {
+    Outcome all = page(talk, "");
+    while (all instanceof Outcome.Done(ObjectNode newer, boolean replayed)
         && newer.hasNonNull("prev")) {
       all = page(talk, "&before=" + newer.get("prev").asText());
-      if (all instanceof Delivered.Done(ObjectNode older, boolean again)) {
+      if (all instanceof Outcome.Done(ObjectNode older, boolean again)) {
         older.withArrayProperty("messages").addAll(newer.withArrayProperty("messages"));
         older.set("next", newer.get("next"));
       }
@@ -89,7 +89,7 @@ final class PinCommand implements Callable<Integer> {
     return all;
   }
 
-  private Delivered page(String talk, String cursor) {
+  private Outcome page(String talk, String cursor) {
     String path = Talk.path(talk) + "/messages?pinned=true" + cursor;
     return api.send(new PeopleRequest("GET", path, Optional.empty(), ""));
   }

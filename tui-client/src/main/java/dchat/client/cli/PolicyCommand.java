@@ -2,7 +2,7 @@ package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.text.Loss;
 import java.io.PrintWriter;
@@ -71,8 +71,8 @@ final class PolicyCommand implements Callable<Integer> {
       JsonNode preview = MissingNode.getInstance();
       Optional<PeopleRequest> question = PeopleRequest.previewPolicy(changes);
       if (question.isPresent()) {
-        Delivered asked = api.send(question.get());
-        if (!(asked instanceof Delivered.Done(JsonNode body, boolean replayed))) {
+        Outcome asked = api.send(question.get());
+        if (!(asked instanceof Outcome.Done(JsonNode body, boolean replayed))) {
           return api.print(asked, answer -> List.of());
         }
         preview = body;

@@ -1,7 +1,6 @@
 package dchat.client.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.text.Sanitizer;
 import java.io.PrintWriter;
@@ -31,12 +30,13 @@ final class Secrets {
    */
   static int print(
       CommandSpec spec, ApiOptions api, PeopleRequest request, Map<String, String> notes) {
-    Delivered delivered = api.send(request);
+    Outcome outcome = api.send(request);
     String field =
-        delivered instanceof Delivered.Done(JsonNode body, boolean replayed)
-            ? notes.keySet().stream().filter(body::has).findFirst().orElse("")
-            : "";
-    int code = api.print(delivered, answer -> List.of(Sanitizer.line(answer.path(field).asText())));
+        outcome
+            .answer()
+            .flatMap(body -> notes.keySet().stream().filter(body::has).findFirst())
+            .orElse("");
+    int code = api.print(outcome, answer -> List.of(Sanitizer.line(answer.path(field).asText())));
     if (code == ExitCode.OK) {
       PrintWriter err = spec.commandLine().getErr();
       err.println(Sanitizer.line(notes.getOrDefault(field, "")));

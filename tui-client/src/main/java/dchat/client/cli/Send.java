@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Command.Say;
-import dchat.client.api.Delivered;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.SharedFile;
@@ -55,8 +54,6 @@ import picocli.CommandLine.Spec;
 final class Send implements Callable<Integer> {
   /** Far more than a message may have, also if most of it is colours. */
   private static final int LONGEST_INPUT = 1 << 20;
-
-  private static final Set<String> TOO_LONG = Set.of("text-too-long", "body-too-large");
 
   /** The file for a text that is too long for a message. */
   private static final String LONG_TEXT = "message.txt";
@@ -117,9 +114,7 @@ final class Send implements Callable<Integer> {
         return tell(send(client, line, attached, patience), line);
       }
       Outcome outcome = client.send(line, patience, new ProgressNotes(spec));
-      boolean tooLong =
-          outcome instanceof Outcome.Rejected(String code, String detail)
-              && TOO_LONG.contains(code);
+      boolean tooLong = outcome.isRejected("text-too-long", "body-too-large");
       if (!tooLong || client.session().isEmpty()) {
         return tell(outcome, line);
       }
@@ -138,12 +133,12 @@ final class Send implements Callable<Integer> {
   private Outcome send(ClusterClient client, Say line, List<LocalFile> attached, Duration patience)
       throws IOException, InterruptedException {
     List<SharedFile> stored = new ArrayList<>();
-    Delivered last = files.store(client, attached, line.id(), patience, stored);
-    if (last instanceof Delivered.NoLeader && files.haveBegun()) {
+    Outcome last = files.store(client, attached, line.id(), patience, stored);
+    if (last instanceof Outcome.NoLeader && files.haveBegun()) {
       Answers.complain(spec, "to continue, repeat the command with --id " + quoted(line.id()));
     }
     return stored.size() < attached.size()
-        ? last.outcome()
+        ? last
         : client.send(
             new Say(line.id(), line.user(), line.talk(), line.text(), Optional.empty(), stored),
             patience,
@@ -189,11 +184,11 @@ final class Send implements Callable<Integer> {
     PrintWriter out = spec.commandLine().getOut();
     PrintWriter err = spec.commandLine().getErr();
     return switch (outcome) {
-      case Outcome.Committed(long index, boolean replayed) -> {
+      case Outcome.Done done -> {
         out.println(
             output.isJson()
-                ? "{\"index\":%d,\"replayed\":%b}".formatted(index, replayed)
-                : "committed " + index + (replayed ? " (already)" : ""));
+                ? "{\"index\":%d,\"replayed\":%b}".formatted(done.index(), done.replayed())
+                : "committed " + done.index() + (done.replayed() ? " (already)" : ""));
         yield ExitCode.OK;
       }
       case Outcome.Rejected(String code, String detail) -> {

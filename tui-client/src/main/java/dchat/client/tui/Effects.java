@@ -296,9 +296,8 @@ final class Effects implements AutoCloseable {
   private void signIn(Cmd.SignIn wanted) {
     String password = wanted.password().password();
     if (wanted.enrolment().isPresent()) {
-      Outcome enrolled = enrol(wanted, wanted.enrolment().get());
-      if (!(enrolled instanceof Outcome.Committed)) {
-        signInEnded(wanted, notRegistered(enrolled));
+      if (enrol(wanted, wanted.enrolment().get()) instanceof Outcome.Failed failed) {
+        signInEnded(wanted, SignInOutcome.of(failed));
         return;
       }
     }
@@ -312,15 +311,6 @@ final class Effects implements AutoCloseable {
     return switch (enrolment.kind()) {
       case REGISTER -> accounts().register(wanted.name(), password, enrolment.code(), key);
       case RESET -> accounts().resetPassword(wanted.name(), enrolment.code(), password, key);
-    };
-  }
-
-  private static SignInOutcome notRegistered(Outcome outcome) {
-    return switch (outcome) {
-      case Outcome.Rejected(String code, String detail) -> new SignInOutcome.Refused(code, detail);
-      case Outcome.Unknown(String detail) -> new SignInOutcome.Failed(detail);
-      case Outcome.NoLeader(String detail) -> new SignInOutcome.Failed(detail);
-      case Outcome.Committed c -> throw new IllegalArgumentException("registered");
     };
   }
 
@@ -435,7 +425,7 @@ final class Effects implements AutoCloseable {
 
   private void markRead(String talk, long index) {
     Outcome outcome = client.markRead(talk, index);
-    post.accept(new Msg.Marked(talk, index, outcome instanceof Outcome.Committed));
+    post.accept(new Msg.Marked(talk, index, outcome instanceof Outcome.Done));
   }
 
   private void keep(String setting, String value) {

@@ -2,10 +2,9 @@ package dchat.client.tui;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Delivered;
 import dchat.client.api.Download;
+import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
 import dchat.client.api.SharedFile;
 import dchat.client.tui.files.DownloadFolder;
@@ -121,7 +120,7 @@ final class FileEffects {
           file.as(UUID.nameUUIDFromBytes((id + " " + stored.size()).getBytes(UTF_8)).toString());
       long before = stored.stream().mapToLong(SharedFile::size).sum();
       try (file) {
-        Delivered result =
+        Outcome result =
             client.upload(
                 shared,
                 file.content(),
@@ -135,19 +134,13 @@ final class FileEffects {
                     show.accept(retrying.reason() + ", retrying");
                   }
                 });
-        switch (result) {
-          case Delivered.Done(JsonNode body, boolean replayed) -> stored.add(shared);
-          case Delivered.Rejected(String code, String detail) -> throw notSent(shared, detail);
-          case Delivered.Unknown(String detail) -> throw notSent(shared, detail);
-          case Delivered.NoLeader(String detail) -> throw notSent(shared, detail);
+        if (result instanceof Outcome.Failed failed) {
+          throw new IOException(shared.name() + " wasn't sent: " + failed.detail());
         }
+        stored.add(shared);
       }
     }
     post.accept(new Msg.Uploaded(id, stored));
-  }
-
-  private static IOException notSent(SharedFile file, String reason) {
-    return new IOException(file.name() + " wasn't sent: " + reason);
   }
 
   void save(Cmd.Save save) {

@@ -68,7 +68,7 @@ final class Incoming {
 
   static Outcome clean(Outcome outcome) {
     return switch (outcome) {
-      case Outcome.Committed c -> c;
+      case Outcome.Done c -> c;
       case Outcome.Rejected r -> new Outcome.Rejected(line(r.code()), line(r.detail()));
       case Outcome.Unknown u -> new Outcome.Unknown(line(u.detail()));
       case Outcome.NoLeader n -> new Outcome.NoLeader(line(n.detail()));

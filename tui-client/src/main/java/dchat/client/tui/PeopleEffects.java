@@ -2,7 +2,7 @@ package dchat.client.tui;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Restriction;
@@ -54,8 +54,8 @@ final class PeopleEffects {
 
   /** Says what a change takes away from people, if a node tells. The question is open already. */
   void count(PeopleRequest preview, Loss loss) {
-    if (send(preview) instanceof Delivered.Done(JsonNode found, boolean replayed)) {
-      loss.in(found, ZoneId.systemDefault()).forEach(line -> tell(line, false));
+    if (send(preview) instanceof Outcome.Done found) {
+      loss.in(found.body(), ZoneId.systemDefault()).forEach(line -> tell(line, false));
     }
   }
 
@@ -112,15 +112,15 @@ final class PeopleEffects {
   /** Returns the answer, or shows why there is none. */
   private Optional<JsonNode> answer(PeopleRequest request) {
     return switch (send(request)) {
-      case Delivered.Done(JsonNode body, boolean replayed) -> Optional.of(body);
-      case Delivered.Rejected(String code, String detail) -> refuse(detail);
-      case Delivered.Unknown(String detail) ->
+      case Outcome.Done(JsonNode body, boolean replayed) -> Optional.of(body);
+      case Outcome.Rejected(String code, String detail) -> refuse(detail);
+      case Outcome.Unknown(String detail) ->
           refuse("it isn't known whether this took effect: " + detail);
-      case Delivered.NoLeader(String detail) -> refuse("nothing was changed: " + detail);
+      case Outcome.NoLeader(String detail) -> refuse("nothing was changed: " + detail);
     };
   }
 
-  private Delivered send(PeopleRequest request) {
+  private Outcome send(PeopleRequest request) {
     return client.request(request.method(), request.path(), request.body(), BUDGET, progress -> {});
   }
 

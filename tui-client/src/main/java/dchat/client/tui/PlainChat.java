@@ -258,7 +258,7 @@ public final class PlainChat {
       case Msg.Ended e -> questions--;
       case Msg.NamesFound n -> questions--;
       case Msg.PartCame p -> questions--;
-      case Msg.Answered(String id, Outcome.Committed c) -> {
+      case Msg.Answered(String id, Outcome.Done c) -> {
         hasCommitted = true;
         deletedRoom =
             model.outbox().find(id).map(Pending::command).stream()

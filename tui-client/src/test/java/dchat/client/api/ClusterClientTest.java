@@ -57,7 +57,7 @@ class ClusterClientTest {
   }
 
   private void assertCommittedOnce(Outcome outcome) {
-    assertThat(outcome).isInstanceOf(Outcome.Committed.class);
+    assertThat(outcome).isInstanceOf(Outcome.Done.class);
     assertThat(cluster.log()).singleElement().returns(command.id(), ChatEvent::id);
     assertThat(cluster.nodes())
         .allSatisfy(
@@ -134,7 +134,7 @@ class ClusterClientTest {
       URI address = balancer.node(0).url();
       cluster.nodes().forEach(n -> n.setBehavior(new Behavior.RedirectsTo(address + "/chat")));
       client = client(cluster.urls(), Optional.of(address));
-      assertThat(send(LONG)).isInstanceOf(Outcome.Committed.class);
+      assertThat(send(LONG)).isInstanceOf(Outcome.Done.class);
     }
   }
 
@@ -205,7 +205,7 @@ class ClusterClientTest {
   void a_repeated_command_is_reported_as_replayed() {
     send(LONG);
     assertThat(send(LONG))
-        .isInstanceOfSatisfying(Outcome.Committed.class, c -> assertThat(c.replayed()).isTrue());
+        .isInstanceOfSatisfying(Outcome.Done.class, c -> assertThat(c.replayed()).isTrue());
   }
 
   @Test

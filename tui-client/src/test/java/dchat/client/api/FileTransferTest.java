@@ -46,7 +46,7 @@ class FileTransferTest {
     cluster.close();
   }
 
-  private Delivered upload(Duration patience, LongConsumer sent)
+  private Outcome upload(Duration patience, LongConsumer sent)
       throws IOException, InterruptedException {
     Path local = Files.write(folder.resolve("local"), content);
     try (FileChannel channel = FileChannel.open(local)) {
@@ -65,7 +65,7 @@ class FileTransferTest {
   @Test
   void an_upload_continues_at_another_node_when_its_node_dies() throws Exception {
     List<Long> progress = new ArrayList<>();
-    Delivered done =
+    Outcome done =
         upload(
             Duration.ofSeconds(20),
             sent -> {
@@ -75,7 +75,7 @@ class FileTransferTest {
               }
             });
 
-    assertThat(done).isInstanceOf(Delivered.Done.class);
+    assertThat(done).isInstanceOf(Outcome.Done.class);
     assertThat(cluster.files().get("f1")).isEqualTo(content);
     assertThat(progress).containsExactly(1L * SLICE, 2L * SLICE, 3L * SLICE, 3L * SLICE + 7);
     assertThat(cluster.node(1).requests())
@@ -93,11 +93,11 @@ class FileTransferTest {
             node ->
                 node.setBehavior(new FakeNode.Behavior.Refuses(413, "file-too-large", "Too big.")));
     assertThat(upload(Duration.ofMinutes(1), sent -> {}))
-        .isEqualTo(new Delivered.Rejected("file-too-large", "Too big."));
+        .isEqualTo(new Outcome.Rejected("file-too-large", "Too big."));
     assertThat(cluster.node(0).requests()).hasSize(1);
 
     cluster.nodes().forEach(FakeNode::stop);
-    assertThat(upload(Duration.ZERO, sent -> {})).isInstanceOf(Delivered.NoLeader.class);
+    assertThat(upload(Duration.ZERO, sent -> {})).isInstanceOf(Outcome.NoLeader.class);
   }
 
   @Test

@@ -62,7 +62,7 @@ class TlsTest {
           .asString()
           .contains("unknown CA");
       assertThat(client.change(new ClusterChange.Remove("node1"), HANDSHAKE, progress -> {}))
-          .isInstanceOf(Delivered.NoLeader.class)
+          .isInstanceOf(Outcome.NoLeader.class)
           .asString()
           .contains("unknown CA");
     }

@@ -15,7 +15,7 @@ import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.fake.WebBrowser;
 import java.io.IOException;
 import java.net.URI;
@@ -163,9 +163,9 @@ class BrowserBadDayIT {
             .put("kind", "ban")
             .put("address", OFFICE + "0/24")
             .put("reason", "spam");
-    Delivered answer =
+    Outcome answer =
         client.request("PUT", "/v1/restrictions/r1", Optional.of(ban), TIMEOUT, progress -> {});
-    assertThat(answer).isInstanceOf(Delivered.Done.class);
+    assertThat(answer).isInstanceOf(Outcome.Done.class);
     assertThat(ann.getByText("banned").first()).isVisible();
     bob.locator("nav").getByText("plans").click();
     picture("office-banned", ann);

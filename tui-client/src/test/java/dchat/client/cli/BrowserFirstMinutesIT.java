@@ -16,7 +16,7 @@ import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.fake.FakePushService;
 import dchat.client.fake.WebBrowser;
 import java.io.IOException;
@@ -92,10 +92,10 @@ class BrowserFirstMinutesIT {
 
   private String invitation(ClusterClient client) {
     var wanted = JsonNodeFactory.instance.objectNode().put("uses", 5);
-    Delivered answer =
+    Outcome answer =
         client.request("POST", "/v1/invitations", Optional.of(wanted), TIMEOUT, progress -> {});
-    assertThat(answer).isInstanceOf(Delivered.Done.class);
-    return address + "/#invite=" + ((Delivered.Done) answer).body().path("code").asText();
+    assertThat(answer).isInstanceOf(Outcome.Done.class);
+    return address + "/#invite=" + ((Outcome.Done) answer).body().path("code").asText();
   }
 
   private static void register(Page page, String name) {

@@ -331,8 +331,7 @@ class BrowserHourIT {
     for (int i = 1; i <= NIGHT; i++) {
       String text = "night " + i;
       Command line = new Command.Say(UUID.randomUUID().toString(), "dan", "general", text);
-      assertThat(chat.client.send(line, TIMEOUT, progress -> {}))
-          .isInstanceOf(Outcome.Committed.class);
+      assertThat(chat.client.send(line, TIMEOUT, progress -> {})).isInstanceOf(Outcome.Done.class);
       said.add("dan: " + text);
     }
     laptop.clock().fastForward("09:00:00");

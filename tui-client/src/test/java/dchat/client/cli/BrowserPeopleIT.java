@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.fake.WebBrowser;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -128,9 +128,9 @@ class BrowserPeopleIT {
       DemoInBrowser demo, String method, String path, Map<String, String> fields) {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     fields.forEach(body::put);
-    Delivered answer =
+    Outcome answer =
         demo.client.request(
             method, path, Optional.of(body), Duration.ofSeconds(30), progress -> {});
-    return ((Delivered.Done) answer).body();
+    return ((Outcome.Done) answer).body();
   }
 }

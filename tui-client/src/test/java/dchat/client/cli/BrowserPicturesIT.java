@@ -67,7 +67,7 @@ class BrowserPicturesIT {
       demo = started;
       for (String name : List.of("alice", "bob", "carol", "dan")) {
         var registered = demo.client.accounts(TIMEOUT).register(name, "correct horse", name);
-        assertThat(registered).isInstanceOf(Outcome.Committed.class);
+        assertThat(registered).isInstanceOf(Outcome.Done.class);
       }
       postMessages();
       URI address = demo.address();
@@ -147,7 +147,7 @@ class BrowserPicturesIT {
     demo.client.use(Optional.of(((SignInOutcome.SignedIn) outcome).session()));
     for (Command command : commands) {
       assertThat(demo.client.send(command, TIMEOUT, progress -> {}))
-          .isInstanceOf(Outcome.Committed.class);
+          .isInstanceOf(Outcome.Done.class);
     }
     demo.client.use(Optional.empty());
   }

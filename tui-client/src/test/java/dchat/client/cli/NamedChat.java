@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ChatEvent;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Delivered;
+import dchat.client.api.Outcome;
 import dchat.client.api.Trust;
 import dchat.client.fake.SharedName;
 import dchat.client.fake.WebBrowser;
@@ -178,9 +178,9 @@ final class NamedChat implements AutoCloseable {
 
   /** Sends a request as administrator. */
   JsonNode administer(String method, String path, ObjectNode body) {
-    Delivered answer = client.request(method, path, Optional.of(body), TIMEOUT, progress -> {});
-    assertThat(answer).isInstanceOf(Delivered.Done.class);
-    return ((Delivered.Done) answer).body();
+    Outcome answer = client.request(method, path, Optional.of(body), TIMEOUT, progress -> {});
+    assertThat(answer).isInstanceOf(Outcome.Done.class);
+    return ((Outcome.Done) answer).body();
   }
 
   /** Kills the leader, and returns it. */

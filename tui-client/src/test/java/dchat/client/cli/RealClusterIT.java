@@ -174,7 +174,7 @@ class RealClusterIT {
                     .accounts(TIMEOUT)
                     .changePassword(
                         elsewhere, "correct horse", "battery staple", "new-password", s -> {}))
-            .isInstanceOf(Outcome.Committed.class);
+            .isInstanceOf(Outcome.Done.class);
         terminal.awaitText("password of ann>").press("Escape");
         // Typed immediately, the first letter and Escape would be decoded as an Alt key.
         terminal.awaitText("] ann>").type("held").press("Enter");
@@ -191,7 +191,7 @@ class RealClusterIT {
 
     private static Session register(ClusterClient client, String name) {
       assertThat(client.accounts(TIMEOUT).register(name, "correct horse", name + "-registers"))
-          .isInstanceOf(Outcome.Committed.class);
+          .isInstanceOf(Outcome.Done.class);
       return signIn(client, name);
     }
 
@@ -205,7 +205,7 @@ class RealClusterIT {
     }
 
     private static void say(ClusterClient client, Command line) {
-      assertThat(client.send(line, TIMEOUT, progress -> {})).isInstanceOf(Outcome.Committed.class);
+      assertThat(client.send(line, TIMEOUT, progress -> {})).isInstanceOf(Outcome.Done.class);
     }
   }
 
@@ -229,7 +229,7 @@ class RealClusterIT {
     for (int i = 0; i < 40; i++) {
       Command line = new Command.Say(UUID.randomUUID().toString(), user, "general", "line " + i);
       Outcome outcome = client.send(line, TIMEOUT, progress -> {});
-      assertThat(outcome).isInstanceOf(Outcome.Committed.class);
+      assertThat(outcome).isInstanceOf(Outcome.Done.class);
       acknowledged.add(line.id());
     }
   }

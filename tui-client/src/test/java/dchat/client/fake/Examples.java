@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ChatEvent;
 import dchat.client.api.MessageDetails;
+import dchat.client.api.Outcome;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,6 +30,11 @@ public final class Examples {
 
   public static ObjectNode answer(String name) {
     return read("answers", name);
+  }
+
+  /** Returns the outcome of a command that has this log index. */
+  public static Outcome committed(long index, boolean replayed) {
+    return new Outcome.Done(MAPPER.createObjectNode().put("index", index), replayed);
   }
 
   /** Returns texts as people write them, and the parts that clients find in them. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Command;
-import dchat.client.api.Outcome;
+import dchat.client.fake.Examples;
 import dchat.client.fake.FakeCluster;
 import dchat.client.tui.files.NameFile;
 import dchat.client.tui.files.OutboxFolder;
@@ -81,9 +81,7 @@ class EffectsTest {
       model = enter(effects, model, "one");
       String id = model.outbox().pending().getFirst().id();
       model =
-          effects
-              .apply(update, model, new Msg.Answered(id, new Outcome.Committed(3, false)))
-              .model();
+          effects.apply(update, model, new Msg.Answered(id, Examples.committed(3, false))).model();
       assertThat(notices(model))
           .singleElement()
           .asString()

@@ -114,13 +114,12 @@ public final class Outgoing {
     if (pending.isEmpty()) {
       // The event arrived before the answer, the reader has dropped the message, or has left.
       Model known =
-          answered.outcome() instanceof Outcome.Committed ? model.committed(answered.id()) : model;
+          answered.outcome() instanceof Outcome.Done ? model.committed(answered.id()) : model;
       return pump(known.outbox(known.outbox().without(answered.id())));
     }
     Command command = pending.get().command();
     return switch (answered.outcome()) {
-      case Outcome.Committed(long index, boolean replayed) ->
-          pump(committed(model, command, index, replayed));
+      case Outcome.Done done -> pump(committed(model, command, done.index(), done.replayed()));
       case Outcome.Rejected(String code, String detail) ->
           rejected(model, pending.get(), code, detail).then(Outgoing::pump);
       case Outcome.Unknown(String detail) ->

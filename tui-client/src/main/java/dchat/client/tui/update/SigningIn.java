@@ -286,7 +286,7 @@ final class SigningIn {
           case DELETED -> "the account was deleted";
         };
     return switch (changed.outcome()) {
-      case Outcome.Committed c ->
+      case Outcome.Done c ->
           switch (changed.change()) {
             case PASSWORD -> Step.of(note(model, "password changed"));
             case DELETED -> deleted(model);

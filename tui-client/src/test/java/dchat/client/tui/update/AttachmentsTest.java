@@ -9,6 +9,7 @@ import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.SharedFile;
 import dchat.client.api.StreamEvent;
+import dchat.client.fake.Examples;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Msg;
@@ -64,7 +65,7 @@ class AttachmentsTest {
   }
 
   private static Outcome committed(long index) {
-    return new Outcome.Committed(index, false);
+    return Examples.committed(index, false);
   }
 
   @Test

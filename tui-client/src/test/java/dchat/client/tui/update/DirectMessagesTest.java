@@ -10,6 +10,7 @@ import dchat.client.api.Part;
 import dchat.client.api.PartOutcome;
 import dchat.client.api.Session;
 import dchat.client.api.StreamEvent;
+import dchat.client.fake.Examples;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Line;
@@ -68,7 +69,7 @@ class DirectMessagesTest {
     Command sent = ((Cmd.Send) c.commands.getLast()).command();
     assertThat(sent).isEqualTo(new Command.Say("id-1", "ann", "@bob", "between us"));
     assertThat(c.screen()).containsPattern("\\.\\.\\. you +between us");
-    c.answered("id-1", new Outcome.Committed(2, false));
+    c.answered("id-1", Examples.committed(2, false));
     c.happened(ChatEvent.Type.CHAT, "ann", "@bob", "between us", "id-1");
     assertThat(texts("@bob")).containsExactly("between us");
   }

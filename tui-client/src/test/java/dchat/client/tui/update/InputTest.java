@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ChatEvent;
 import dchat.client.api.Command;
-import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.SignInOutcome;
+import dchat.client.fake.Examples;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Mode;
@@ -113,7 +113,7 @@ class InputTest {
     assertThat(c.model.outbox().pending().getFirst().command())
         .isEqualTo(new Command.Say("id-1", "ann", "general", python));
     assertThat(c.screen()).contains("        return x  # gnp.exe");
-    c.answered("id-1", new Outcome.Committed(9, false));
+    c.answered("id-1", Examples.committed(9, false));
     assertThat(c.texts("general")).containsExactly("def f(x):\n\treturn x  # gnp.exe");
     c.enter("/\u202ex");
     assertThat(c.screen()).doesNotContain("\u202e");
@@ -126,7 +126,7 @@ class InputTest {
         .press(new Key(Key.Name.ENTER, "", false, true))
         .press(Key.Name.TAB)
         .enter("y()");
-    c.answered("id-1", new Outcome.Committed(9, false));
+    c.answered("id-1", Examples.committed(9, false));
     c.press(Key.control('x')).type("e");
     assertThat(c.model.ui().editor().text()).isEqualTo("if x:\n\ty()");
   }

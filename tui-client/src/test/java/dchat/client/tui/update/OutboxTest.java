@@ -9,6 +9,7 @@ import dchat.client.api.Progress;
 import dchat.client.api.Room;
 import dchat.client.api.Session;
 import dchat.client.api.StreamEvent;
+import dchat.client.fake.Examples;
 import dchat.client.tui.files.OutboxJson;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Key;
@@ -38,7 +39,7 @@ class OutboxTest {
     assertThat(c.texts("general")).isEmpty();
     assertThat(c.screen()).containsPattern("\\.\\.\\. you +hello");
 
-    c.answered("id-1", new Outcome.Committed(9, false));
+    c.answered("id-1", Examples.committed(9, false));
     assertThat(c.texts("general")).containsExactly("hello");
     assertThat(c.model.outbox().pending()).isEmpty();
   }
@@ -47,14 +48,14 @@ class OutboxTest {
   void a_message_is_shown_once_if_the_stream_is_faster_than_the_response() {
     c.enter("hello");
     c.happened(ChatEvent.Type.CHAT, "ann", "general", "hello", "id-1");
-    c.answered("id-1", new Outcome.Committed(2, false));
+    c.answered("id-1", Examples.committed(2, false));
     assertThat(c.texts("general")).containsExactly("hello");
   }
 
   @Test
   void a_message_is_shown_once_if_the_response_is_faster_than_the_stream() {
     c.enter("hello");
-    c.answered("id-1", new Outcome.Committed(2, false));
+    c.answered("id-1", Examples.committed(2, false));
     c.pass(Duration.ofSeconds(1));
     c.happened(ChatEvent.Type.CHAT, "ann", "general", "hello", "id-1");
     assertThat(c.model.chat().currentRoom().lines())
@@ -69,7 +70,7 @@ class OutboxTest {
     c.answered("id-1", new Outcome.Unknown("timeout"));
     c.pass(Duration.ofSeconds(1));
     assertThat(c.sent()).containsExactly("id-1", "id-1");
-    c.answered("id-1", new Outcome.Committed(3, false));
+    c.answered("id-1", Examples.committed(3, false));
     assertThat(c.sent()).containsExactly("id-1", "id-1", "id-2");
   }
 
@@ -170,12 +171,12 @@ class OutboxTest {
   void a_message_waits_only_for_others_in_the_same_conversation() {
     c.enter("slow").enter("slower").press(Key.alt("2")).enter("quick");
     assertThat(c.sent()).containsExactly("id-1", "id-3");
-    c.answered("id-3", new Outcome.Committed(9, false)).press(Key.alt("1"));
+    c.answered("id-3", Examples.committed(9, false)).press(Key.alt("1"));
     c.send(
         new Msg.Waiting(
             "id-1", new Progress.Retrying("slow mode: wait 9 s", Duration.ofSeconds(9), false)));
     assertThat(c.screen()).contains("(slow mode: wait 9 s, retrying)");
-    c.answered("id-1", new Outcome.Committed(11, false));
+    c.answered("id-1", Examples.committed(11, false));
     assertThat(c.sent()).containsExactly("id-1", "id-3", "id-2");
   }
 
@@ -275,8 +276,8 @@ class OutboxTest {
         .contains("2 lines from last time aren't committed yet");
     assertThat(fresh.sent()).isEmpty();
     fresh.connect();
-    fresh.answered("old-1?", new Outcome.Committed(7, false));
-    fresh.answered("old-2", new Outcome.Committed(8, false));
+    fresh.answered("old-1?", Examples.committed(7, false));
+    fresh.answered("old-2", Examples.committed(8, false));
     assertThat(fresh.sent()).containsExactly("old-1?", "old-2", "id-1");
   }
 
@@ -306,7 +307,7 @@ class OutboxTest {
   void a_saved_message_that_was_committed_long_ago_is_reported_and_not_shown_as_new() {
     c.said("bob", "general", "today");
     c.send(recalled(kept("old-1?", "first")));
-    c.answered("old-1?", new Outcome.Committed(1, true));
+    c.answered("old-1?", Examples.committed(1, true));
     assertThat(c.texts("general"))
         .containsExactly(
             "today",

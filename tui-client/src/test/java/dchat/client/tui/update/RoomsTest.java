@@ -8,6 +8,7 @@ import dchat.client.api.Outcome;
 import dchat.client.api.Room;
 import dchat.client.api.Session;
 import dchat.client.api.StreamEvent;
+import dchat.client.fake.Examples;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
@@ -128,7 +129,7 @@ class RoomsTest {
     c.press(Key.Name.TAB).type("+").enter("lunch");
     assertThat(c.model.outbox().pending().getFirst().command())
         .isEqualTo(new Command.AddRoom("id-1", "ann", "lunch"));
-    c.answered("id-1", new Outcome.Committed(5, false));
+    c.answered("id-1", Examples.committed(5, false));
     assertThat(c.model.chat().current()).isEqualTo("lunch");
 
     c.press(Key.Name.TAB).type("-");

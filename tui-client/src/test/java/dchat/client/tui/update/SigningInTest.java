@@ -8,6 +8,7 @@ import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.SignInOutcome;
 import dchat.client.api.StreamEvent;
+import dchat.client.fake.Examples;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Enrolment;
 import dchat.client.tui.model.Identity;
@@ -152,7 +153,7 @@ class SigningInTest {
         .contains("kept until you sign in")
         .doesNotContain("/retry");
 
-    c.signedIn(SESSION).answered("id-1", new Outcome.Committed(9, false));
+    c.signedIn(SESSION).answered("id-1", Examples.committed(9, false));
     assertThat(c.sent()).containsExactly("id-1", "id-1", "id-2");
   }
 
@@ -409,7 +410,7 @@ class SigningInTest {
     assertThat(last(Cmd.DeleteAccount.class).session()).isEqualTo(SESSION);
     c.send(new Msg.AccountChanged(Msg.AccountChange.DELETED, new Outcome.Unknown("timeout")));
     assertThat(c.lastNote()).contains("isn't known");
-    c.send(new Msg.AccountChanged(Msg.AccountChange.DELETED, new Outcome.Committed(7, false)));
+    c.send(new Msg.AccountChanged(Msg.AccountChange.DELETED, Examples.committed(7, false)));
     assertThat(c.model.identity()).isEqualTo(new Identity.Guest());
   }
 

@@ -13,6 +13,7 @@ import dchat.client.api.Session;
 import dchat.client.api.SignInOutcome;
 import dchat.client.api.StreamEvent;
 import dchat.client.api.Talk;
+import dchat.client.fake.Examples;
 import dchat.client.tui.files.OutboxJson;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
@@ -278,7 +279,7 @@ class UpdatePropertyTest {
         case 2 -> c.answered(command.id(), new Outcome.NoLeader("none"));
         case 3 -> {
           if (committed.containsKey(command.id())) {
-            c.answered(command.id(), new Outcome.Committed(commit(command).index(), true));
+            c.answered(command.id(), Examples.committed(commit(command).index(), true));
           } else {
             String[] codes = {"no", "session-ended", "name-registered"};
             c.answered(
@@ -287,7 +288,7 @@ class UpdatePropertyTest {
         }
         default -> {
           boolean before = committed.containsKey(command.id());
-          c.answered(command.id(), new Outcome.Committed(commit(command).index(), before));
+          c.answered(command.id(), Examples.committed(commit(command).index(), before));
         }
       }
       if (c.model.outbox().find(command.id()).isPresent() && random.nextBoolean()) {
@@ -445,7 +446,7 @@ class UpdatePropertyTest {
         collect();
         if (!inFlight.isEmpty()) {
           Command command = inFlight.removeFirst();
-          c.answered(command.id(), new Outcome.Committed(commit(command).index(), false));
+          c.answered(command.id(), Examples.committed(commit(command).index(), false));
           collect();
         }
       }

@@ -11,6 +11,7 @@ import dchat.client.api.SearchOutcome;
 import dchat.client.api.Session;
 import dchat.client.api.SignInOutcome;
 import dchat.client.api.StreamEvent;
+import dchat.client.fake.Examples;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Msg;
@@ -76,7 +77,7 @@ class ViewGoldenTest {
     c.happened(ChatEvent.Type.ROOM_ADD, "bob", "lunch", "", "x");
     c.pass(Duration.ofMinutes(3)).heartbeat(Optional.of("node1"));
     c.said("alice", "general", "@ann can you check the log on node2?");
-    c.enter("looking").answered("id-1", new Outcome.Committed(17, false));
+    c.enter("looking").answered("id-1", Examples.committed(17, false));
     c.enter("this one is far too long");
     c.answered(
         "id-2", new Outcome.Rejected("text-too-long", "text has 4213 characters, at most 4096"));
@@ -108,7 +109,7 @@ class ViewGoldenTest {
         .send(
             new Msg.PartCame(
                 "@bob", new Part.Before(4), new PartOutcome.Page(List.of(), false, false)));
-    c.enter("it is in the drawer").answered("id-1", new Outcome.Committed(20, false));
+    c.enter("it is in the drawer").answered("id-1", Examples.committed(20, false));
     c.happened(ChatEvent.Type.CHAT, "eve", "general", "", "x");
     return c.enter("the left one");
   }
