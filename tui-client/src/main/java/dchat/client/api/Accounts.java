@@ -1,6 +1,9 @@
 package dchat.client.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,25 +48,17 @@ public final class Accounts {
    * @param invitation the invitation's code; empty for none
    */
   public Outcome register(String name, String password, String invitation, String key) {
-    String body =
-        invitation.isEmpty()
-            ? Json.of("name", name, "password", usual(password))
-            : Json.of(
-                "name", name, "password", usual(password), "invitation", Codes.clean(invitation));
-    return run(
-        ToLeader.of("POST", "/v1/accounts", PATIENCE)
-            .body(body)
-            .with(ToLeader.Trait.SECRET)
-            .key(key));
+    ObjectNode body = Json.object().put("name", name).put("password", usual(password));
+    if (!invitation.isEmpty()) {
+      body.put("invitation", Codes.clean(invitation));
+    }
+    return run(secret("POST", "/v1/accounts", body).key(key));
   }
 
   /** Replaces a lost password with the one-time code of a moderator. */
   public Outcome resetPassword(String name, String code, String fresh, String key) {
-    return run(
-        ToLeader.of("PUT", "/v1/accounts/" + name + "/password", PATIENCE)
-            .body(Json.of("resetCode", Codes.clean(code), "new", usual(fresh)))
-            .with(ToLeader.Trait.SECRET)
-            .key(key));
+    ObjectNode body = Json.object().put("resetCode", Codes.clean(code)).put("new", usual(fresh));
+    return run(secret("PUT", "/v1/accounts/" + name + "/password", body).key(key));
   }
 
   /**
@@ -72,14 +67,10 @@ public final class Accounts {
    * @param takeover whether to end the session of another device
    */
   public SignInOutcome signIn(String name, String password, boolean takeover, String key) {
+    ObjectNode who = Json.object().put("name", name).put("takeover", takeover);
+    who.put("device", "terminal on " + hostName());
     Outcome outcome =
-        proven(
-            password,
-            form ->
-                ToLeader.of("POST", "/v1/session", PATIENCE)
-                    .body(Json.signIn(name, form, takeover))
-                    .with(ToLeader.Trait.SECRET)
-                    .key(key));
+        proven(password, form -> secret("POST", "/v1/session", who.put("password", form)).key(key));
     return switch (outcome) {
       case Outcome.Done(JsonNode body, boolean replayed) ->
           new SignInOutcome.SignedIn(
@@ -87,6 +78,14 @@ public final class Accounts {
                   asRegistered(name, body), Json.text(body, "token"), cluster.chatOfLeader()));
       case Outcome.Failed failed -> SignInOutcome.of(failed);
     };
+  }
+
+  private static String hostName() {
+    try {
+      return InetAddress.getLocalHost().getHostName();
+    } catch (UnknownHostException e) {
+      return "an unnamed computer";
+    }
   }
 
   /**
@@ -99,10 +98,8 @@ public final class Accounts {
 
   /** Ends the session. No node accepts its token afterwards. */
   public Outcome signOut(Session session) {
-    return cluster.deliver(
-        ToLeader.of("DELETE", "/v1/session", PATIENCE).as(Optional.of(session)),
-        GOODBYE,
-        progress -> {});
+    Request request = Request.command("DELETE", "/v1/session").waiting(PATIENCE);
+    return cluster.deliver(request.as(Optional.of(session)), GOODBYE, progress -> {});
   }
 
   /**
@@ -112,16 +109,9 @@ public final class Accounts {
    */
   public Outcome changePassword(
       Session session, String old, String fresh, String key, Consumer<Session> renewed) {
+    ObjectNode change = Json.object().put("new", usual(fresh));
     Outcome outcome =
-        proven(
-            old,
-            form ->
-                ToLeader.of("PUT", "/v1/accounts/me/password", PATIENCE)
-                    .as(Optional.of(session))
-                    .body(Json.of("old", form, "new", usual(fresh)))
-                    .with(ToLeader.Trait.SECRET)
-                    .with(ToLeader.Trait.ENDS_SESSION)
-                    .key(key));
+        proven(old, form -> last(session, "PUT", "/password", change.put("old", form)).key(key));
     outcome
         .answer()
         .flatMap(body -> Json.optional(body, "token"))
@@ -132,13 +122,19 @@ public final class Accounts {
   /** Deletes the account. Its messages stay and are marked. */
   public Outcome delete(Session session, String password) {
     return proven(
-        password,
-        form ->
-            ToLeader.of("DELETE", "/v1/accounts/me", PATIENCE)
-                .as(Optional.of(session))
-                .body(Json.of("password", form))
-                .with(ToLeader.Trait.SECRET)
-                .with(ToLeader.Trait.ENDS_SESSION));
+        password, form -> last(session, "DELETE", "", Json.object().put("password", form)));
+  }
+
+  /** Returns a request that contains a password. */
+  private static Request secret(String method, String path, ObjectNode body) {
+    return Request.command(method, path).json(body).waiting(PATIENCE).with(Request.Trait.SECRET);
+  }
+
+  /** Returns a request about the user's own account that ends the session. */
+  private static Request last(Session session, String method, String below, ObjectNode body) {
+    return secret(method, "/v1/accounts/me" + below, body)
+        .as(Optional.of(session))
+        .with(Request.Trait.ENDS_SESSION);
   }
 
   /** Returns a new password in NFC, so that all systems and programs send the same characters. */
@@ -150,7 +146,7 @@ public final class Accounts {
    * Sends a request with a password that must match. If NFC is refused, sends the password as it
    * was typed, because an older client may have registered it like that.
    */
-  private Outcome proven(String password, Function<String, ToLeader> request) {
+  private Outcome proven(String password, Function<String, Request> request) {
     String usual = usual(password);
     Outcome first = run(request.apply(usual));
     return first.isRejected(WRONG_PASSWORD) && !usual.equals(password)
@@ -158,7 +154,7 @@ public final class Accounts {
         : first;
   }
 
-  private Outcome run(ToLeader request) {
+  private Outcome run(Request request) {
     return cluster.deliver(request, budget, progress -> {});
   }
 }

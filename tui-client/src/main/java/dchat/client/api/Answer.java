@@ -7,18 +7,16 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** A node's answer to a requested change, interpreted. */
+/** One node's answer to a request, interpreted. */
 sealed interface Answer {
-  /** The change took effect. {@code body} contains details. */
-  record Done(JsonNode body, boolean replayed) implements Answer {}
-
-  record Rejected(String code, String detail) implements Answer {}
+  /** The request is done or rejected, so no other node needs to be asked. */
+  record Certain(Outcome outcome) implements Answer {}
 
   /**
    * Not proposed: this needs the admin token, which an administrator on the node's machine can
    * read.
    */
-  record AdminTokenRequired(String file, Rejected refusal) implements Answer {}
+  record AdminTokenRequired(String file, Outcome.Rejected refusal) implements Answer {}
 
   /** Not proposed: this node isn't the leader, but knows it. */
   record Redirect(URI location) implements Answer {}
@@ -26,8 +24,12 @@ sealed interface Answer {
   /** Not proposed: there is no leader at the moment. */
   record Electing() implements Answer {}
 
-  /** Not proposed: the node is overloaded, or another change must finish first. */
-  record Busy(Duration pause, String detail) implements Answer {}
+  /**
+   * Not proposed: the node is overloaded, or another change must finish first.
+   *
+   * @param status 503 if only this node is busy
+   */
+  record Busy(int status, Duration pause, String detail) implements Answer {}
 
   /** The command never arrived, or can't have been executed. */
   record NotThere(String reason) implements Answer {}
@@ -47,21 +49,21 @@ sealed interface Answer {
 
   Duration LONGEST_WISH = Duration.ofSeconds(30);
 
-  /**
-   * @param wantsIndex whether an answer counts only if it contains a log index
-   */
-  static Answer of(HttpResponse<String> response, boolean wantsIndex) {
+  static Answer of(HttpResponse<String> response, Request request) {
     boolean fromNode = isFromNode(response);
     Optional<JsonNode> body = Json.tree(response.body());
     int status = response.statusCode();
     if (status == 200 || status == 201) {
       return body.filter(b -> fromNode || b.path("status").asText().equals("ok"))
-          .filter(b -> !wantsIndex || b.path("index").isIntegralNumber())
-          .<Answer>map(b -> new Done(b, isReplayed(response)))
-          .orElse(new NotThere("answered " + status + " and isn't a DChat node"));
+          .filter(request::expects)
+          .<Answer>map(b -> new Certain(new Outcome.Done(b, isReplayed(response))))
+          .orElse(
+              fromNode
+                  ? new NotThere("answered " + status + " without a result")
+                  : stranger(status));
     }
-    if (status == 204 && fromNode && !wantsIndex) {
-      return new Done(Json.nothing(), isReplayed(response));
+    if (status == 204 && fromNode && request.expects(Json.object())) {
+      return new Certain(new Outcome.Done(Json.object(), isReplayed(response)));
     }
     if (status == 302 || status == 307 || status == 308) {
       return location(response);
@@ -71,18 +73,18 @@ sealed interface Answer {
     }
     String code = body.flatMap(b -> Json.optional(b, "code")).orElse("");
     if (status == 507) {
-      return new Rejected(code, detail(body, "the disk is full"));
+      return rejected(code, detail(body, "the disk is full"));
     }
     // Only these codes guarantee that nothing was proposed. Any other 503 may be a timeout after
     // the command was proposed.
     if (status == 503 && fromNode && NOT_PROPOSED.contains(code)) {
-      return new Busy(retryAfter(response), detail(body, "overloaded"));
+      return new Busy(status, retryAfter(response), detail(body, "overloaded"));
     }
     if (status == 503 && fromNode && code.equals(NO_QUORUM)) {
       return new Electing();
     }
     if (status == 503 && fromNode && code.equals(TRANSFER_FAILED)) {
-      return new Rejected(code, detail(body, code));
+      return rejected(code, detail(body, code));
     }
     return new Unknown(fromNode ? detail(body, "answered " + status) : "answered " + status);
   }
@@ -105,7 +107,7 @@ sealed interface Answer {
       HttpResponse<String> response, boolean fromNode, Optional<JsonNode> body) {
     int status = response.statusCode();
     if (!fromNode) {
-      return new NotThere("answered " + status + " and isn't a DChat node");
+      return stranger(status);
     }
     String code = body.flatMap(b -> Json.optional(b, "code")).orElse("http-" + status);
     if (code.equals(TOO_MANY_ATTEMPTS)) {
@@ -113,16 +115,24 @@ sealed interface Answer {
       // password.
       String when =
           response.headers().firstValue("Retry-After").map(s -> s + " s").orElse("a while");
-      return new Rejected(code, "too many attempts; try again in " + when);
+      return rejected(code, "too many attempts; try again in " + when);
     }
     if (status == 408 || status == 425 || status == 429 || code.equals(CHANGE_UNDER_WAY)) {
-      return new Busy(retryAfter(response), detail(body, "too many requests"));
+      return new Busy(status, retryAfter(response), detail(body, "too many requests"));
     }
-    Rejected refusal = new Rejected(code, detail(body, "refused with status " + status));
+    var refusal = new Outcome.Rejected(code, detail(body, "refused with status " + status));
     return body.filter(b -> status == 401)
         .flatMap(b -> Json.optional(b, ADMIN_TOKEN_FILE))
         .<Answer>map(file -> new AdminTokenRequired(file, refusal))
-        .orElse(refusal);
+        .orElse(new Certain(refusal));
+  }
+
+  static Answer rejected(String code, String detail) {
+    return new Certain(new Outcome.Rejected(code, detail));
+  }
+
+  private static Answer stranger(int status) {
+    return new NotThere("answered " + status + " and isn't a DChat node");
   }
 
   /**

@@ -56,14 +56,6 @@ final class ChatIds {
   }
 
   /**
-   * Returns why the session's token must not be sent to {@code node}, in a few words, or empty if
-   * it may.
-   */
-  Optional<String> obstacle(Session session, URI node) throws InterruptedException {
-    return obstacle(session.chat(), node);
-  }
-
-  /**
    * Returns why a request for this chat must not be sent to {@code node}, in a few words, or empty
    * if it may.
    *

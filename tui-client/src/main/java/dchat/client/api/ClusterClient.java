@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.UUID;
@@ -102,6 +103,18 @@ public final class ClusterClient implements AutoCloseable {
     return chats;
   }
 
+  ClientSettings settings() {
+    return settings;
+  }
+
+  Addresses addresses() {
+    return addresses;
+  }
+
+  AdminTokens adminTokens() {
+    return adminTokens;
+  }
+
   /** Returns the id of the chat that this client uses, or empty until a node has reported it. */
   public Optional<String> chat() {
     return chat.get();
@@ -145,14 +158,16 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   public Library library() {
-    return new Library(
-        new AnyNode(http(), settings.attemptTimeout(), addresses::all, chats, seen::get),
-        session::get);
+    return new Library(this);
   }
 
   /** Remembers the last event, which the answers to later questions have to include. */
   void hasSeen(long index) {
     seen.set(index);
+  }
+
+  long seen() {
+    return seen.get();
   }
 
   /**
@@ -167,16 +182,14 @@ public final class ClusterClient implements AutoCloseable {
   /** Same as the other method, with the given session, or as a guest. */
   public Outcome send(
       Command command, Optional<Session> speaker, Duration budget, Consumer<Progress> progress) {
-    ToLeader request = CommandRequest.of(command, settings.attemptTimeout());
-    return deliver(request.as(speaker), budget, progress);
+    return deliver(CommandRequest.of(command).as(speaker), budget, progress);
   }
 
   /** Marks a conversation as read up to an index, on all devices. */
   public Outcome markRead(String talk, long index) {
-    String path = Talk.path(talk) + "/read-marker";
-    ToLeader request =
-        ToLeader.of("PUT", path, settings.attemptTimeout()).body(Json.index(index)).as(session());
-    return deliver(request, settings.attemptTimeout(), progress -> {});
+    Request request =
+        Request.command("PUT", Talk.path(talk) + "/read-marker").json(Map.of("index", index));
+    return deliver(request.as(session()), settings.attemptTimeout(), progress -> {});
   }
 
   /**
@@ -184,7 +197,7 @@ public final class ClusterClient implements AutoCloseable {
    * Follows the leader, and waits for elections and other changes to end.
    */
   public Outcome change(ClusterChange change, Duration budget, Consumer<Progress> progress) {
-    return deliver(ChangeRequest.of(change).as(adminTokens), budget, progress);
+    return deliver(change.request(), budget, progress);
   }
 
   /**
@@ -199,19 +212,38 @@ public final class ClusterClient implements AutoCloseable {
       Optional<JsonNode> body,
       Duration budget,
       Consumer<Progress> progress) {
-    ToLeader plain =
-        ToLeader.of(method, path, settings.attemptTimeout()).with(ToLeader.Trait.WITHOUT_INDEX);
-    ToLeader request =
-        adminTokens.isGiven() || session().isEmpty() ? plain.as(adminTokens) : plain.as(session());
+    Request request = new Request(method, path);
+    body.ifPresent(request::json);
     if (!method.equals("GET")) {
-      request = request.key(UUID.randomUUID().toString());
+      request.key(UUID.randomUUID().toString());
     }
     return deliver(
-        body.map(JsonNode::toString).map(request::body).orElse(request), budget, progress);
+        isAdministrator() ? request.with(Request.Trait.ADMINISTRATIVE) : request.as(session()),
+        budget,
+        progress);
   }
 
-  Outcome deliver(ToLeader request, Duration budget, Consumer<Progress> progress) {
-    return new Delivery(http(), this, settings, addresses, request, budget, progress).run();
+  private boolean isAdministrator() {
+    return adminTokens.isGiven() || session().isEmpty();
+  }
+
+  Outcome deliver(Request request, Duration budget, Consumer<Progress> progress) {
+    try {
+      return new Delivery(this, request, budget, progress).toLeader();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Outcome.Unknown("interrupted");
+    }
+  }
+
+  /** Sends a request that changes nothing to the first node that answers. */
+  Outcome askAnyNode(Request request) {
+    try {
+      return new Delivery(this, request, Duration.ZERO, progress -> {}).toAnyNode();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Outcome.NoLeader("interrupted");
+    }
   }
 
   /**
@@ -249,7 +281,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   private DownloadRequest downloads() {
-    Optional<Session> user = adminTokens.isGiven() ? Optional.empty() : session();
+    Optional<Session> user = isAdministrator() ? Optional.empty() : session();
     return new DownloadRequest(http(), chats, adminTokens, user, LONGEST_PREPARATION);
   }
 
@@ -270,8 +302,7 @@ public final class ClusterClient implements AutoCloseable {
     Optional<Session> sender = session();
     return sender.isEmpty()
         ? new Outcome.Rejected("sign-in-required", "Sign in to send files.")
-        : new FileUpload(http(), chats, addresses, settings, sender.get(), patience, progress)
-            .run(file, content, sent);
+        : new FileUpload(this, sender.get(), file, content).run(patience, sent, progress);
   }
 
   /**

@@ -1,46 +1,36 @@
 package dchat.client.api;
 
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 
 /** Turns a {@link Command} into a request to the leader. */
 final class CommandRequest {
   private CommandRequest() {}
 
-  static ToLeader of(Command command, Duration patience) {
+  static Request of(Command command) {
     return switch (command) {
-      case Command.Say say -> say(say, patience);
-      case Command.AddRoom add -> chat(add, "room_add", Map.of(), patience);
+      case Command.Say say -> say(say);
+      case Command.AddRoom add -> chat(add, "room_add", Json.object());
       case Command.Change change -> {
         // Without a key, a late copy of a change would undo a newer one.
-        ToLeader request = ToLeader.of(change.method(), change.path(), patience).key(change.id());
-        yield change.body().isEmpty() ? request : request.body(Json.of(change.body()));
+        Request request = Request.command(change.method(), change.path()).key(change.id());
+        yield change.body().isEmpty() ? request : request.json(change.body());
       }
     };
   }
 
-  private static ToLeader say(Command.Say say, Duration patience) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("text", say.text());
+  private static Request say(Command.Say say) {
+    ObjectNode fields = Json.object().put("text", say.text());
     say.replyTo().ifPresent(id -> fields.put("replyTo", id));
-    if (!say.files().isEmpty()) {
-      fields.put("files", say.files().stream().map(SharedFile::id).toList());
-    }
+    say.files().forEach(file -> fields.withArrayProperty("files").add(file.id()));
     return Talk.isDirect(say.talk()) || !say.files().isEmpty()
-        ? ToLeader.of("PUT", Talk.path(say.talk(), say.id()), patience).body(Json.of(fields))
-        : chat(say, "chat", fields, patience);
+        ? Request.command("PUT", Talk.path(say.talk(), say.id())).json(fields)
+        : chat(say, "chat", fields);
   }
 
   /** Guests can send these, too. The cluster knows repetitions by the command's id. */
-  private static ToLeader chat(
-      Command command, String type, Map<String, ?> more, Duration patience) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("type", type);
-    fields.put("user", command.user());
-    fields.putAll(more);
-    fields.put("room", command.talk());
-    fields.put("id", command.id());
-    return ToLeader.of("POST", "/chat", patience).body(Json.of(fields));
+  private static Request chat(Command command, String type, ObjectNode more) {
+    ObjectNode fields = Json.object().put("type", type).put("user", command.user()).setAll(more);
+    fields.put("room", command.talk()).put("id", command.id());
+    return Request.command("POST", "/chat").json(fields);
   }
 }

@@ -1,12 +1,12 @@
 package dchat.client.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
@@ -21,14 +21,15 @@ import java.util.stream.Collectors;
 import javax.net.ssl.SSLException;
 
 /**
- * Delivers one change to the leader. Sends the same request to one node after another until the
- * outcome is certain or the budget is spent. Used once, by one thread.
+ * Asks the cluster: sends the same request to one node after another until the outcome is certain.
+ * Used once, by one thread.
  */
 final class Delivery {
   /** The minimum time for an attempt that starts just before the deadline. */
   private static final Duration LAST_CHANCE = Duration.ofMillis(200);
 
   private static final String NO_CONNECTION = "no connection";
+  private static final String NO_LEADER = "no leader elected";
   private static final String SESSION_ENDED = "session-ended";
   private static final String WRONG_TOKEN =
       "Wrong admin token. Each node has its own in its data folder, unless all got the same one.";
@@ -37,14 +38,11 @@ final class Delivery {
   private final ClusterClient cluster;
   private final ClientSettings settings;
   private final Addresses addresses;
-  private final ToLeader request;
+  private final Request request;
   private final Consumer<Progress> progress;
   private final Backoff backoff;
 
-  /** The chat that the request was made for. At the same address, there may be another one soon. */
-  private final Optional<String> chat;
-
-  private final long started = System.nanoTime();
+  private final long started;
   private final long deadline;
 
   private final Deque<URI> round = new ArrayDeque<>();
@@ -55,30 +53,28 @@ final class Delivery {
   private boolean electing;
   private String lastReason = "";
 
-  Delivery(
-      HttpClient http,
-      ClusterClient cluster,
-      ClientSettings settings,
-      Addresses addresses,
-      ToLeader request,
-      Duration budget,
-      Consumer<Progress> progress) {
-    this.http = http;
+  Delivery(ClusterClient cluster, Request request, Duration budget, Consumer<Progress> progress) {
+    this.http = cluster.http();
     this.cluster = cluster;
-    this.settings = settings;
-    this.addresses = addresses;
+    this.settings = cluster.settings();
+    this.addresses = cluster.addresses();
     this.request = request;
     this.progress = progress;
     this.backoff =
         new Backoff(settings.firstPause(), settings.longestPause(), RandomGenerator.getDefault());
-    this.chat =
-        request.administrator().isPresent()
-            ? Optional.empty()
-            : request.session().flatMap(Session::chat).or(cluster::chat);
+    this.started = System.nanoTime();
     this.deadline = started + budget.toNanos();
   }
 
-  Outcome run() {
+  /**
+   * Begins with the leader, follows redirects and waits for elections, until the budget is spent.
+   */
+  Outcome toLeader() throws InterruptedException {
+    // At the same address, there may be another chat soon.
+    Optional<String> chat =
+        request.is(Request.Trait.ADMINISTRATIVE)
+            ? Optional.empty()
+            : request.chat().or(cluster::chat);
     addresses.leader().ifPresent(round::add);
     addresses.all().stream().filter(node -> !round.contains(node)).forEach(round::add);
     while (left().isPositive()) {
@@ -86,79 +82,108 @@ final class Delivery {
         round.addAll(addresses.all());
       }
       URI node = round.poll();
-      if (request.is(ToLeader.Trait.SECRET) && !cluster.mayHavePasswords(node)) {
+      if (request.is(Request.Trait.SECRET) && !cluster.mayHavePasswords(node)) {
         return new Outcome.Rejected(Accounts.UNENCRYPTED, Failures.show(node));
       }
       progress.accept(new Progress.Asking(node));
-      try {
-        switch (ask(node)) {
-          case Answer.Done(JsonNode body, boolean replayed) -> {
-            addresses.leaderIs(node);
-            return new Outcome.Done(body, replayed);
-          }
-          case Answer.Rejected(String code, String detail) -> {
-            boolean mayHaveEndedSession =
-                mayHaveHappened
-                    && request.is(ToLeader.Trait.ENDS_SESSION)
-                    && code.equals(SESSION_ENDED);
-            return mayHaveEndedSession
-                ? new Outcome.Unknown("the session has ended since")
-                : new Outcome.Rejected(
-                    code, isAboutToken(node, code, detail) ? WRONG_TOKEN : detail);
-          }
-          case Answer.AdminTokenRequired(
-                  String file,
-                  Answer.Rejected(String code, String detail)) -> {
-            Optional<String> refusal =
-                request
-                    .administrator()
-                    .map(tokens -> tokens.find(node, file, detail))
-                    .orElse(Optional.of(detail));
-            if (refusal.isPresent()) {
-              return new Outcome.Rejected(code, refusal.get());
-            }
-            round.addFirst(node);
-          }
-          case Answer.Redirect(URI location) -> follow(node, location);
-          case Answer.Electing() -> waitForElection(node);
-          case Answer.Busy(Duration wish, String detail) -> waitForRoom(node, wish, detail);
-          case Answer.NotThere(String reason) -> tryNext(node, reason);
-          case Answer.Unknown(String reason) -> {
-            if (request.is(ToLeader.Trait.ONCE)) {
-              return new Outcome.Unknown(Failures.show(node) + ": " + reason);
-            }
-            tryAgain(node, reason);
-          }
+      Duration rest = longer(left(), LAST_CHANCE);
+      switch (ask(
+          node, chat, request.is(Request.Trait.LARGE) ? patience() : shorter(patience(), rest))) {
+        case Answer.Certain(Outcome.Rejected refusal) -> {
+          return explained(node, refusal);
         }
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return new Outcome.Unknown("interrupted");
+        case Answer.Certain(Outcome done) -> {
+          addresses.leaderIs(node);
+          return done;
+        }
+        case Answer.AdminTokenRequired(String file, Outcome.Rejected refusal) -> {
+          Optional<String> obstacle =
+              request.is(Request.Trait.ADMINISTRATIVE)
+                  ? cluster.adminTokens().find(node, file, refusal.detail())
+                  : Optional.of(refusal.detail());
+          if (obstacle.isPresent()) {
+            return new Outcome.Rejected(refusal.code(), obstacle.get());
+          }
+          round.addFirst(node);
+        }
+        case Answer.Redirect(URI location) -> follow(node, location);
+        case Answer.Electing() -> waitForElection(node);
+        case Answer.Busy busy -> waitForRoom(node, busy.pause(), busy.detail());
+        case Answer.NotThere(String reason) -> tryNext(node, reason);
+        case Answer.Unknown(String reason) -> {
+          if (request.is(Request.Trait.ONCE)) {
+            return new Outcome.Unknown(Failures.show(node) + ": " + reason);
+          }
+          tryAgain(node, reason);
+        }
       }
     }
     return gaveUp();
   }
 
-  /** Nodes of version 0.2 take a wrong admin token for the token of a session. */
-  private boolean isAboutToken(URI node, String code, String detail) {
-    return code.equals(SESSION_ENDED)
-        && !detail.contains("admin token")
-        && request.administrator().flatMap(tokens -> tokens.of(node)).isPresent();
+  /** Asks each node once, for a request that changes nothing and needs no leader. Never pauses. */
+  Outcome toAnyNode() throws InterruptedException {
+    for (URI node : addresses.all()) {
+      switch (ask(node, request.chat(), patience())) {
+        case Answer.Certain(Outcome outcome) -> {
+          return outcome;
+        }
+        case Answer.AdminTokenRequired required -> {
+          return required.refusal();
+        }
+        case Answer.Busy busy when busy.status() < 500 -> {
+          return new Outcome.Rejected("http-" + busy.status(), busy.detail());
+        }
+        case Answer.Busy busy -> lastReason = busy.detail();
+        case Answer.Redirect redirect -> lastReason = Failures.show(node) + " redirects";
+        case Answer.Electing() -> lastReason = NO_LEADER;
+        case Answer.NotThere(String reason) -> lastReason = Failures.show(node) + " " + reason;
+        case Answer.Unknown(String reason) -> lastReason = Failures.show(node) + ": " + reason;
+      }
+    }
+    return new Outcome.NoLeader(lastReason);
   }
 
-  private Answer ask(URI node) throws InterruptedException {
+  /** Corrects what {@code session-ended} seems to say. */
+  private Outcome explained(URI node, Outcome.Rejected refusal) {
+    if (!refusal.code().equals(SESSION_ENDED)) {
+      return refusal;
+    }
+    if (mayHaveHappened && request.is(Request.Trait.ENDS_SESSION)) {
+      return new Outcome.Unknown("the session has ended since");
+    }
+    // Nodes of version 0.2 take a wrong admin token for the token of a session.
+    return adminToken(node).isPresent() && !refusal.detail().contains("admin token")
+        ? new Outcome.Rejected(SESSION_ENDED, WRONG_TOKEN)
+        : refusal;
+  }
+
+  private Optional<String> adminToken(URI node) {
+    return cluster.adminTokens().of(node).filter(token -> request.is(Request.Trait.ADMINISTRATIVE));
+  }
+
+  private Duration patience() {
+    return request.patience().orElse(settings.attemptTimeout());
+  }
+
+  /** Makes one attempt, unless the node serves another chat. */
+  private Answer ask(URI node, Optional<String> chat, Duration timeout)
+      throws InterruptedException {
     Optional<String> obstacle = cluster.chats().obstacle(chat, node);
     if (obstacle.isPresent()) {
       return new Answer.NotThere(obstacle.get());
     }
-    Duration patience = longer(shorter(request.patience(), left()), LAST_CHANCE);
+    HttpRequest.Builder attempt = request.to(node).timeout(timeout);
+    adminToken(node).ifPresent(token -> attempt.header("Authorization", "Bearer " + token));
+    if (forwarding) {
+      attempt.header("Prefer", "dchat-not-leader=forward");
+    }
     try {
-      return Answer.of(
-          http.send(request.to(node, patience, forwarding), BodyHandlers.ofString()),
-          !request.is(ToLeader.Trait.WITHOUT_INDEX));
+      return Answer.of(http.send(attempt.build(), BodyHandlers.ofString()), request);
     } catch (HttpConnectTimeoutException e) {
       return new Answer.NotThere(NO_CONNECTION);
     } catch (HttpTimeoutException e) {
-      return new Answer.Unknown("no answer in " + patience.toMillis() + " ms");
+      return new Answer.Unknown("no answer in " + timeout.toMillis() + " ms");
     } catch (ConnectException | NoRouteToHostException e) {
       cluster.chats().forget(node);
       return new Answer.NotThere(Failures.describe(e));
@@ -261,9 +286,9 @@ final class Delivery {
             .map(f -> Failures.show(f.getKey()) + " " + f.getValue())
             .collect(Collectors.joining(", "));
     if (electing) {
-      return new Outcome.NoLeader("no leader elected" + (each.isEmpty() ? "" : "; " + each));
+      return new Outcome.NoLeader(NO_LEADER + (each.isEmpty() ? "" : "; " + each));
     }
-    String reason = lastReason.isEmpty() ? "no leader elected" : lastReason;
+    String reason = lastReason.isEmpty() ? NO_LEADER : lastReason;
     return new Outcome.NoLeader(each.isEmpty() ? reason : each);
   }
 

@@ -254,7 +254,7 @@ public final class EventStream implements AutoCloseable {
   }
 
   private static IOException refused(int status, String body) {
-    JsonNode problem = Json.tree(body).orElseGet(Json::nothing);
+    JsonNode problem = Json.tree(body).orElseGet(Json::object);
     Optional<String> code = Json.optional(problem, "code");
     boolean banned = code.filter("banned"::equals).isPresent();
     if (status == 401 && code.isPresent() || banned) {
@@ -264,7 +264,7 @@ public final class EventStream implements AutoCloseable {
   }
 
   private void onFrame(SseParser.Frame frame) {
-    JsonNode data = Json.tree(frame.data()).orElseGet(Json::nothing);
+    JsonNode data = Json.tree(frame.data()).orElseGet(Json::object);
     switch (frame.event()) {
       case "snapshot" -> {
         records.past(StreamSupport.stream(data.path("lines").spliterator(), false).toList());

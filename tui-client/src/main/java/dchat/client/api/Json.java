@@ -10,9 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
-import java.net.InetAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,13 +43,7 @@ final class Json {
 
   private static MessageDetails details(JsonNode node) {
     Map<String, List<String>> reactions = new LinkedHashMap<>();
-    node.path("reactions")
-        .forEachEntry(
-            (emoji, people) -> {
-              List<String> names = new ArrayList<>();
-              people.forEach(name -> names.add(name.asText()));
-              reactions.put(emoji, List.copyOf(names));
-            });
+    node.path("reactions").forEachEntry((emoji, people) -> reactions.put(emoji, texts(people)));
     Optional<MessageDetails.Quote> answered =
         optional(node, "replyTo")
             .map(
@@ -72,37 +64,9 @@ final class Json {
         : new MessageDetails(answered, Collections.unmodifiableMap(reactions), flags, files);
   }
 
-  /** Returns an object with these fields. */
-  static String of(Map<String, ?> fields) {
+  /** Writes a map or a tree. */
+  static String write(Object fields) {
     return MAPPER.valueToTree(fields).toString();
-  }
-
-  /** Returns an object with string fields. */
-  static String of(String... namesAndValues) {
-    ObjectNode node = MAPPER.createObjectNode();
-    for (int i = 0; i < namesAndValues.length; i += 2) {
-      node.put(namesAndValues[i], namesAndValues[i + 1]);
-    }
-    return node.toString();
-  }
-
-  static String signIn(String name, String password, boolean takeover) {
-    ObjectNode node = MAPPER.createObjectNode();
-    node.put("name", name).put("password", password).put("takeover", takeover);
-    node.put("device", "terminal on " + hostName());
-    return node.toString();
-  }
-
-  private static String hostName() {
-    try {
-      return InetAddress.getLocalHost().getHostName();
-    } catch (UnknownHostException e) {
-      return "an unnamed computer";
-    }
-  }
-
-  static String index(long index) {
-    return MAPPER.createObjectNode().put("index", index).toString();
   }
 
   /** Parses a body. Returns empty if it isn't JSON. */
@@ -114,7 +78,7 @@ final class Json {
     }
   }
 
-  static JsonNode nothing() {
+  static ObjectNode object() {
     return MAPPER.createObjectNode();
   }
 
@@ -143,6 +107,10 @@ final class Json {
                     instant(node, "at"),
                     direct ? ChatEvent.Standing.MEMBER : standing(node),
                     details));
+  }
+
+  static List<ChatEvent> events(JsonNode array, String me) {
+    return array.valueStream().flatMap(node -> event(node, me).stream()).toList();
   }
 
   private static ChatEvent.Standing standing(JsonNode node) {
@@ -181,8 +149,7 @@ final class Json {
   }
 
   static ActivePeople people(JsonNode node) {
-    List<String> connected = new ArrayList<>();
-    node.path("connected").forEach(name -> connected.add(name.asText()));
+
     Map<String, Instant> spoke = new HashMap<>();
     Set<String> guests = new HashSet<>();
     for (JsonNode speaker : node.path("spoke")) {
@@ -192,7 +159,20 @@ final class Json {
         guests.add(user);
       }
     }
-    return new ActivePeople(connected, spoke, guests);
+    return new ActivePeople(texts(node.path("connected")), spoke, guests);
+  }
+
+  static List<Library.DisplayName> displayNames(JsonNode node) {
+    return node.path("people")
+        .valueStream()
+        .filter(one -> optional(one, "displayName").isPresent())
+        .map(
+            one ->
+                new Library.DisplayName(
+                    text(one, "name"),
+                    text(one, "displayName"),
+                    one.path("mistakable").asBoolean()))
+        .toList();
   }
 
   static StreamEvent.Snapshot snapshot(JsonNode node) {
@@ -200,12 +180,11 @@ final class Json {
     node.path("rooms")
         .forEach(
             r -> rooms.add(new Room(text(r, "name"), instant(r, "createdAt"), text(r, "topic"))));
-    List<ChatEvent> lines = new ArrayList<>();
-    node.path("lines").forEach(line -> event(line, "").ifPresent(lines::add));
+
     return new StreamEvent.Snapshot(
         node.path("cursor").asLong(),
         rooms,
-        lines,
+        events(node.path("lines"), ""),
         Optional.of(node.path("unread")).filter(JsonNode::isObject).map(Json::unread));
   }
 
@@ -223,24 +202,6 @@ final class Json {
     List<URI> nodes = new ArrayList<>();
     event.path("nodes").forEach(url -> Addresses.parse(url.asText()).ifPresent(nodes::add));
     return nodes;
-  }
-
-  static String write(ClusterChange.Add add) {
-    ObjectNode node = MAPPER.createObjectNode();
-    node.put("raft", add.raft());
-    add.http().ifPresent(url -> node.put("http", url.toString()));
-    return node.toString();
-  }
-
-  static String write(ClusterChange.Transfer transfer) {
-    ObjectNode node = MAPPER.createObjectNode();
-    transfer.to().ifPresent(id -> node.put("to", id));
-    return node.toString();
-  }
-
-  /** Returns the body of a typing notice. */
-  static String user(String name) {
-    return MAPPER.createObjectNode().put("user", name).toString();
   }
 
   static ClusterStatus status(JsonNode node) {
@@ -320,6 +281,10 @@ final class Json {
 
   static String text(JsonNode node, String field) {
     return node.path(field).asText("");
+  }
+
+  static List<String> texts(JsonNode array) {
+    return array.valueStream().map(JsonNode::asText).toList();
   }
 
   static Optional<String> optional(JsonNode node, String field) {

@@ -1,12 +1,10 @@
 package dchat.client.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Searches for messages and people, and reads older messages. Uses the session if there is one. */
@@ -16,22 +14,20 @@ public final class Library {
 
   private static final int PAGE_LINES = 100;
 
-  private final AnyNode nodes;
-  private final Supplier<Optional<Session>> session;
+  private final ClusterClient cluster;
 
-  Library(AnyNode nodes, Supplier<Optional<Session>> session) {
-    this.nodes = nodes;
-    this.session = session;
+  Library(ClusterClient cluster) {
+    this.cluster = cluster;
   }
 
   /** Finds messages with these words, newest first, on the first node that answers. */
   public SearchOutcome search(String words) {
-    return nodes
-        .ask("/v1/search?limit=" + MOST_FOUND + "&q=" + encoded(words), "messages", session.get())
-        .map(
-            body ->
-                new SearchOutcome.Found(messages(body), Json.optionalInstant(body, "missingSince")),
-            failed -> new SearchOutcome.Failed(failed.reason()));
+    return switch (ask(
+        "/v1/search?limit=" + MOST_FOUND + "&q=" + Talk.encoded(words), "messages")) {
+      case Outcome.Done(JsonNode body, boolean replayed) ->
+          new SearchOutcome.Found(messages(body), Json.optionalInstant(body, "missingSince"));
+      case Outcome.Failed failed -> new SearchOutcome.Failed(failed.detail());
+    };
   }
 
   /**
@@ -39,23 +35,20 @@ public final class Library {
    * answers.
    */
   public Optional<List<String>> names(String prefix) {
-    return nodes
-        .ask("/v1/accounts?limit=50&prefix=" + encoded(prefix), "names", Optional.empty())
-        .map(
-            body -> Optional.of(each(body, "names", name -> Optional.of(name.asText()))),
-            reason -> Optional.empty());
+    return ask("/v1/accounts?limit=50&prefix=" + Talk.encoded(prefix), "names", Optional.empty())
+        .answer()
+        .map(body -> Json.texts(body.path("names")));
   }
 
   /** Notifies the others in a conversation that {@code user} is typing. Ignores failures. */
   public void typing(String user, String talk) {
-    nodes.tell(Talk.path(talk) + "/typing", Json.user(user), session.get());
+    Request request = new Request("PUT", Talk.path(talk) + "/typing").json(Map.of("user", user));
+    cluster.askAnyNode(request.as(cluster.session()));
   }
 
   /** Returns who is online, or empty if no node answers. */
   public Optional<ActivePeople> people() {
-    return nodes
-        .ask("/v1/users/active", "connected", session.get())
-        .map(body -> Optional.of(Json.people(body)), reason -> Optional.empty());
+    return ask("/v1/users/active", "connected").answer().map(Json::people);
   }
 
   /**
@@ -67,47 +60,20 @@ public final class Library {
 
   /** Returns all display names, or empty if no node answers. */
   public Optional<List<DisplayName>> displayNames() {
-    return nodes
-        .ask("/v1/people", "people", session.get())
-        .map(
-            body ->
-                Optional.of(
-                    each(
-                        body,
-                        "people",
-                        one ->
-                            Json.optional(one, "displayName")
-                                .map(
-                                    name ->
-                                        new DisplayName(
-                                            Json.text(one, "name"),
-                                            name,
-                                            one.path("mistakable").asBoolean())))),
-            reason -> Optional.empty());
+    return ask("/v1/people", "people").answer().map(Json::displayNames);
   }
 
   /** Reads a part of a conversation. */
   public PartOutcome read(String talk, Part part) {
+    String path = Talk.path(talk) + "/messages?limit=" + PAGE_LINES;
     return switch (part) {
-      case Part.Newest() -> page(talk, "", false);
-      case Part.Before(long index) -> page(talk, "&before=" + index, false);
-      case Part.After(long index) -> page(talk, "&after=" + index, true);
-      case Part.Pinned() -> pinned(talk);
+      case Part.Newest() -> page(askForMessages(path), false);
+      case Part.Before(long index) -> page(askForMessages(path + "&before=" + index), false);
+      case Part.After(long index) -> page(askForMessages(path + "&after=" + index), true);
       case Part.Around(long index) -> around(talk, index);
+      case Part.Flagged(String flag) ->
+          page(Pages.messages(path + "&" + flag + "=true", this::askForMessages), false);
     };
-  }
-
-  private PartOutcome pinned(String talk) {
-    List<ChatEvent> pins = new ArrayList<>();
-    PartOutcome read = page(talk, "&pinned=true", false);
-    while (read instanceof PartOutcome.Page page) {
-      pins.addAll(0, page.lines());
-      if (!page.older() || page.lines().isEmpty()) {
-        return new PartOutcome.Page(pins, false, false);
-      }
-      read = page(talk, "&pinned=true&before=" + pins.getFirst().index(), false);
-    }
-    return read;
   }
 
   private PartOutcome around(String talk, long index) {
@@ -124,31 +90,47 @@ public final class Library {
     return new PartOutcome.Page(lines, earlier.older(), later.newer());
   }
 
-  private PartOutcome page(String talk, String cursor, boolean after) {
-    return nodes
-        .ask(Talk.path(talk) + "/messages?limit=" + PAGE_LINES + cursor, "messages", session.get())
-        .map(
-            body -> {
-              // Whether there are more in the requested direction.
-              boolean more = body.path("more").asBoolean();
-              return new PartOutcome.Page(messages(body), after || more, after && more);
-            },
-            failed -> new PartOutcome.Failed(failed.definite(), failed.reason()));
+  private PartOutcome page(Outcome outcome, boolean after) {
+    return switch (outcome) {
+      case Outcome.Done(JsonNode body, boolean replayed) -> {
+        // Whether there are more in the requested direction.
+        boolean more = body.path("more").asBoolean();
+        yield new PartOutcome.Page(messages(body), after || more, after && more);
+      }
+      case Outcome.Failed failed ->
+          new PartOutcome.Failed(failed instanceof Outcome.Rejected, failed.detail());
+    };
   }
 
   private List<ChatEvent> messages(JsonNode body) {
-    String me = session.get().map(Session::name).orElse("");
-    return each(body, "messages", message -> Json.event(message, me));
+    return Json.events(body.path("messages"), cluster.session().map(Session::name).orElse(""));
   }
 
-  private static <T> List<T> each(
-      JsonNode body, String array, Function<JsonNode, Optional<T>> read) {
-    List<T> all = new ArrayList<>();
-    body.path(array).forEach(item -> read.apply(item).ifPresent(all::add));
-    return all;
+  private Outcome askForMessages(String path) {
+    return ask(path, "messages");
   }
 
-  private static String encoded(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  private Outcome ask(String path, String array) {
+    return ask(path, array, cluster.session());
+  }
+
+  /**
+   * Asks a node that isn't behind the event stream, because the stream doesn't send its events
+   * again. If there is none, asks any other.
+   *
+   * @param array the field that a valid answer must contain
+   */
+  private Outcome ask(String path, String array, Optional<Session> session) {
+    Supplier<Request> request =
+        () -> new Request("GET", path).as(session).expecting(body -> body.path(array).isArray());
+    long seen = cluster.seen();
+    if (seen > 0) {
+      Outcome fresh =
+          cluster.askAnyNode(request.get().header("X-DChat-Min-Index", Long.toString(seen)));
+      if (!(fresh instanceof Outcome.NoLeader)) {
+        return fresh;
+      }
+    }
+    return cluster.askAnyNode(request.get());
   }
 }

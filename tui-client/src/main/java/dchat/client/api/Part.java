@@ -8,8 +8,8 @@ public sealed interface Part {
 
   record After(long index) implements Part {}
 
-  /** All that are pinned. */
-  record Pinned() implements Part {}
+  /** All that have this flag, see {@link MessageDetails#is}. */
+  record Flagged(String flag) implements Part {}
 
   /** The messages on both sides of one, and the message itself. */
   record Around(long index) implements Part {}

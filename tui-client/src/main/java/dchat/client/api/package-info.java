@@ -3,6 +3,6 @@
  * their outcome is known, and resumes event streams on other nodes.
  *
  * <p>Start with {@link dchat.client.api.ClusterClient}. {@link dchat.client.api.Delivery} shows how
- * a command reaches the leader.
+ * a request reaches the leader, or any node.
  */
 package dchat.client.api;

@@ -1,18 +1,14 @@
 package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Outcome;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Restriction;
 import dchat.client.tui.text.Loss;
-import dchat.client.tui.text.PeopleText;
 import dchat.client.tui.text.Sanitizer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -63,50 +59,6 @@ final class AccountCommand implements Runnable {
         "add a command: list, create, name, role, reset, bans, unban, export, delete or erase");
   }
 
-  /** Sends a request about accounts and prints the answer. */
-  static int send(ApiOptions api, PeopleRequest request) {
-    return api.print(api.send(request), answer -> lines(answer, request));
-  }
-
-  /** The same for a list that comes in parts. */
-  static int sendForAll(ApiOptions api, PeopleRequest request) {
-    Outcome whole = api.send(request);
-    Optional<PeopleRequest> rest = rest(whole, request);
-    while (rest.isPresent()) {
-      Outcome part = api.send(rest.get());
-      if (!(part instanceof Outcome.Done(JsonNode more, boolean replayed))) {
-        return api.print(part, answer -> List.of());
-      }
-      append(whole, more);
-      rest = rest(part, request);
-    }
-    return api.print(whole, answer -> lines(answer, request));
-  }
-
-  private static Optional<PeopleRequest> rest(Outcome part, PeopleRequest request) {
-    return part instanceof Outcome.Done(JsonNode body, boolean replayed)
-        ? request.rest(body)
-        : Optional.empty();
-  }
-
-  private static void append(Outcome whole, JsonNode more) {
-    if (whole instanceof Outcome.Done(ObjectNode all, boolean replayed)) {
-      more.properties()
-          .forEach(
-              field -> {
-                if (all.get(field.getKey()) instanceof ArrayNode list) {
-                  field.getValue().forEach(list::add);
-                } else {
-                  all.set(field.getKey(), field.getValue());
-                }
-              });
-    }
-  }
-
-  static List<String> lines(JsonNode answer, PeopleRequest request) {
-    return new PeopleText(ZoneId.systemDefault()).lines(answer, request.done());
-  }
-
   /** {@code dchat account list}. */
   @Command(
       name = "list",
@@ -144,7 +96,7 @@ final class AccountCommand implements Runnable {
     @Override
     public Integer call() {
       String wanted = role.map(RoleName::toString).orElse("");
-      return sendForAll(api, PeopleRequest.accounts(prefix, wanted, AT_A_TIME));
+      return api.list(PeopleRequest.accounts(prefix, wanted, AT_A_TIME));
     }
   }
 
@@ -243,7 +195,7 @@ final class AccountCommand implements Runnable {
       if (remove == displayName.isPresent()) {
         throw new ParameterException(spec.commandLine(), "add a name, or --remove");
       }
-      return send(api, PeopleRequest.displayName(name, displayName));
+      return api.run(PeopleRequest.displayName(name, displayName));
     }
   }
 
@@ -266,7 +218,7 @@ final class AccountCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return send(api, PeopleRequest.setRole(name, role.toString()));
+      return api.run(PeopleRequest.setRole(name, role.toString()));
     }
   }
 
@@ -286,7 +238,7 @@ final class AccountCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return send(api, PeopleRequest.resetPassword(name));
+      return api.run(PeopleRequest.resetPassword(name));
     }
   }
 
@@ -300,7 +252,7 @@ final class AccountCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return send(api, PeopleRequest.restrictions());
+      return api.run(PeopleRequest.restrictions());
     }
   }
 
@@ -381,7 +333,7 @@ final class AccountCommand implements Runnable {
     @Override
     public Integer call() {
       return agreement.given("after 30 days, the account can't be brought back", name)
-          ? send(api, PeopleRequest.deleteAccount(name))
+          ? api.run(PeopleRequest.deleteAccount(name))
           : ExitCode.FAILED;
     }
   }
@@ -415,7 +367,7 @@ final class AccountCommand implements Runnable {
       }
       String lost = name.startsWith("~") ? "a guest's messages" : "an account and its messages";
       return agreement.given("erasing " + lost + " can't be undone", name)
-          ? send(api, PeopleRequest.erase(name))
+          ? api.run(PeopleRequest.erase(name))
           : ExitCode.FAILED;
     }
 

@@ -4,13 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Download;
 import dchat.client.api.Outcome;
+import dchat.client.api.Pages;
 import dchat.client.api.SharedFile;
 import dchat.client.tui.files.DownloadFolder;
 import dchat.client.tui.model.PeopleRequest;
+import dchat.client.tui.text.PeopleText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +35,25 @@ final class ApiOptions {
   @Mixin private AdminTokenOption adminToken;
   @Mixin private TimeoutOption timeout;
   @Mixin private OutputOption output;
+
+  /** Sends a request, prints the answer, and returns the exit code. */
+  int run(PeopleRequest request) {
+    return print(send(request), answer -> lines(answer, request));
+  }
+
+  /** Does the same for a list that comes in pages. */
+  int list(PeopleRequest request) {
+    return print(Pages.all(request.path(), this::get), answer -> lines(answer, request));
+  }
+
+  /** Returns the answer to a request as people read it. */
+  static List<String> lines(JsonNode answer, PeopleRequest request) {
+    return new PeopleText(ZoneId.systemDefault()).lines(answer, request.done());
+  }
+
+  Outcome get(String path) {
+    return send(PeopleRequest.get(path));
+  }
 
   /** Sends a request and returns the answer. */
   Outcome send(PeopleRequest request) {

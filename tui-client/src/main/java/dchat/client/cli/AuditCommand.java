@@ -23,6 +23,6 @@ final class AuditCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return AccountCommand.send(api, PeopleRequest.audit(limit));
+    return api.run(PeopleRequest.audit(limit));
   }
 }

@@ -63,7 +63,7 @@ final class ClusterAdd implements Callable<Integer> {
     try (ClusterClient client = options.connect()) {
       return options.change(
           client,
-          new ClusterChange.Add(options.id(id), raft, url),
+          ClusterChange.add(options.id(id), raft, url),
           detail ->
               noWait
                   ? options.tell(id + " is a member and becomes a voter once it has caught up")

@@ -23,7 +23,7 @@ final class ClusterRemove implements Callable<Integer> {
     try (ClusterClient client = options.connect()) {
       return options.change(
           client,
-          new ClusterChange.Remove(options.id(id)),
+          ClusterChange.remove(options.id(id)),
           detail ->
               options.tell(
                   detail.equals("isn't a member")

@@ -26,7 +26,7 @@ final class ClusterTransfer implements Callable<Integer> {
   @Override
   public Integer call() {
     try (ClusterClient client = options.connect()) {
-      return options.change(client, new ClusterChange.Transfer(id.map(options::id)), options::tell);
+      return options.change(client, ClusterChange.transfer(id.map(options::id)), options::tell);
     }
   }
 }

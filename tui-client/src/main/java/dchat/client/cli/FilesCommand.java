@@ -25,6 +25,6 @@ final class FilesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return AccountCommand.send(api, PeopleRequest.files());
+    return api.run(PeopleRequest.files());
   }
 }

@@ -124,7 +124,7 @@ final class HookCommand implements Runnable {
     }
 
     private static List<String> lines(JsonNode answer) {
-      List<String> lines = new ArrayList<>(AccountCommand.lines(answer, PeopleRequest.hooks()));
+      List<String> lines = new ArrayList<>(ApiOptions.lines(answer, PeopleRequest.hooks()));
       for (JsonNode hook : answer.path("hooks")) {
         if (hook.path("stopped").asBoolean()) {
           String name = Sanitizer.line(hook.path("name").asText());
@@ -171,7 +171,7 @@ final class HookCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return AccountCommand.send(api, PeopleRequest.removeHook(name));
+      return api.run(PeopleRequest.removeHook(name));
     }
   }
 }

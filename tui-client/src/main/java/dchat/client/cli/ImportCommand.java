@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.Pages;
 import dchat.client.api.Session;
 import dchat.client.exports.Attachment;
 import dchat.client.exports.Export;
@@ -25,7 +26,6 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -224,22 +224,14 @@ final class ImportCommand implements Callable<Integer> {
   }
 
   private List<String> accounts() {
-    List<String> accounts = new ArrayList<>();
-    String after = "";
-    do {
-      JsonNode page = ask("GET", "/v1/accounts?limit=1000" + after, Optional.empty());
-      page.path("names").forEach(account -> accounts.add(account.asText()));
-      for (JsonNode account : page.path("accounts")) {
-        if (account.has("displayName")) {
-          named.add(account.path("name").asText());
-        }
+    JsonNode all =
+        done(Pages.all("/v1/accounts?limit=1000", path -> send("GET", path, Optional.empty())));
+    for (JsonNode account : all.path("accounts")) {
+      if (account.has("displayName")) {
+        named.add(account.path("name").asText());
       }
-      after =
-          page.path("next").isTextual()
-              ? "&after=" + URLEncoder.encode(page.path("next").asText(), StandardCharsets.UTF_8)
-              : "";
-    } while (!after.isEmpty());
-    return accounts;
+    }
+    return all.path("names").valueStream().map(JsonNode::asText).toList();
   }
 
   /** Returns how many days messages are kept, or empty for ever. */

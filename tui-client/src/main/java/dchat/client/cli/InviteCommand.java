@@ -61,7 +61,7 @@ final class InviteCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (instead.list) {
-      return AccountCommand.sendForAll(api, PeopleRequest.invitations());
+      return api.list(PeopleRequest.invitations());
     }
     PeopleRequest request =
         instead.revokesAll
@@ -79,7 +79,7 @@ final class InviteCommand implements Callable<Integer> {
     return api.print(
         outcome,
         answer -> {
-          List<String> lines = new ArrayList<>(AccountCommand.lines(answer, request));
+          List<String> lines = new ArrayList<>(ApiOptions.lines(answer, request));
           if (answer.has(TRUSTED)) {
             lines.add(WARNING);
           }

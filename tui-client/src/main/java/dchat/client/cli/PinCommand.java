@@ -1,8 +1,7 @@
 package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.client.api.Outcome;
+import dchat.client.api.Pages;
 import dchat.client.api.Talk;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.text.Sanitizer;
@@ -52,16 +51,17 @@ final class PinCommand implements Callable<Integer> {
   public Integer call() {
     String talk = Talk.ofLabel(room);
     if (allow.isPresent()) {
-      return AccountCommand.send(api, pinning(talk, allow.get()));
+      return api.run(pinning(talk, allow.get()));
     }
     if (message.isPresent()) {
       String pin = Talk.path(talk, message.get()) + "/pin";
       PeopleRequest change =
           new PeopleRequest(
               off ? "DELETE" : "PUT", pin, Optional.empty(), off ? "unpinned" : "pinned");
-      return AccountCommand.send(api, change);
+      return api.run(change);
     }
-    return api.print(allPins(talk), PinCommand::lines);
+    String pins = Talk.path(talk) + "/messages?pinned=true";
+    return api.print(Pages.messages(pins, api::get), PinCommand::lines);
   }
 
   private PeopleRequest pinning(String talk, String who) {
@@ -73,25 +73,6 @@ final class PinCommand implements Callable<Integer> {
         .orElseThrow(
             () ->
                 new ParameterException(spec.commandLine(), "--allow takes members or moderators"));
-  }
-
-  /** Returns all pages as one, or the first failure. */
-  private Outcome allPins(String talk) {
-    Outcome all = page(talk, "");
-    while (all instanceof Outcome.Done(ObjectNode newer, boolean replayed)
-        && newer.hasNonNull("prev")) {
-      all = page(talk, "&before=" + newer.get("prev").asText());
-      if (all instanceof Outcome.Done(ObjectNode older, boolean again)) {
-        older.withArrayProperty("messages").addAll(newer.withArrayProperty("messages"));
-        older.set("next", newer.get("next"));
-      }
-    }
-    return all;
-  }
-
-  private Outcome page(String talk, String cursor) {
-    String path = Talk.path(talk) + "/messages?pinned=true" + cursor;
-    return api.send(new PeopleRequest("GET", path, Optional.empty(), ""));
   }
 
   private static List<String> lines(JsonNode page) {

@@ -35,7 +35,7 @@ final class PolicyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return AccountCommand.send(api, PeopleRequest.policy());
+    return api.run(PeopleRequest.policy());
   }
 
   /** {@code dchat policy set}. */
@@ -81,7 +81,7 @@ final class PolicyCommand implements Callable<Integer> {
       if (!lost.isEmpty() && !agreement.given(String.join(", and ", lost), "yes")) {
         return ExitCode.FAILED;
       }
-      int code = AccountCommand.send(api, PeopleRequest.changePolicy(changes));
+      int code = api.run(PeopleRequest.changePolicy(changes));
       if (code == ExitCode.OK && !lost.isEmpty()) {
         PrintWriter notes = spec.commandLine().getErr();
         notes.println("To undo this within a day: dchat policy set " + Loss.undo(preview));

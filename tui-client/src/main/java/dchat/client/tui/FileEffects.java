@@ -132,6 +132,8 @@ final class FileEffects {
                 progress -> {
                   if (progress instanceof Progress.Retrying retrying) {
                     show.accept(retrying.reason() + ", retrying");
+                  } else if (progress instanceof Progress.Electing) {
+                    show.accept("no leader elected, retrying");
                   }
                 });
         if (result instanceof Outcome.Failed failed) {

@@ -2,16 +2,15 @@ package dchat.client.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.fake.FakeCluster;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class CommandRequestTest {
-  private static ToLeader request(Command command) {
-    return CommandRequest.of(command, Duration.ofSeconds(1));
-  }
-
   @Test
   void each_command_is_a_request_of_the_http_api() {
     assertThat(
@@ -24,7 +23,7 @@ class CommandRequestTest {
                 Command.Change.react("c1", "ann", "@bob", "m1", "\u2764", false),
                 Command.Change.delete("c1", "ann", "ops", "m1"),
                 Command.Change.topic("c1", "ann", "ops", "nodes")))
-        .map(command -> request(command).toString())
+        .map(command -> CommandRequest.of(command).toString())
         .containsExactly(
             "POST /chat",
             "PUT /v1/dms/bob/messages/c1",
@@ -34,13 +33,21 @@ class CommandRequestTest {
             "DELETE /v1/dms/bob/messages/m1/reactions/%E2%9D%A4",
             "DELETE /v1/rooms/ops/messages/m1",
             "PUT /v1/rooms/ops/topic");
-    assertThat(request(new Command.Say("c1", "ann", "ops", "hi", Optional.of("m1"))).body())
-        .flatMap(Json::tree)
-        .isEqualTo(
-            Json.tree(
-                """
-                {"type":"chat","user":"ann","text":"hi","replyTo":"m1","room":"ops","id":"c1"}
-                """));
+  }
+
+  @Test
+  void a_reply_in_a_room_has_the_fields_of_the_api() {
+    try (FakeCluster cluster = new FakeCluster(1);
+        ClusterClient client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
+      Command reply = new Command.Say("c1", "ann", "ops", "hi", Optional.of("m1"));
+      client.send(reply, Duration.ofSeconds(20), progress -> {});
+      assertThat(Json.tree(cluster.node(0).requests().getFirst().body()))
+          .isEqualTo(
+              Json.tree(
+                  """
+                  {"type":"chat","user":"ann","text":"hi","replyTo":"m1","room":"ops","id":"c1"}
+                  """));
+    }
   }
 
   @Test
@@ -51,7 +58,8 @@ class CommandRequestTest {
             Command.Change.react("c1", "ann", "ops", "m1", "\u2764", true),
             Command.Change.topic("c1", "ann", "ops", "nodes"),
             Command.Change.delete("c1", "ann", "@bob", "m1"))) {
-      assertThat(request(change).key()).as("%s", change).contains("c1");
+      HttpRequest request = CommandRequest.of(change).to(URI.create("http://127.0.0.1")).build();
+      assertThat(request.headers().firstValue("Idempotency-Key")).as("%s", change).contains("c1");
     }
   }
 }

@@ -97,7 +97,24 @@ class FileTransferTest {
     assertThat(cluster.node(0).requests()).hasSize(1);
 
     cluster.nodes().forEach(FakeNode::stop);
-    assertThat(upload(Duration.ZERO, sent -> {})).isInstanceOf(Outcome.NoLeader.class);
+    assertThat(upload(Duration.ofMillis(300), sent -> {})).isInstanceOf(Outcome.NoLeader.class);
+  }
+
+  @Test
+  void an_upload_whose_slices_may_be_stored_was_not_sent() throws Exception {
+    cluster
+        .nodes()
+        .forEach(
+            node ->
+                node.setBehavior(new FakeNode.Behavior.Refuses(504, "outcome-unknown", "lost")));
+    assertThat(upload(Duration.ofMillis(300), sent -> {})).isInstanceOf(Outcome.NoLeader.class);
+  }
+
+  @Test
+  void an_upload_goes_on_at_another_node_if_one_stores_nothing() throws Exception {
+    cluster.node(0).respond("/v1/files/f1", "{\"received\":0}");
+    assertThat(upload(Duration.ofSeconds(20), sent -> {})).isInstanceOf(Outcome.Done.class);
+    assertThat(cluster.files().get("f1")).isEqualTo(content);
   }
 
   @Test

@@ -107,6 +107,13 @@ class LibraryTest {
   }
 
   @Test
+  void a_reader_who_asks_too_often_does_not_try_the_other_nodes() {
+    cluster.node(0).setBehavior(new Behavior.Refuses(429, "too-many-requests", "Slow down."));
+    assertThat(client.library().read("general", new Part.Newest()))
+        .isEqualTo(new PartOutcome.Failed(true, "Slow down."));
+  }
+
+  @Test
   void when_no_node_answers_the_last_reason_is_reported() {
     cluster.nodes().forEach(node -> node.stop());
     assertThat(client.library().search("fish"))
@@ -119,8 +126,9 @@ class LibraryTest {
     cluster
         .node(0)
         .respond("/v1/rooms/ops/messages", Examples.page(3), Examples.page(2), Examples.page(1));
-    PartOutcome.Page pins = (PartOutcome.Page) client.library().read("ops", new Part.Pinned());
+    PartOutcome.Page pins =
+        (PartOutcome.Page) client.library().read("ops", new Part.Flagged("pinned"));
     assertThat(pins.lines()).extracting(ChatEvent::index).containsExactly(1L, 2L, 3L);
-    assertThat(cluster.node(0).requests().getLast().path()).endsWith("&pinned=true&before=2");
+    assertThat(cluster.node(0).requests().getLast().path()).endsWith("&pinned=true&before=c2");
   }
 }

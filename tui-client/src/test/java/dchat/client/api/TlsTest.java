@@ -61,7 +61,7 @@ class TlsTest {
           .isInstanceOf(Outcome.NoLeader.class)
           .asString()
           .contains("unknown CA");
-      assertThat(client.change(new ClusterChange.Remove("node1"), HANDSHAKE, progress -> {}))
+      assertThat(client.change(ClusterChange.remove("node1"), HANDSHAKE, progress -> {}))
           .isInstanceOf(Outcome.NoLeader.class)
           .asString()
           .contains("unknown CA");

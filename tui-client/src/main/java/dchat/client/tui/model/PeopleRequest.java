@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
  * @param done the message to show on success; empty to show the answer itself
  */
 public record PeopleRequest(String method, String path, Optional<JsonNode> body, String done) {
-  private static PeopleRequest get(String path) {
+  public static PeopleRequest get(String path) {
     return new PeopleRequest("GET", path, Optional.empty(), "");
   }
 
@@ -53,16 +53,6 @@ public record PeopleRequest(String method, String path, Optional<JsonNode> body,
             + limit
             + (search.isEmpty() ? "" : "&search=" + encoded(search))
             + (role.isEmpty() ? "" : "&role=" + encoded(role)));
-  }
-
-  /** Returns the request for the rest of a list if this answer is only a part of it. */
-  public Optional<PeopleRequest> rest(JsonNode answer) {
-    String next = answer.path("next").asText("");
-    String prev = answer.path("prev").isTextual() ? answer.path("prev").asText() : "";
-    String more = next.isEmpty() ? "before=" + encoded(prev) : "after=" + encoded(next);
-    return next.isEmpty() && prev.isEmpty()
-        ? Optional.empty()
-        : Optional.of(get(path + (path.contains("?") ? "&" : "?") + more));
   }
 
   public static PeopleRequest me() {

@@ -73,7 +73,7 @@ final class Picker {
 
   /** Adds a part of a conversation, and keeps the text in place. */
   Model onPart(Model model, Msg.PartCame came) {
-    if (came.part() instanceof Part.Pinned) {
+    if (came.part() instanceof Part.Flagged) {
       return showPins(model, came);
     }
     Model next =

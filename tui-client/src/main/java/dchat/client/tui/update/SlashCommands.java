@@ -159,7 +159,7 @@ final class SlashCommands {
       case "/save" -> Attachments.save(model, argument);
       case "/pins" ->
           argument.isEmpty()
-              ? Step.of(model, new Cmd.GetPart(model.chat().current(), new Part.Pinned()))
+              ? Step.of(model, new Cmd.GetPart(model.chat().current(), new Part.Flagged("pinned")))
               : moderation.run(model, parts[0], argument);
       case "/cluster" -> Step.of(model.ui(model.ui().mode(new Mode.ClusterView())), new Cmd.Poll());
       case "/node" -> node(model, argument);

@@ -144,17 +144,17 @@ class PickerTest {
   @Test
   void the_pinned_messages_are_listed_and_enter_goes_to_one() {
     c.enter("/pins");
-    assertThat(c.commands).contains(new Cmd.GetPart("general", new Part.Pinned()));
+    assertThat(c.commands).contains(new Cmd.GetPart("general", new Part.Flagged("pinned")));
     List<ChatEvent> pins = List.of(hit(3, "general", "the rules"), hit(11, "general", "bobs"));
     PartOutcome page = new PartOutcome.Page(pins, false, false);
-    c.send(new Msg.PartCame("general", new Part.Pinned(), page));
+    c.send(new Msg.PartCame("general", new Part.Flagged("pinned"), page));
     assertThat(c.screen()).containsSubsequence("bobs", "the rules");
     c.press(Key.Name.DOWN).press(Key.Name.ENTER);
     assertThat(c.commands).contains(new Cmd.GetPart("general", new Part.Around(3)));
 
     c.enter("/pins");
     PartOutcome nothing = new PartOutcome.Page(List.of(), false, false);
-    c.send(new Msg.PartCame("general", new Part.Pinned(), nothing));
+    c.send(new Msg.PartCame("general", new Part.Flagged("pinned"), nothing));
     assertThat(c.screen()).contains("no message is pinned here");
   }
 
