@@ -1,6 +1,5 @@
 package dchat.client.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -44,17 +43,17 @@ sealed interface Answer {
 
   String CHANGE_UNDER_WAY = "change-under-way";
   String TRANSFER_FAILED = "transfer-failed";
-  String ADMIN_TOKEN_FILE = "adminTokenFile";
   String TOO_MANY_ATTEMPTS = "too-many-attempts";
 
   Duration LONGEST_WISH = Duration.ofSeconds(30);
 
   static Answer of(HttpResponse<String> response, Request request) {
     boolean fromNode = isFromNode(response);
-    Optional<JsonNode> body = Json.tree(response.body());
+
     int status = response.statusCode();
     if (status == 200 || status == 201) {
-      return body.filter(b -> fromNode || b.path("status").asText().equals("ok"))
+      return Json.tree(response.body())
+          .filter(b -> fromNode || b.path("status").asText().equals("ok"))
           .filter(request::expects)
           .<Answer>map(b -> new Certain(new Outcome.Done(b, isReplayed(response))))
           .orElse(
@@ -68,25 +67,26 @@ sealed interface Answer {
     if (status == 302 || status == 307 || status == 308) {
       return location(response);
     }
+    Problem problem = Problem.of(status, response.body());
     if (status >= 400 && status < 500) {
-      return refusal(response, fromNode, body);
+      return fromNode ? refusal(response, problem) : stranger(status);
     }
-    String code = body.flatMap(b -> Json.optional(b, "code")).orElse("");
+    String code = problem.code();
     if (status == 507) {
-      return rejected(code, detail(body, "the disk is full"));
+      return rejected(code, problem.detail("the disk is full"));
     }
     // Only these codes guarantee that nothing was proposed. Any other 503 may be a timeout after
     // the command was proposed.
     if (status == 503 && fromNode && NOT_PROPOSED.contains(code)) {
-      return new Busy(status, retryAfter(response), detail(body, "overloaded"));
+      return new Busy(status, retryAfter(response), problem.detail("overloaded"));
     }
     if (status == 503 && fromNode && code.equals(NO_QUORUM)) {
       return new Electing();
     }
     if (status == 503 && fromNode && code.equals(TRANSFER_FAILED)) {
-      return rejected(code, detail(body, code));
+      return rejected(code, problem.detail(code));
     }
-    return new Unknown(fromNode ? detail(body, "answered " + status) : "answered " + status);
+    return new Unknown(fromNode ? problem.detail("answered " + status) : "answered " + status);
   }
 
   private static Answer location(HttpResponse<String> response) {
@@ -103,13 +103,9 @@ sealed interface Answer {
     }
   }
 
-  private static Answer refusal(
-      HttpResponse<String> response, boolean fromNode, Optional<JsonNode> body) {
-    int status = response.statusCode();
-    if (!fromNode) {
-      return stranger(status);
-    }
-    String code = body.flatMap(b -> Json.optional(b, "code")).orElse("http-" + status);
+  private static Answer refusal(HttpResponse<String> response, Problem problem) {
+    int status = problem.status();
+    String code = problem.code();
     if (code.equals(TOO_MANY_ATTEMPTS)) {
       // Report this at once instead of waiting silently, because the user has just entered a
       // password.
@@ -118,11 +114,11 @@ sealed interface Answer {
       return rejected(code, "too many attempts; try again in " + when);
     }
     if (status == 408 || status == 425 || status == 429 || code.equals(CHANGE_UNDER_WAY)) {
-      return new Busy(status, retryAfter(response), detail(body, "too many requests"));
+      return new Busy(status, retryAfter(response), problem.detail("too many requests"));
     }
-    var refusal = new Outcome.Rejected(code, detail(body, "refused with status " + status));
-    return body.filter(b -> status == 401)
-        .flatMap(b -> Json.optional(b, ADMIN_TOKEN_FILE))
+    var refusal = new Outcome.Rejected(code, problem.detail("refused with status " + status));
+    return problem
+        .adminTokenFile()
         .<Answer>map(file -> new AdminTokenRequired(file, refusal))
         .orElse(new Certain(refusal));
   }
@@ -154,11 +150,6 @@ sealed interface Answer {
         .firstValue("Idempotency-Replayed")
         .filter("true"::equalsIgnoreCase)
         .isPresent();
-  }
-
-  private static String detail(Optional<JsonNode> body, String otherwise) {
-    return body.flatMap(b -> Json.optional(b, "detail").or(() -> Json.optional(b, "title")))
-        .orElse(otherwise);
   }
 
   private static Duration retryAfter(HttpResponse<String> response) {

@@ -36,57 +36,27 @@ public record ClientSettings(
   }
 
   public static ClientSettings of(List<URI> seeds) {
+    return of(seeds, Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  /** Returns settings with the usual times. */
+  public static ClientSettings of(
+      List<URI> seeds,
+      Optional<URI> publicAddress,
+      Optional<SSLContext> trust,
+      Optional<String> adminToken) {
     // Long, because the first TLS handshake of a new JVM takes a second on a busy machine.
     boolean encrypted = seeds.stream().anyMatch(seed -> seed.getScheme().equals("https"));
     return new ClientSettings(
         seeds,
-        Optional.empty(),
+        publicAddress,
         Duration.ofSeconds(encrypted ? 3 : 1),
         Duration.ofSeconds(encrypted ? 4 : 2),
         5,
         Duration.ofMillis(50),
         Duration.ofMillis(500),
-        Optional.empty(),
-        Optional.empty());
-  }
-
-  public ClientSettings withPublicAddress(Optional<URI> address) {
-    return new ClientSettings(
-        seeds,
-        address,
-        connectTimeout,
-        attemptTimeout,
-        maxHops,
-        firstPause,
-        longestPause,
         trust,
         adminToken);
-  }
-
-  public ClientSettings withTrust(Optional<SSLContext> context) {
-    return new ClientSettings(
-        seeds,
-        publicAddress,
-        connectTimeout,
-        attemptTimeout,
-        maxHops,
-        firstPause,
-        longestPause,
-        context,
-        adminToken);
-  }
-
-  public ClientSettings withAdminToken(Optional<String> token) {
-    return new ClientSettings(
-        seeds,
-        publicAddress,
-        connectTimeout,
-        attemptTimeout,
-        maxHops,
-        firstPause,
-        longestPause,
-        trust,
-        token);
   }
 
   /** Doesn't contain the token. */

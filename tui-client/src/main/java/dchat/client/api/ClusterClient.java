@@ -2,14 +2,12 @@ package dchat.client.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
-import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,12 +27,6 @@ import java.util.stream.Collectors;
  * Thread-safe. Calls block and end early when interrupted.
  */
 public final class ClusterClient implements AutoCloseable {
-  /** A node that pauses longer while it sends the history hangs or is unreachable. */
-  private static final Duration LONGEST_PAUSE = Duration.ofSeconds(15);
-
-  /** How long a node may search before it sends the first part of a download. */
-  private static final Duration LONGEST_PREPARATION = Duration.ofSeconds(30);
-
   private final ClientSettings settings;
   private final Addresses addresses;
   private final AdminTokens adminTokens;
@@ -52,7 +44,7 @@ public final class ClusterClient implements AutoCloseable {
     this.addresses = new Addresses(settings.seeds(), settings.publicAddress());
     this.chats = new ChatIds(this::http, settings.attemptTimeout());
     this.adminTokens = new AdminTokens(settings.adminToken());
-    this.states = new StateRequest(this, chats, adminTokens);
+    this.states = new StateRequest(this);
   }
 
   /** Created on first use, because it takes a while and the first screen doesn't need it. */
@@ -161,6 +153,10 @@ public final class ClusterClient implements AutoCloseable {
     return new Library(this);
   }
 
+  public Downloads downloads() {
+    return new Downloads(this);
+  }
+
   /** Remembers the last event, which the answers to later questions have to include. */
   void hasSeen(long index) {
     seen.set(index);
@@ -223,7 +219,8 @@ public final class ClusterClient implements AutoCloseable {
         progress);
   }
 
-  private boolean isAdministrator() {
+  /** Returns whether requests that need authority use an admin token instead of the session. */
+  boolean isAdministrator() {
     return adminTokens.isGiven() || session().isEmpty();
   }
 
@@ -247,45 +244,6 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /**
-   * Fetches the whole chat from {@code node} into {@code file}.
-   *
-   * @param fresh whether it has to contain everything acknowledged before, which needs a majority
-   * @param progress receives the number of bytes so far
-   */
-  public Download backup(URI node, boolean fresh, FileChannel file, LongConsumer progress)
-      throws InterruptedException {
-    return new BackupRequest(http(), chats, adminTokens).run(node, fresh, file, progress);
-  }
-
-  /**
-   * Copies a JSON object of any length from the first node that can provide it. If a node is lost
-   * meanwhile, no other one is asked: such a request may need more memory than a node has.
-   *
-   * @param indented whether to write it for people
-   * @param files receives the files in its list of this name
-   */
-  public Download download(String path, Writer out, boolean indented, Consumer<SharedFile> files)
-      throws InterruptedException {
-    DownloadRequest request = downloads();
-    List<String> reasons = new ArrayList<>();
-    for (URI node : addresses.all()) {
-      Download result =
-          request.run(
-              node, path, body -> new Download.Whole(Json.copy(body, out, indented, files)));
-      if (!(result instanceof Download.NotThere(String reason))) {
-        return result;
-      }
-      reasons.add(reason);
-    }
-    return new Download.NotThere(String.join(", ", reasons));
-  }
-
-  private DownloadRequest downloads() {
-    Optional<Session> user = isAdministrator() ? Optional.empty() : session();
-    return new DownloadRequest(http(), chats, adminTokens, user, LONGEST_PREPARATION);
-  }
-
-  /**
    * Stores a file for a message of the signed-in user. Rides out elections and lost nodes.
    *
    * @param patience how long to go on without any success. The file can be continued later
@@ -303,18 +261,6 @@ public final class ClusterClient implements AutoCloseable {
     return sender.isEmpty()
         ? new Outcome.Rejected("sign-in-required", "Sign in to send files.")
         : new FileUpload(this, sender.get(), file, content).run(patience, sent, progress);
-  }
-
-  /**
-   * Fetches a file of a message, and checks it.
-   *
-   * @param out may contain the beginning from an earlier attempt
-   * @param received receives the number of bytes so far
-   * @throws IOException if {@code out} can't be written
-   */
-  public Download download(SharedFile file, FileChannel out, LongConsumer received)
-      throws IOException, InterruptedException {
-    return new FileDownload(downloads(), addresses).run(file, out, received);
   }
 
   /**
@@ -361,8 +307,8 @@ public final class ClusterClient implements AutoCloseable {
   /** Returns whether {@code node} reports that it can serve requests. */
   public boolean isReady(URI node) {
     try {
-      return http().send(get(node, "/ready").build(), BodyHandlers.discarding()).statusCode()
-          == 200;
+      HttpRequest request = get(node, "/ready").timeout(settings.attemptTimeout()).build();
+      return http().send(request, BodyHandlers.discarding()).statusCode() == 200;
     } catch (IOException e) {
       return false;
     } catch (InterruptedException e) {
@@ -375,38 +321,13 @@ public final class ClusterClient implements AutoCloseable {
    * Passes every committed event after {@code after} to {@code each}, in log order, as {@code node}
    * knows it.
    *
-   * @throws RefusedException if the reader has to sign in
-   * @throws IOException if the node doesn't answer or the connection is lost
+   * @throws IOException if the node refuses or doesn't answer, or the connection is lost
    */
   public void messages(URI node, long after, Consumer<ChatEvent> each)
       throws IOException, InterruptedException {
-    records(node, after, record -> event(record).ifPresent(each));
-  }
-
-  /** Does the same with events as the node sends them. */
-  public void records(URI node, long after, Consumer<JsonNode> each)
-      throws IOException, InterruptedException {
-    HttpRequest request = request(node, "/messages?after=" + after).build();
-    try (LongAnswer answer =
-        LongAnswer.to(http(), request, settings.attemptTimeout(), LONGEST_PAUSE)) {
-      if (answer.status() == 401) {
-        throw new RefusedException(Failures.show(node) + " " + Failures.answered(401));
-      }
-      if (answer.status() != 200) {
-        throw new IOException(Failures.answered(answer.status()));
-      }
-      Json.elements(answer, each);
-    } catch (RefusedException e) {
-      throw e;
-    } catch (IOException e) {
-      throw new IOException(Failures.show(node) + " " + Failures.describe(e), e);
-    }
-  }
-
-  /** A node refuses a request, and the others would, too. */
-  public static final class RefusedException extends IOException {
-    RefusedException(String message) {
-      super(message);
+    if (downloads().history(node, after, record -> event(record).ifPresent(each))
+        instanceof Download.Failed failed) {
+      throw new IOException(failed.detail());
     }
   }
 
@@ -451,17 +372,14 @@ public final class ClusterClient implements AutoCloseable {
     http.ifPresent(HttpClient::shutdownNow);
   }
 
-  /** Starts a request that one node has to answer soon. */
+  /** Starts a request to one node. */
   HttpRequest.Builder get(URI node, String path) {
-    return request(node, path).timeout(settings.attemptTimeout());
+    // Send the session, because clusters without guests answer only signed-in users.
+    return new Request("GET", path).as(sessionAt(node)).to(node);
   }
 
-  private HttpRequest.Builder request(URI node, String path) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(node.resolve(path));
-    // Send the session, because clusters without guests answer only signed-in users.
-    session()
-        .filter(s -> chats.isHome(s, node))
-        .ifPresent(s -> request.header("Authorization", s.authorization()));
-    return request;
+  /** Returns the session if {@code node} is known to serve its chat. */
+  Optional<Session> sessionAt(URI node) {
+    return session().filter(s -> chats.isHome(s, node));
   }
 }

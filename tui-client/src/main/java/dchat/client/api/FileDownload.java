@@ -6,13 +6,8 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -28,85 +23,66 @@ final class FileDownload {
 
   private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(500);
 
-  private final DownloadRequest request;
-  private final Addresses addresses;
+  private final Downloads downloads;
+  private final SharedFile file;
+  private final FileChannel out;
+  private final LongConsumer received;
+  private int rounds;
+  private boolean damaged;
 
-  FileDownload(DownloadRequest request, Addresses addresses) {
-    this.request = request;
-    this.addresses = addresses;
+  FileDownload(Downloads downloads, SharedFile file, FileChannel out, LongConsumer received) {
+    this.downloads = downloads;
+    this.file = file;
+    this.out = out;
+    this.received = received;
   }
 
-  /**
-   * @param out what an earlier attempt has received, to be continued
-   * @param received receives the number of bytes so far
-   * @return {@link Download.Broken} or {@link Download.NotThere} if it can be continued later
-   */
-  Download run(SharedFile file, FileChannel out, LongConsumer received)
-      throws IOException, InterruptedException {
-    List<String> reasons = new ArrayList<>();
-    boolean damaged = false;
-    for (int rounds = 0; rounds < MOST_ROUNDS; rounds++) {
-      reasons.clear();
-      for (URI node : addresses.all()) {
-        long before = out.size();
-        Download result = fetch(node, file, out, received);
-        switch (result) {
-          case Download.Whole whole -> {
-            return whole;
-          }
-          case Download.Refused refused -> {
-            return refused;
-          }
-          case Download.NotThere(String detail) -> reasons.add(detail);
-          case Download.Broken(String detail) -> {
-            reasons.add(detail);
-            if (out.size() == 0) {
-              if (damaged) {
-                return result;
-              }
-              damaged = true;
-            }
-            rounds = out.size() > before ? 0 : rounds;
-          }
-        }
+  Download run() throws IOException, InterruptedException {
+    while (true) {
+      Download result = downloads.fromFirst(this::attempt);
+      if (!(result instanceof Download.NotThere) || ++rounds >= MOST_ROUNDS) {
+        return result;
       }
       Thread.sleep(BETWEEN_ROUNDS);
     }
-    return new Download.NotThere(String.join(", ", reasons));
   }
 
-  private Download fetch(URI node, SharedFile file, FileChannel out, LongConsumer received)
-      throws IOException, InterruptedException {
+  /**
+   * Leaves a broken download to the next node, unless nothing is left of it for the second time.
+   */
+  private Download attempt(URI node) throws IOException, InterruptedException {
+    long before = out.size();
+    Download result = fetch(node);
+    if (!(result instanceof Download.Broken(String detail)) || damaged && out.size() == 0) {
+      return result;
+    }
+    damaged |= out.size() == 0;
+    rounds = out.size() > before ? 0 : rounds;
+    return new Download.NotThere(detail);
+  }
+
+  private Download fetch(URI node) throws IOException, InterruptedException {
     // The last byte comes again if the file is complete, because a range can't be empty.
     long from = Math.min(out.size(), file.size() - 1);
-    Map<String, String> headers = new HashMap<>(Map.of("Want-Repr-Digest", "sha-256=1"));
+    Request request = new Request("GET", "/v1/files/" + Talk.encoded(file.id()));
+    request.header("Want-Repr-Digest", "sha-256=1");
     if (from > 0) {
-      headers.put("Range", "bytes=" + from + "-");
+      request.header("Range", "bytes=" + from + "-");
     }
     try {
-      return request.run(
-          node,
-          "/v1/files/" + Talk.encoded(file.id()),
-          headers,
-          answer -> receive(node, file, answer, from, out, received));
+      return downloads.fetch(node, request, answer -> receive(node, answer, from));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
   }
 
-  private static Download receive(
-      URI node,
-      SharedFile file,
-      LongAnswer answer,
-      long from,
-      FileChannel out,
-      LongConsumer received) {
+  private Download receive(URI node, LongAnswer answer, long from) {
     try {
       out.truncate(answer.status() == 206 ? from : 0);
-      Optional<IOException> lost = copy(answer, out, received);
+      Optional<IOException> lost = copy(answer);
       return lost.isPresent()
           ? new Download.Broken(Failures.show(node) + " " + Failures.describe(lost.get()))
-          : check(node, file, out, answer.header("Repr-Digest"));
+          : check(node, answer.header("Repr-Digest"));
     } catch (IOException e) {
       // It is the disk, so another node wouldn't help.
       throw new UncheckedIOException(e);
@@ -114,8 +90,7 @@ final class FileDownload {
   }
 
   /** Returns why the connection was lost, if it was. Errors of the disk are thrown. */
-  private static Optional<IOException> copy(
-      LongAnswer answer, FileChannel out, LongConsumer received) throws IOException {
+  private Optional<IOException> copy(LongAnswer answer) throws IOException {
     byte[] buffer = new byte[BUFFER_BYTES];
     out.position(out.size());
     while (true) {
@@ -128,20 +103,16 @@ final class FileDownload {
       if (length < 0) {
         return Optional.empty();
       }
-      ByteBuffer left = ByteBuffer.wrap(buffer, 0, length);
-      while (left.hasRemaining()) {
-        out.write(left);
-      }
+      Bytes.write(out, buffer, length);
       received.accept(out.position());
     }
   }
 
-  private static Download check(
-      URI node, SharedFile file, FileChannel out, Optional<String> expected) throws IOException {
+  private Download check(URI node, Optional<String> expected) throws IOException {
     if (out.size() < file.size()) {
       return new Download.Broken(Failures.show(node) + " closed the connection");
     }
-    String digest = digest(out);
+    String digest = digest();
     if (out.size() > file.size() || expected.filter(all -> !all.contains(digest)).isPresent()) {
       out.truncate(0);
       return new Download.Broken(file.name() + " arrived damaged");
@@ -151,19 +122,15 @@ final class FileDownload {
   }
 
   /** Returns the checksum as RFC 9530 writes it. */
-  private static String digest(FileChannel content) throws IOException {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
-      long at = 0;
-      for (int read = content.read(buffer, at); read >= 0; read = content.read(buffer, at)) {
-        at += read;
-        digest.update(buffer.flip());
-        buffer.clear();
-      }
-      return "sha-256=:" + Base64.getEncoder().encodeToString(digest.digest()) + ":";
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java runtime has SHA-256", e);
+  private String digest() throws IOException {
+    MessageDigest digest = Bytes.sha256();
+    ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+    long at = 0;
+    for (int read = out.read(buffer, at); read >= 0; read = out.read(buffer, at)) {
+      at += read;
+      digest.update(buffer.flip());
+      buffer.clear();
     }
+    return "sha-256=:" + Base64.getEncoder().encodeToString(digest.digest()) + ":";
   }
 }

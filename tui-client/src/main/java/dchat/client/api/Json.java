@@ -264,8 +264,11 @@ final class Json {
     }
   }
 
-  /** Passes each element of a JSON array to {@code each} while reading, in constant memory. */
-  static void elements(InputStream body, Consumer<JsonNode> each) throws IOException {
+  /**
+   * Passes each element of a JSON array to {@code each} while reading, in constant memory. Returns
+   * the number of bytes read.
+   */
+  static long elements(InputStream body, Consumer<JsonNode> each) throws IOException {
     try (JsonParser parser = MAPPER.createParser(body)) {
       if (parser.nextToken() != JsonToken.START_ARRAY) {
         throw new IOException("the answer isn't a JSON array");
@@ -276,6 +279,7 @@ final class Json {
       if (parser.currentToken() != JsonToken.END_ARRAY) {
         throw new IOException("the answer is incomplete");
       }
+      return parser.currentLocation().getByteOffset();
     }
   }
 

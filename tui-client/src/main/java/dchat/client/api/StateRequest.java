@@ -15,19 +15,15 @@ final class StateRequest {
   private static final String PATH = "/v1/cluster";
 
   private final ClusterClient cluster;
-  private final ChatIds chats;
-  private final AdminTokens adminTokens;
 
-  StateRequest(ClusterClient cluster, ChatIds chats, AdminTokens adminTokens) {
+  StateRequest(ClusterClient cluster) {
     this.cluster = cluster;
-    this.chats = chats;
-    this.adminTokens = adminTokens;
   }
 
   /** Returns the node's reply or refusal, or nothing if it doesn't answer. */
   CompletableFuture<Survey> ask(URI node, Duration patience) {
     long asked = System.nanoTime();
-    HttpRequest request = cluster.get(node, PATH).timeout(patience).build();
+    HttpRequest request = get(node, patience).build();
     return cluster
         .http()
         .sendAsync(request, BodyHandlers.ofString())
@@ -43,23 +39,26 @@ final class StateRequest {
    */
   private CompletableFuture<HttpResponse<String>> withToken(
       URI node, HttpResponse<String> response, Duration patience) {
-    boolean knew = cluster.session().filter(s -> chats.isHome(s, node)).isPresent();
-    chats.learn(node, response);
-    HttpRequest.Builder again = cluster.get(node, PATH).timeout(patience);
-    if (!knew && cluster.session().filter(s -> chats.isHome(s, node)).isPresent()) {
+    boolean knew = cluster.sessionAt(node).isPresent();
+    cluster.chats().learn(node, response);
+    HttpRequest.Builder again = get(node, patience);
+    if (!knew && cluster.sessionAt(node).isPresent()) {
       return cluster.http().sendAsync(again.build(), BodyHandlers.ofString());
     }
-    if (response.statusCode() == 401) {
-      Json.tree(response.body())
-          .flatMap(problem -> Json.optional(problem, Answer.ADMIN_TOKEN_FILE))
-          .ifPresent(file -> adminTokens.find(node, file, ""));
-    }
-    return adminTokens
+    Problem.of(response.statusCode(), response.body())
+        .adminTokenFile()
+        .ifPresent(file -> cluster.adminTokens().find(node, file, ""));
+    return cluster
+        .adminTokens()
         .of(node)
         .filter(token -> response.statusCode() == 401 || response.statusCode() == 403)
         .map(token -> again.setHeader("Authorization", "Bearer " + token).build())
         .map(request -> cluster.http().sendAsync(request, BodyHandlers.ofString()))
         .orElse(CompletableFuture.completedFuture(response));
+  }
+
+  private HttpRequest.Builder get(URI node, Duration patience) {
+    return cluster.get(node, PATH).timeout(patience);
   }
 
   private static Survey understand(URI node, HttpResponse<String> response, Duration took) {
@@ -72,9 +71,8 @@ final class StateRequest {
   }
 
   private static String reason(HttpResponse<String> response) {
-    return Json.tree(response.body())
-        .flatMap(problem -> Json.optional(problem, "detail"))
-        .orElseGet(() -> Failures.answered(response.statusCode()));
+    int status = response.statusCode();
+    return Problem.of(status, response.body()).detail(Failures.answered(status));
   }
 
   /** Returns why a node doesn't answer, in a few words. */
@@ -83,9 +81,10 @@ final class StateRequest {
       int status =
           cluster
               .http()
-              .send(cluster.get(node, PATH).build(), BodyHandlers.discarding())
+              .send(
+                  get(node, cluster.settings().attemptTimeout()).build(), BodyHandlers.discarding())
               .statusCode();
-      return status == 401 && adminTokens.of(node).isPresent()
+      return status == 401 && cluster.adminTokens().of(node).isPresent()
           ? "doesn't accept this admin token"
           : Failures.answered(status);
     } catch (IOException e) {

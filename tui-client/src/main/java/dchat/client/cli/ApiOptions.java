@@ -76,7 +76,7 @@ final class ApiOptions {
     List<SharedFile> files = new ArrayList<>();
     PrintWriter out = spec.commandLine().getOut();
     try (ClusterClient client = connect()) {
-      Download download = client.download(path, out, !output.isJson(), files::add);
+      Download download = client.downloads().json(path, out, !output.isJson(), files::add);
       return switch (download) {
         case Download.Whole whole -> {
           out.println();
@@ -102,7 +102,7 @@ final class ApiOptions {
               .save(
                   file,
                   Optional.empty(),
-                  part -> client.download(file, part, FilesOption.meter(spec, file)),
+                  part -> client.downloads().file(file, part, FilesOption.meter(spec, file)),
                   path -> {});
       if (!(saved instanceof Download.Whole)) {
         code = Answers.fail(spec, "not saved: " + file.name(), ExitCode.FAILED);

@@ -13,9 +13,9 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Command;
@@ -76,10 +76,8 @@ final class BackupCommand implements Callable<Integer> {
     try (FileChannel out = created;
         ClusterClient client =
             new ClusterClient(
-                ClientSettings.of(nodes)
-                    .withTrust(trust.context())
-                    .withAdminToken(adminToken.token()))) {
-      Download outcome = fetch(client, nodes, out);
+                ClientSettings.of(nodes, Optional.empty(), trust.context(), adminToken.token()))) {
+      Download outcome = client.downloads().backup(!local, out, progress());
       if (outcome instanceof Download.Whole) {
         Files.move(half, file, StandardCopyOption.ATOMIC_MOVE);
       }
@@ -101,30 +99,6 @@ final class BackupCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw new IOException("can't write to " + half, e);
     }
-  }
-
-  private Download fetch(ClusterClient client, List<URI> nodes, FileChannel out)
-      throws IOException, InterruptedException {
-    List<String> reasons = new ArrayList<>();
-    LongConsumer progress = progress();
-    for (URI node : nodes) {
-      Download outcome = client.backup(node, !local, out, progress);
-      switch (outcome) {
-        case Download.NotThere(String detail) -> reasons.add(detail);
-        case Download.Broken(String detail) -> {
-          reasons.add(detail);
-          out.truncate(0);
-          out.position(0);
-        }
-        case Download.Whole whole -> {
-          return whole;
-        }
-        case Download.Refused refused -> {
-          return refused;
-        }
-      }
-    }
-    return new Download.NotThere(String.join("; ", reasons));
   }
 
   private LongConsumer progress() {

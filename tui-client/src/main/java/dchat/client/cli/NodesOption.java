@@ -49,10 +49,8 @@ final class NodesOption {
    */
   ClusterClient connect(Optional<String> adminToken) {
     return new ClusterClient(
-        ClientSettings.of(addresses())
-            .withPublicAddress(publicAddress(System.getenv()))
-            .withTrust(trust.context())
-            .withAdminToken(adminToken));
+        ClientSettings.of(
+            addresses(), publicAddress(System.getenv()), trust.context(), adminToken));
   }
 
   /**

@@ -131,7 +131,7 @@ final class SaveCommand implements Callable<Integer> {
             .save(
                 file,
                 isFolder ? Optional.empty() : Optional.of(target.getFileName().toString()),
-                part -> client.download(file, part, FilesOption.meter(spec, file)),
+                part -> client.downloads().file(file, part, FilesOption.meter(spec, file)),
                 path -> tell(file, path));
     return switch (result) {
       case Download.Whole whole -> ExitCode.OK;

@@ -2,17 +2,15 @@ package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.Download;
 import dchat.client.api.EventStream;
 import dchat.client.api.Records;
 import dchat.client.api.StreamEvent;
 import dchat.client.api.Talk;
 import dchat.client.tui.text.PlainFormat;
-import dchat.client.tui.text.Sanitizer;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.net.URI;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +79,7 @@ final class Tail implements Callable<Integer> {
   private volatile boolean refused;
 
   @Override
-  public Integer call() throws InterruptedException {
+  public Integer call() throws IOException, InterruptedException {
     out = spec.commandLine().getOut();
     if (from.after.filter(index -> index < 0).isPresent()) {
       throw new ParameterException(spec.commandLine(), "--after must be 0 or more");
@@ -106,27 +104,19 @@ final class Tail implements Callable<Integer> {
     }
   }
 
-  /**
-   * Reads the history, trying one node after another until one has sent all of it. Returns the exit
-   * code.
-   */
-  private int catchUp(ClusterClient client) throws InterruptedException {
-    List<String> failures = new ArrayList<>();
-    for (URI node : client.nodes()) {
-      try {
-        client.records(node, last, this::printHistory);
-        return ExitCode.OK;
-      } catch (ClosedPipe e) {
-        return ExitCode.OK;
-      } catch (ClusterClient.RefusedException e) {
-        note("refused: " + Sanitizer.line(e.getMessage()));
-        return ExitCode.REJECTED;
-      } catch (IOException e) {
-        failures.add(Sanitizer.line(e.getMessage()));
-      }
+  /** Reads the history, and returns the exit code. */
+  private int catchUp(ClusterClient client) throws IOException, InterruptedException {
+    try {
+      return switch (client.downloads().history(() -> last, this::printHistory)) {
+        case Download.Whole whole -> ExitCode.OK;
+        case Download.Refused refusal ->
+            Answers.fail(spec, "refused: " + refusal.detail(), ExitCode.REJECTED);
+        case Download.Failed failed ->
+            Answers.fail(spec, "can't read the history: " + failed.detail(), ExitCode.NO_LEADER);
+      };
+    } catch (ClosedPipe e) {
+      return ExitCode.OK;
     }
-    note("can't read the history: " + String.join(", ", failures));
-    return ExitCode.NO_LEADER;
   }
 
   @SuppressWarnings("try") // The stream only has to stay open.
@@ -146,13 +136,13 @@ final class Tail implements Callable<Integer> {
     switch (event) {
       case StreamEvent.Snapshot snapshot -> last = Math.max(last, snapshot.cursor());
       case StreamEvent.SessionOver over -> {
-        note("refused: " + Sanitizer.line(over.detail() + " (" + over.code() + ")"));
+        Answers.refused(spec, over.code(), over.detail());
         refused = true;
         readerGone.countDown();
       }
-      case StreamEvent.Offline offline -> note("no node answers, retrying");
+      case StreamEvent.Offline offline -> Answers.complain(spec, "no node answers, retrying");
       case StreamEvent.OtherChat o -> {
-        note("there is a different chat at this address now");
+        Answers.complain(spec, "there is a different chat at this address now");
         last = 0;
       }
       default -> {}
@@ -160,11 +150,6 @@ final class Tail implements Callable<Integer> {
     if (out.checkError()) {
       readerGone.countDown();
     }
-  }
-
-  private void note(String text) {
-    spec.commandLine().getErr().println("dchat: " + text);
-    spec.commandLine().getErr().flush();
   }
 
   /** Prints what comes from the stream. */

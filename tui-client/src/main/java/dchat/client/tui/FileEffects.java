@@ -169,13 +169,11 @@ final class FileEffects {
             .save(
                 file,
                 Optional.empty(),
-                part -> client.download(file, part, bytes -> {}),
+                part -> client.downloads().file(file, part, bytes -> {}),
                 saved::add);
     switch (result) {
       case Download.Whole whole -> done(saved.getFirst(), save.open());
-      case Download.Refused(String code, String detail) -> notSaved(file, detail);
-      case Download.NotThere(String detail) -> notSaved(file, detail);
-      case Download.Broken(String detail) -> notSaved(file, detail);
+      case Download.Failed failed -> tell(file.name() + " wasn't saved: " + failed.detail(), true);
     }
   }
 
@@ -189,10 +187,6 @@ final class FileEffects {
     } else {
       tell("opened " + saved, false);
     }
-  }
-
-  private void notSaved(SharedFile file, String reason) {
-    tell(file.name() + " wasn't saved: " + reason, true);
   }
 
   private void tell(String text, boolean isError) {

@@ -58,7 +58,7 @@ class FileTransferTest {
     try (FileChannel out =
         FileChannel.open(
             to, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-      return client.download(file, out, received -> {});
+      return client.downloads().file(file, out, received -> {});
     }
   }
 

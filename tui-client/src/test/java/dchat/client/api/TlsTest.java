@@ -133,7 +133,8 @@ class TlsTest {
   private static String reasons(String host, Optional<Path> authorities) throws Exception {
     Optional<SSLContext> trust =
         authorities.isPresent() ? Optional.of(Trust.in(authorities.get())) : Optional.empty();
-    ClientSettings settings = ClientSettings.of(List.of(encrypted.at(host))).withTrust(trust);
+    ClientSettings settings =
+        ClientSettings.of(List.of(encrypted.at(host)), Optional.empty(), trust, Optional.empty());
     try (ClusterClient client = new ClusterClient(settings)) {
       return client.reasons();
     }

@@ -54,9 +54,11 @@ final class NamedChat implements AutoCloseable {
     setUp(0, List.of("--cluster-name", "chat", "--name", HOST));
     client =
         new ClusterClient(
-            ClientSettings.of(IntStream.range(0, SIZE).mapToObj(this::url).toList())
-                .withTrust(Optional.of(Trust.in(authority())))
-                .withAdminToken(Optional.of(read("admin-token"))));
+            ClientSettings.of(
+                IntStream.range(0, SIZE).mapToObj(this::url).toList(),
+                Optional.empty(),
+                Optional.of(Trust.in(authority())),
+                Optional.of(read("admin-token"))));
     name =
         new SharedName(
             firstPort + 3 * SIZE,

@@ -1,0 +1,57 @@
+package dchat.client.api;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.function.LongConsumer;
+
+/**
+ * Receives the whole chat from a node. A backup ends with the SHA-256 of everything before, which
+ * reveals a connection that was cut.
+ */
+final class Backup {
+  private static final byte[] MAGIC = "DChat backup ".getBytes(StandardCharsets.US_ASCII);
+  private static final int SHA_256_BYTES = 32;
+  private static final int BUFFER_BYTES = 64 * 1024;
+
+  private Backup() {}
+
+  /** Receives the backup and checks it. The last bytes are the checksum of the earlier ones. */
+  static Download receive(URI node, InputStream body, FileChannel file, LongConsumer progress)
+      throws IOException {
+    MessageDigest digest = Bytes.sha256();
+    byte[] buffer = new byte[BUFFER_BYTES];
+    int held = 0;
+    long total = 0;
+    boolean begun = false;
+    for (int read = body.read(buffer, held, buffer.length - held);
+        read >= 0;
+        read = body.read(buffer, held, buffer.length - held)) {
+      held += read;
+      total += read;
+      if (!begun && held >= MAGIC.length) {
+        begun = true;
+        if (!Arrays.equals(buffer, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
+          return new Download.Broken(Failures.show(node) + " didn't send a backup");
+        }
+      }
+      int ready = Math.max(0, held - SHA_256_BYTES);
+      digest.update(buffer, 0, ready);
+      Bytes.write(file, buffer, ready);
+      System.arraycopy(buffer, ready, buffer, 0, held - ready);
+      held -= ready;
+      progress.accept(total);
+    }
+    if (held < SHA_256_BYTES
+        || !MessageDigest.isEqual(digest.digest(), Arrays.copyOf(buffer, held))) {
+      return new Download.Broken(Failures.show(node) + " sent an incomplete backup");
+    }
+    Bytes.write(file, buffer, held);
+    file.force(true);
+    return new Download.Whole(total);
+  }
+}
