@@ -28,7 +28,8 @@ class ArchitectureTest {
           TUI + ".model",
           TUI + ".text",
           "dchat.client.bench",
-          "dchat.client.api");
+          "dchat.client.api",
+          "dchat.client.unicode");
 
   @ArchTest
   static void each_package_uses_only_those_below_it(JavaClasses classes) {

@@ -1,5 +1,6 @@
 package dchat.client.api;
 
+import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +63,7 @@ final class AdminTokens {
       found.put(origin, read(path(file)));
       return Optional.empty();
     } catch (IOException e) {
-      return Optional.of(e.getMessage());
+      return Optional.of(Sanitizer.line(e.getMessage()));
     }
   }
 

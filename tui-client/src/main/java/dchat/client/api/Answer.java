@@ -1,5 +1,6 @@
 package dchat.client.api;
 
+import dchat.client.unicode.Sanitizer;
 import java.net.URI;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -110,7 +111,11 @@ sealed interface Answer {
       // Report this at once instead of waiting silently, because the user has just entered a
       // password.
       String when =
-          response.headers().firstValue("Retry-After").map(s -> s + " s").orElse("a while");
+          response
+              .headers()
+              .firstValue("Retry-After")
+              .map(s -> Sanitizer.line(s) + " s")
+              .orElse("a while");
       return rejected(code, "too many attempts; try again in " + when);
     }
     if (status == 408 || status == 425 || status == 429 || code.equals(CHANGE_UNDER_WAY)) {

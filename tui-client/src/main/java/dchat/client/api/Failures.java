@@ -1,5 +1,6 @@
 package dchat.client.api;
 
+import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
@@ -36,7 +37,9 @@ final class Failures {
           ? "unknown host"
           : "refused";
     }
+    // The message may quote what a server has sent.
     return Optional.ofNullable(e.getMessage())
+        .map(Sanitizer::line)
         .map(why -> why.contains(NOTHING_CAME) ? "closed the connection; try https://" : why)
         .orElse("connection lost");
   }
@@ -63,7 +66,7 @@ final class Failures {
     }
     return String.valueOf(e.getMessage()).contains(NO_TLS)
         ? "doesn't use TLS; try http://"
-        : "TLS failed: " + e.getMessage();
+        : Sanitizer.line("TLS failed: " + e.getMessage());
   }
 
   /** Describes an answer that isn't a success. */

@@ -115,7 +115,7 @@ final class FileDownload {
     String digest = digest();
     if (out.size() > file.size() || expected.filter(all -> !all.contains(digest)).isPresent()) {
       out.truncate(0);
-      return new Download.Broken(file.name() + " arrived damaged");
+      return new Download.Broken(file.shownName() + " arrived damaged");
     }
     out.force(true);
     return new Download.Whole(file.size());

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.Writer;
@@ -25,7 +26,11 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Converts the bodies of the HTTP API. Unknown fields are ignored, missing ones are empty. */
+/**
+ * Converts the bodies of the HTTP API. Unknown fields are ignored, missing ones are empty. Strings
+ * pass {@link Sanitizer} here, so that nothing from the cluster can control a terminal. The trees
+ * stay as they were sent, for scripts.
+ */
 final class Json {
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -34,7 +39,7 @@ final class Json {
   static SharedFile file(JsonNode node) {
     return new SharedFile(
         text(node, "id"),
-        text(node, "name"),
+        raw(node, "name"),
         text(node, "type"),
         node.path("size").asLong(),
         node.path("width").asLong(),
@@ -43,17 +48,20 @@ final class Json {
 
   private static MessageDetails details(JsonNode node) {
     Map<String, List<String>> reactions = new LinkedHashMap<>();
-    node.path("reactions").forEachEntry((emoji, people) -> reactions.put(emoji, texts(people)));
+    node.path("reactions")
+        .forEachEntry((emoji, people) -> reactions.put(Sanitizer.line(emoji), texts(people)));
     Optional<MessageDetails.Quote> answered =
         optional(node, "replyTo")
             .map(
                 id ->
                     new MessageDetails.Quote(
-                        id, text(node.path("quote"), "user"), text(node.path("quote"), "text")));
+                        id,
+                        text(node.path("quote"), "user"),
+                        Sanitizer.text(raw(node.path("quote"), "text"))));
     Map<String, Boolean> flags = new HashMap<>();
     node.properties().stream()
         .filter(field -> field.getValue().isBoolean())
-        .forEach(field -> flags.put(field.getKey(), field.getValue().asBoolean()));
+        .forEach(field -> flags.put(Sanitizer.line(field.getKey()), field.getValue().asBoolean()));
     if (node.has("editedAt")) {
       flags.put(MessageDetails.EDITED, true);
     }
@@ -101,12 +109,18 @@ final class Json {
                     node.path("index").asLong(),
                     type,
                     user,
-                    text(node, type.textField()),
+                    said(raw(node, type.textField())),
                     talk,
                     text(node, type.idField()),
                     instant(node, "at"),
                     direct ? ChatEvent.Standing.MEMBER : standing(node),
                     details));
+  }
+
+  /** If nothing is left of a message after sanitizing, it must not look like a deleted one. */
+  private static String said(String raw) {
+    String text = Sanitizer.text(raw);
+    return text.isEmpty() && !raw.isEmpty() ? "\uFFFD" : text;
   }
 
   static List<ChatEvent> events(JsonNode array, String me) {
@@ -162,17 +176,14 @@ final class Json {
     return new ActivePeople(texts(node.path("connected")), spoke, guests);
   }
 
-  static List<Library.DisplayName> displayNames(JsonNode node) {
-    return node.path("people")
-        .valueStream()
-        .filter(one -> optional(one, "displayName").isPresent())
-        .map(
-            one ->
-                new Library.DisplayName(
-                    text(one, "name"),
-                    text(one, "displayName"),
-                    one.path("mistakable").asBoolean()))
-        .toList();
+  static Map<String, DisplayName> displayNames(JsonNode node) {
+    Map<String, DisplayName> names = new HashMap<>();
+    for (JsonNode one : node.path("people")) {
+      boolean mistakable = one.path("mistakable").asBoolean();
+      optional(one, "displayName")
+          .ifPresent(name -> names.put(text(one, "name"), new DisplayName(name, mistakable)));
+    }
+    return names;
   }
 
   static StreamEvent.Snapshot snapshot(JsonNode node) {
@@ -283,19 +294,24 @@ final class Json {
     }
   }
 
-  static String text(JsonNode node, String field) {
+  /** Returns a string as it was sent. It must not be shown like this. */
+  static String raw(JsonNode node, String field) {
     return node.path(field).asText("");
   }
 
+  /** Returns a string as one line that is safe to show. */
+  static String text(JsonNode node, String field) {
+    return Sanitizer.line(raw(node, field));
+  }
+
   static List<String> texts(JsonNode array) {
-    return array.valueStream().map(JsonNode::asText).toList();
+    return array.valueStream().map(JsonNode::asText).map(Sanitizer::line).toList();
   }
 
   static Optional<String> optional(JsonNode node, String field) {
-    JsonNode value = node.path(field);
-    return value.isTextual() && !value.asText().isEmpty()
-        ? Optional.of(value.asText())
-        : Optional.empty();
+    return Optional.ofNullable(node.path(field).textValue())
+        .map(Sanitizer::line)
+        .filter(text -> !text.isEmpty());
   }
 
   private static OptionalLong number(JsonNode node, String field) {

@@ -51,15 +51,8 @@ public final class Library {
     return ask("/v1/users/active", "connected").answer().map(Json::people);
   }
 
-  /**
-   * A display name.
-   *
-   * @param mistakable whether others have the same name or a similar one
-   */
-  public record DisplayName(String account, String name, boolean mistakable) {}
-
-  /** Returns all display names, or empty if no node answers. */
-  public Optional<List<DisplayName>> displayNames() {
+  /** Returns all display names by account, or empty if no node answers. */
+  public Optional<Map<String, DisplayName>> displayNames() {
     return ask("/v1/people", "people").answer().map(Json::displayNames);
   }
 

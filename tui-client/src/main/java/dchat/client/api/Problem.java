@@ -19,6 +19,7 @@ record Problem(int status, JsonNode body) {
 
   /** Returns the file with the node's admin token if the request needs that token. */
   Optional<String> adminTokenFile() {
-    return Json.optional(body, "adminTokenFile").filter(file -> status == 401);
+    return Optional.of(Json.raw(body, "adminTokenFile"))
+        .filter(file -> status == 401 && !file.isEmpty());
   }
 }

@@ -1,5 +1,6 @@
 package dchat.client.api;
 
+import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -8,7 +9,8 @@ import java.util.stream.Collectors;
  * A file of a message.
  *
  * @param id chosen by its sender
- * @param name without a folder. Others choose it, so it can be misleading
+ * @param name without a folder. Others choose it, so it can be misleading. It is as they wrote it,
+ *     for scripts; people get {@link #shownName}
  * @param type its media type. Only pictures that browsers may show have the type of one
  * @param size in bytes
  * @param width of a picture in pixels; 0 if unknown
@@ -26,7 +28,12 @@ public record SharedFile(String id, String name, String type, long size, long wi
 
   /** Returns whether a message has no text of its own. */
   public static boolean isOnlyNames(String text, List<SharedFile> files) {
-    return !files.isEmpty() && text.equals(names(files));
+    return !files.isEmpty() && text.equals(Sanitizer.text(names(files)));
+  }
+
+  /** Returns the name in a form that is safe for a terminal. */
+  public String shownName() {
+    return Sanitizer.line(name);
   }
 
   /** Returns how a message shows this file, in one line. */
@@ -37,7 +44,7 @@ public record SharedFile(String id, String name, String type, long size, long wi
   /** Returns the name and size for people. */
   public String label() {
     String pixels = width > 0 && height > 0 ? ", " + width + "x" + height : "";
-    return name + pixels + ", " + words(size);
+    return shownName() + pixels + ", " + words(size);
   }
 
   /** Returns a number of bytes in a unit that people can compare. */

@@ -5,7 +5,7 @@ import dchat.client.api.Outcome;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Restriction;
 import dchat.client.tui.text.Loss;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.Outcome;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.PrintWriter;
 import java.util.function.ToIntFunction;
 import picocli.CommandLine.Model.CommandSpec;

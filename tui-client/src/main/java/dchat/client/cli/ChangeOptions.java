@@ -5,7 +5,7 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.ClusterStatus;
 import dchat.client.api.Outcome;
 import dchat.client.api.Survey;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;

@@ -7,7 +7,6 @@ import dchat.client.api.Outcome;
 import dchat.client.api.SharedFile;
 import dchat.client.tui.files.LocalFile;
 import dchat.client.tui.terminal.Shell;
-import dchat.client.tui.text.Sanitizer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -143,7 +142,7 @@ final class FilesOption {
     return bytes -> {
       err.print("\r\u001b[K");
       if (bytes < file.size()) {
-        err.printf("%s %d %% ...", Sanitizer.line(file.label()), 100 * bytes / file.size());
+        err.printf("%s %d %% ...", file.label(), 100 * bytes / file.size());
       }
       err.flush();
     };

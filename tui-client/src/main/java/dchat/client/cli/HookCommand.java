@@ -2,7 +2,7 @@ package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.tui.model.PeopleRequest;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

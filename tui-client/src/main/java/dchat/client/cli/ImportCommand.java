@@ -16,7 +16,7 @@ import dchat.client.exports.UnusableExportException;
 import dchat.client.tui.files.LocalFile;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.terminal.Shell;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.exports.People;
 import dchat.client.exports.Room;
 import dchat.client.exports.Spool;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.PrintWriter;
 import java.time.Instant;
 import java.time.ZoneId;

@@ -2,7 +2,7 @@ package dchat.client.cli;
 
 import dchat.client.tui.files.PrivateFile;
 import dchat.client.tui.terminal.Shell;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;

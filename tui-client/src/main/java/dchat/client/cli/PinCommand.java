@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.Pages;
 import dchat.client.api.Talk;
 import dchat.client.tui.model.PeopleRequest;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dchat.client.cli;
 
 import dchat.client.api.Progress;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;

@@ -9,7 +9,7 @@ import dchat.client.api.PartOutcome;
 import dchat.client.api.SharedFile;
 import dchat.client.api.Talk;
 import dchat.client.tui.files.DownloadFolder;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

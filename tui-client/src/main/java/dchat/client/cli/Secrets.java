@@ -2,7 +2,7 @@ package dchat.client.cli;
 
 import dchat.client.api.Outcome;
 import dchat.client.tui.model.PeopleRequest;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.PrintWriter;
 import java.security.SecureRandom;
 import java.util.Base64;

@@ -12,7 +12,7 @@ import dchat.client.api.TimeOrderedIds;
 import dchat.client.tui.files.LocalFile;
 import dchat.client.tui.files.NameFile;
 import dchat.client.tui.text.PipedText;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -3,7 +3,7 @@ package dchat.client.exports;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

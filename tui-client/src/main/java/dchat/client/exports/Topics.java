@@ -1,6 +1,6 @@
 package dchat.client.exports;
 
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 
 /** Makes topics of rooms. */
 final class Topics {

@@ -11,6 +11,7 @@ import dchat.client.api.StreamEvent;
 import dchat.client.tui.files.OutboxFolder;
 import dchat.client.tui.files.PrivateFile;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Enrolment;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
@@ -42,6 +43,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Runs the model's commands, each on its own thread, and posts their results. Has no access to the
@@ -104,20 +106,9 @@ final class Effects implements AutoCloseable {
           threads.execute(this::poll);
         }
       }
-      case Cmd.ReadDisplayNames r ->
-          threads.execute(
-              () ->
-                  client
-                      .library()
-                      .displayNames()
-                      .ifPresent(
-                          names ->
-                              post.accept(new Msg.DisplayNamesCame(Incoming.displayNames(names)))));
+      case Cmd.ReadDisplayNames r -> threads.execute(this::readDisplayNames);
       case Cmd.Search(String words) ->
-          threads.execute(
-              () ->
-                  post.accept(
-                      new Msg.Searched(words, Incoming.clean(client.library().search(words)))));
+          ask(() -> new Msg.Searched(words, client.library().search(words)));
       case Cmd.SignIn signIn -> threads.execute(() -> signIn(signIn));
       case Cmd.Ask(PeopleRequest request) -> untilEnded(() -> people.ask(request));
       case Cmd.Weigh(PeopleRequest preview, Loss loss, PeopleRequest change) ->
@@ -147,17 +138,9 @@ final class Effects implements AutoCloseable {
                       Msg.AccountChange.DELETED,
                       accounts().delete(d.session(), d.password().password())));
       case Cmd.FindNames(String prefix, Cmd.Why why) ->
-          threads.execute(
-              () ->
-                  post.accept(
-                      new Msg.NamesFound(
-                          prefix, why, client.library().names(prefix).map(Incoming::clean))));
+          ask(() -> new Msg.NamesFound(prefix, why, client.library().names(prefix)));
       case Cmd.GetPart(String talk, Part part) ->
-          threads.execute(
-              () ->
-                  post.accept(
-                      new Msg.PartCame(
-                          talk, part, Incoming.clean(client.library().read(talk, part)))));
+          ask(() -> new Msg.PartCame(talk, part, client.library().read(talk, part)));
       case Cmd.MarkRead(String talk, long index) -> threads.execute(() -> markRead(talk, index));
       case Cmd.ReportTyping(String user, String talk) ->
           threads.execute(() -> client.library().typing(user, talk));
@@ -177,6 +160,20 @@ final class Effects implements AutoCloseable {
       case Cmd.Suspend s -> {}
       case Cmd.Quit q -> {}
     }
+  }
+
+  /** Posts the answer to a question that blocks. */
+  private void ask(Supplier<Msg> question) {
+    threads.execute(() -> post.accept(question.get()));
+  }
+
+  private void readDisplayNames() {
+    client
+        .library()
+        .displayNames()
+        .map(DisplayNames::new)
+        .map(Msg.DisplayNamesCame::new)
+        .ifPresent(post);
   }
 
   private void untilEnded(Runnable work) {
@@ -282,11 +279,9 @@ final class Effects implements AutoCloseable {
     String id = send.command().id();
     Outcome outcome =
         client.send(
-            send.command(),
-            SEND_BUDGET,
-            progress -> post.accept(new Msg.Waiting(id, Incoming.clean(progress))));
+            send.command(), SEND_BUDGET, progress -> post.accept(new Msg.Waiting(id, progress)));
     sending.remove(id, Thread.currentThread());
-    post.accept(new Msg.Answered(id, Incoming.clean(outcome)));
+    post.accept(new Msg.Answered(id, outcome));
   }
 
   private Accounts accounts() {
@@ -320,9 +315,7 @@ final class Effects implements AutoCloseable {
       post.accept(new Msg.Exposed(wanted, node));
       return;
     }
-    post.accept(
-        new Msg.SignInEnded(
-            wanted.name(), wanted.password(), wanted.enrolment(), Incoming.clean(outcome)));
+    post.accept(new Msg.SignInEnded(wanted.name(), wanted.password(), wanted.enrolment(), outcome));
   }
 
   /** Runs on the caller's thread, so that sessions change in the same order as in the model. */
@@ -385,7 +378,7 @@ final class Effects implements AutoCloseable {
     if (event instanceof StreamEvent.Live || event instanceof StreamEvent.OtherChat) {
       client.chat().ifPresent(chat -> post.accept(new Msg.ServedBy(chat)));
     }
-    Msg message = new Msg.Streamed(Incoming.clean(event));
+    Msg message = new Msg.Streamed(event);
     if (event instanceof StreamEvent.SessionOver) {
       passwordChange.thenRun(() -> post.accept(message));
     } else {
@@ -398,7 +391,7 @@ final class Effects implements AutoCloseable {
         outcome instanceof Outcome.Rejected(String code, String node)
                 && code.equals(Accounts.UNENCRYPTED)
             ? new Msg.Exposed(wanted, node)
-            : new Msg.AccountChanged(change, Incoming.clean(outcome)));
+            : new Msg.AccountChanged(change, outcome));
   }
 
   /** Stores what is unfinished, and moves the last read marker if that doesn't take long. */
@@ -458,11 +451,8 @@ final class Effects implements AutoCloseable {
 
   private void poll() {
     try {
-      post.accept(new Msg.Polled(Incoming.clean(client.survey(POLL_PATIENCE))));
-      client
-          .library()
-          .people()
-          .ifPresent(people -> post.accept(new Msg.PeopleCame(Incoming.clean(people))));
+      post.accept(new Msg.Polled(client.survey(POLL_PATIENCE)));
+      client.library().people().map(Msg.PeopleCame::new).ifPresent(post);
     } finally {
       polling.set(false);
     }

@@ -13,7 +13,7 @@ import dchat.client.tui.files.PrivateFile;
 import dchat.client.tui.files.TypedPaths;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Msg;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;

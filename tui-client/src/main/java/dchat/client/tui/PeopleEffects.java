@@ -8,7 +8,7 @@ import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Restriction;
 import dchat.client.tui.text.Loss;
 import dchat.client.tui.text.PeopleText;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;

@@ -2,8 +2,11 @@ package dchat.client.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.fake.Examples;
+import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -12,6 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The client understands what nodes send. */
 class ExamplesTest {
+  private static final String CODES = "\u001b\u009b\u202e";
 
   @ParameterizedTest
   @CsvSource({
@@ -54,6 +58,45 @@ class ExamplesTest {
     MessageDetails second = lines.get("second").details();
     assertThat(second.answered()).hasValue(new MessageDetails.Quote("m1", "ann", "first"));
     assertThat(second.files()).extracting(SharedFile::name).containsExactly("log.txt");
+  }
+
+  @Test
+  void no_string_of_a_node_brings_a_control_character_along() {
+    JsonNode snapshot = spoiled(Examples.event("snapshot"));
+    List<ChatEvent> lines = Json.snapshot(snapshot).lines();
+    List<SharedFile> files =
+        lines.stream().flatMap(line -> line.details().files().stream()).toList();
+    assertThat(files)
+        .as("scripts get the name itself")
+        .singleElement()
+        .returns("log.txt" + CODES, SharedFile::name);
+    List<Object> read =
+        List.of(
+            Json.snapshot(snapshot).toString().replace("log.txt" + CODES, files.getFirst().label()),
+            Json.event(spoiled(Examples.event("message_change")), "bob").orElseThrow(),
+            Json.event(spoiled(Examples.event("reaction_add")), "bob").orElseThrow(),
+            Json.heartbeat(spoiled(Examples.event("cluster"))),
+            Json.status(spoiled(Examples.answer("cluster"))),
+            new Problem(400, spoiled(Json.object().put("detail", "no"))).detail(""),
+            Failures.describe(new IOException("Invalid status line: " + CODES)));
+    assertThat(read)
+        .allSatisfy(one -> assertThat(one).asString().doesNotContainPattern("[\\p{Cc}\\p{Cf}]"));
+  }
+
+  /** Adds control characters to each string, and to the names of reactions and changed flags. */
+  private static JsonNode spoiled(JsonNode example) {
+    String json =
+        example
+            .toString()
+            .replaceAll("(?<=[:,\\[]\"[^\"]{1,80})\"(?=[,}\\]])", "@CODES@\"")
+            .replaceAll("\"(👍|pinned)\":", "\"$1@CODES@\":");
+    return Json.tree(json.replace("@CODES@", "\\u001b\\u009b\\u202e")).orElseThrow();
+  }
+
+  @Test
+  void a_message_of_invisible_characters_does_not_look_deleted() {
+    ChatEvent event = Json.event(Examples.event("chat").put("text", CODES), "").orElseThrow();
+    assertThat(event.isTakenBack()).isFalse();
   }
 
   @Test

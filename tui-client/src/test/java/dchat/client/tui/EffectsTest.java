@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Command;
+import dchat.client.api.Survey;
 import dchat.client.fake.Examples;
 import dchat.client.fake.FakeCluster;
 import dchat.client.tui.files.NameFile;
@@ -92,6 +93,20 @@ class EffectsTest {
       model = enter(effects, model, "two");
       assertThat(notices(model)).hasSize(1);
       assertThat(folder.resolve("outbox").resolve("ann.1.json")).exists();
+    }
+  }
+
+  @Test
+  void the_page_about_the_cluster_learns_why_a_node_refuses() {
+    cluster.node(0).requireToken("secret");
+    try (Effects effects = new Effects(session(), posted::add)) {
+      effects.run(new Cmd.Poll());
+      eventually(
+          Duration.ofSeconds(5),
+          () ->
+              assertThat(posted)
+                  .anyMatch(
+                      m -> m instanceof Msg.Polled(Survey survey) && !survey.refusals().isEmpty()));
     }
   }
 

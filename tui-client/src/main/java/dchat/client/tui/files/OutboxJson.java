@@ -10,7 +10,7 @@ import dchat.client.api.Names;
 import dchat.client.api.SharedFile;
 import dchat.client.api.Talk;
 import dchat.client.tui.model.Pending;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.DisplayName;
 import dchat.client.api.Talk;
 import java.text.Normalizer;
 import java.util.Arrays;
@@ -10,15 +11,8 @@ import java.util.Map;
  * What people are called, by the names of their accounts. Everything else in the model contains
  * only the names of accounts, so an old message shows the present name.
  */
-public record DisplayNames(Map<String, Shown> byAccount) {
+public record DisplayNames(Map<String, DisplayName> byAccount) {
   static final DisplayNames NONE = new DisplayNames(Map.of());
-
-  /**
-   * A display name.
-   *
-   * @param mistakable whether others have the same name or a similar one
-   */
-  public record Shown(String name, boolean mistakable) {}
 
   public DisplayNames {
     byAccount = Map.copyOf(byAccount);
@@ -26,13 +20,13 @@ public record DisplayNames(Map<String, Shown> byAccount) {
 
   /** Returns the name that readers see. It contains the account if others have a similar name. */
   public String of(String account) {
-    Shown shown = byAccount.get(account);
+    DisplayName shown = byAccount.get(account);
     return shown == null ? account : shown.name() + (shown.mistakable() ? " @" + account : "");
   }
 
   /** Returns the name for a narrow column, where the end of a name may be missing. */
   public String brief(String account) {
-    Shown shown = byAccount.get(account);
+    DisplayName shown = byAccount.get(account);
     return shown == null || shown.mistakable() ? account : shown.name();
   }
 
@@ -45,7 +39,7 @@ public record DisplayNames(Map<String, Shown> byAccount) {
 
   /** Returns whether a word of somebody's display name begins like this, ignoring accents. */
   boolean isCalled(String account, String beginning) {
-    Shown shown = byAccount.get(account);
+    DisplayName shown = byAccount.get(account);
     String wanted = plain(beginning);
     return shown != null
         && !wanted.isEmpty()

@@ -1,7 +1,7 @@
 package dchat.client.tui.model;
 
-import dchat.client.tui.text.Grapheme;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Grapheme;
+import dchat.client.unicode.Sanitizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

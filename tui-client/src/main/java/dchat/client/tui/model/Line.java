@@ -2,7 +2,7 @@ package dchat.client.tui.model;
 
 import dchat.client.api.ChatEvent;
 import dchat.client.api.MessageDetails;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.time.Instant;
 
 /**

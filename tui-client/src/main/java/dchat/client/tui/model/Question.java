@@ -1,9 +1,9 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.Command;
-import dchat.client.tui.text.Grapheme;
-import dchat.client.tui.text.Sanitizer;
 import dchat.client.tui.text.TextSplitter;
+import dchat.client.unicode.Grapheme;
+import dchat.client.unicode.Sanitizer;
 import java.util.Locale;
 
 /**

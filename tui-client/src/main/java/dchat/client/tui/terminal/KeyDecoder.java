@@ -2,7 +2,7 @@ package dchat.client.tui.terminal;
 
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Msg;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package dchat.client.tui.text;
 
+import dchat.client.unicode.Grapheme;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dchat.client.tui.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.unicode.Sanitizer;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

@@ -5,6 +5,8 @@ import dchat.client.api.ClusterStatus;
 import dchat.client.api.SharedFile;
 import dchat.client.api.Survey;
 import dchat.client.api.Talk;
+import dchat.client.unicode.Grapheme;
+import dchat.client.unicode.Sanitizer;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;

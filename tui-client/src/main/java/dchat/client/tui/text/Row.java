@@ -2,6 +2,8 @@ package dchat.client.tui.text;
 
 import static java.util.stream.Collectors.joining;
 
+import dchat.client.unicode.Grapheme;
+import dchat.client.unicode.Sanitizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,6 +2,8 @@ package dchat.client.tui.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.SharedFile;
+import dchat.client.unicode.Grapheme;
+import dchat.client.unicode.Sanitizer;
 import java.util.ArrayList;
 import java.util.List;
 

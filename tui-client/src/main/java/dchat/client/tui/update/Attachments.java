@@ -114,7 +114,7 @@ final class Attachments {
 
   private static List<SharedFile> named(List<SharedFile> files, String name) {
     return files.stream()
-        .filter(file -> name.isEmpty() || file.name().equalsIgnoreCase(name))
+        .filter(file -> name.isEmpty() || file.shownName().equalsIgnoreCase(name))
         .toList();
   }
 

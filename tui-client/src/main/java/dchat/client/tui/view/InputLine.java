@@ -9,9 +9,9 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Secret;
 import dchat.client.tui.text.Canvas;
-import dchat.client.tui.text.Grapheme;
-import dchat.client.tui.text.Sanitizer;
 import dchat.client.tui.text.Tone;
+import dchat.client.unicode.Grapheme;
+import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -9,9 +9,9 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Presence;
 import dchat.client.tui.text.Canvas;
 import dchat.client.tui.text.Frame;
-import dchat.client.tui.text.Grapheme;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
+import dchat.client.unicode.Grapheme;
 import java.time.ZoneId;
 import java.util.List;
 

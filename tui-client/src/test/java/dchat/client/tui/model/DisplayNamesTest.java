@@ -2,7 +2,7 @@ package dchat.client.tui.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.tui.model.DisplayNames.Shown;
+import dchat.client.api.DisplayName;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -11,8 +11,8 @@ class DisplayNamesTest {
   private static final DisplayNames NAMES =
       new DisplayNames(
           Map.of(
-              "carl.mueller", new Shown("Carl Müller", false),
-              "anna2", new Shown("Anna Schmidt", true)));
+              "carl.mueller", new DisplayName("Carl Müller", false),
+              "anna2", new DisplayName("Anna Schmidt", true)));
 
   @Test
   void a_name_that_others_share_comes_with_the_account() {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.fake.Examples;
+import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;

@@ -24,7 +24,7 @@ import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Outbox;
 import dchat.client.tui.model.Pending;
 import dchat.client.tui.text.Frame;
-import dchat.client.tui.text.Sanitizer;
+import dchat.client.unicode.Sanitizer;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

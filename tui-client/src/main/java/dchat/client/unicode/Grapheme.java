@@ -1,4 +1,4 @@
-package dchat.client.tui.text;
+package dchat.client.unicode;
 
 import java.text.BreakIterator;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dchat.client.tui.text;
+package dchat.client.unicode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

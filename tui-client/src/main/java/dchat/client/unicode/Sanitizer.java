@@ -1,4 +1,4 @@
-package dchat.client.tui.text;
+package dchat.client.unicode;
 
 import java.text.Normalizer;
 import java.util.EnumSet;
@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 /**
  * Makes text safe to show on a terminal: afterwards it can't move the cursor, hide text or change
  * its direction, and every cluster is one or two columns wide. All text from the cluster is
- * sanitized before it enters the model. Typed and pasted text is sent unchanged and sanitized only
- * for the screen.
+ * sanitized when its JSON is read. Typed and pasted text is sent unchanged and sanitized only for
+ * the screen.
  */
 public final class Sanitizer {
   /** The limit for a line's length. No server accepts longer ones. */
@@ -84,7 +84,7 @@ public final class Sanitizer {
   }
 
   /** Replaces tabs by the spaces that a terminal shows for them. */
-  static String withoutTabs(String text) {
+  public static String withoutTabs(String text) {
     if (text.indexOf('\t') < 0) {
       return text;
     }
