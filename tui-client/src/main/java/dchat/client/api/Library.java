@@ -65,7 +65,7 @@ public final class Library {
       case Part.After(long index) -> page(askForMessages(path + "&after=" + index), true);
       case Part.Around(long index) -> around(talk, index);
       case Part.Flagged(String flag) ->
-          page(Pages.messages(path + "&" + flag + "=true", this::askForMessages), false);
+          page(Paging.messages(path + "&" + flag + "=true", this::askForMessages), false);
     };
   }
 

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Download;
 import dchat.client.api.Outcome;
-import dchat.client.api.Pages;
+import dchat.client.api.Paging;
 import dchat.client.api.SharedFile;
 import dchat.client.tui.files.DownloadFolder;
 import dchat.client.tui.model.PeopleRequest;
@@ -43,7 +43,7 @@ final class ApiOptions {
 
   /** Does the same for a list that comes in pages. */
   int list(PeopleRequest request) {
-    return print(Pages.all(request.path(), this::get), answer -> lines(answer, request));
+    return print(Paging.all(request.path(), this::get), answer -> lines(answer, request));
   }
 
   /** Returns the answer to a request as people read it. */

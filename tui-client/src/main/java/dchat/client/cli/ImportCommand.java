@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
-import dchat.client.api.Pages;
+import dchat.client.api.Paging;
 import dchat.client.api.Session;
 import dchat.client.exports.Attachment;
 import dchat.client.exports.Export;
@@ -225,7 +225,7 @@ final class ImportCommand implements Callable<Integer> {
 
   private List<String> accounts() {
     JsonNode all =
-        done(Pages.all("/v1/accounts?limit=1000", path -> send("GET", path, Optional.empty())));
+        done(Paging.all("/v1/accounts?limit=1000", path -> send("GET", path, Optional.empty())));
     for (JsonNode account : all.path("accounts")) {
       if (account.has("displayName")) {
         named.add(account.path("name").asText());

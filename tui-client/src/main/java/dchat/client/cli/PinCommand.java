@@ -1,7 +1,7 @@
 package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.Pages;
+import dchat.client.api.Paging;
 import dchat.client.api.Talk;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.unicode.Sanitizer;
@@ -61,7 +61,7 @@ final class PinCommand implements Callable<Integer> {
       return api.run(change);
     }
     String pins = Talk.path(talk) + "/messages?pinned=true";
-    return api.print(Pages.messages(pins, api::get), PinCommand::lines);
+    return api.print(Paging.messages(pins, api::get), PinCommand::lines);
   }
 
   private PeopleRequest pinning(String talk, String who) {

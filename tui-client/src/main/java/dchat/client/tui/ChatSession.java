@@ -6,7 +6,6 @@ import dchat.client.tui.files.NameFile;
 import dchat.client.tui.files.OutboxFolder;
 import dchat.client.tui.files.SessionFolder;
 import dchat.client.tui.files.SettingsFile;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import java.time.Instant;
@@ -44,7 +43,7 @@ public record ChatSession(
       model = model.link(model.link().starting());
     }
     for (String problem : found.problems()) {
-      model = model.note(Line.Kind.WARNING, problem);
+      model = model.warning(problem);
     }
     return model;
   }

@@ -273,11 +273,11 @@ public final class PlainChat {
     apply(msg, effects);
     if (msg instanceof Msg.Polled && model.ui().mode() instanceof Mode.ClusterView) {
       ClusterPage.rows(model).forEach(this::printRow);
-      model = model.ui(model.ui().mode(new Mode.Typing()));
+      model = model.mode(new Mode.Typing());
     }
     if (model.ui().mode() instanceof Mode.Search search && search.outcome().isPresent()) {
       SearchPage.rows(view.timeline(), search, PLAIN_COLUMNS).forEach(this::printRow);
-      model = model.ui(model.ui().mode(new Mode.Typing()));
+      model = model.mode(new Mode.Typing());
     }
     over |= isPipe() && inCommand && model.outbox().rejected() > rejected;
     // Stop, because the room was deleted, and the following lines weren't meant for another one.
@@ -294,7 +294,7 @@ public final class PlainChat {
         // Stop here, because the next line in the pipe may be the password, which must not be
         // posted.
         failed = isPipe();
-        model = model.ui(model.ui().mode(new Mode.Typing()));
+        model = model.mode(new Mode.Typing());
         out.println("-- no terminal to ask for a password; sign in with 'dchat login' first");
         return;
       }

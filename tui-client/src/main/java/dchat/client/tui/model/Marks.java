@@ -102,9 +102,7 @@ public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since
 
   private static Model look(Model model) {
     String current = model.chat().current();
-    return isWatching(model, current)
-        ? model.chat(model.chat().change(current, Conversation::entered))
-        : model;
+    return isWatching(model, current) ? model.change(current, Conversation::entered) : model;
   }
 
   public static Model onMarked(Model model, Msg.Marked marked) {
@@ -116,7 +114,7 @@ public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since
                 marked.done() ? model.marks().notBefore : model.now().plus(PAUSE_AFTER_FAILURE),
                 marked.done() ? model.marks().since : Optional.of(Instant.EPOCH)));
     return marked.done()
-        ? free.chat(free.chat().change(marked.talk(), room -> room.marked(marked.index(), me)))
+        ? free.change(marked.talk(), room -> room.marked(marked.index(), me))
         : free;
   }
 }

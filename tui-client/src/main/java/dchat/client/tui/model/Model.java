@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -72,11 +73,8 @@ public record Model(
     return me.isPresent()
         ? model
         : model
+            .note("Welcome to DChat. Which name should others see? Type it and press Enter.")
             .note(
-                Line.Kind.NOTE,
-                "Welcome to DChat. Which name should others see? Type it and press Enter.")
-            .note(
-                Line.Kind.NOTE,
                 "If you have an account, type its name; its password comes next. /users al lists"
                     + " the names that begin with al.");
   }
@@ -112,6 +110,15 @@ public record Model(
 
   public Model ui(Ui next) {
     return new Model(me, identity, chat, outbox, link, marks, next, extras, loss, desks, now);
+  }
+
+  public Model mode(Mode next) {
+    return ui(ui.mode(next));
+  }
+
+  /** Changes a conversation, if it exists. */
+  public Model change(String talk, UnaryOperator<Conversation> change) {
+    return chat(chat.change(talk, change));
   }
 
   public Model loss(Optional<String> next) {
@@ -238,13 +245,24 @@ public record Model(
 
   /** Says why an input had no effect. Repeated attempts leave only one line. */
   public Model hint(String text) {
-    return chat(
-        chat.change(
-            chat.current(),
-            room -> room.loaded(room.loaded().withoutHints()).with(Line.hint(now, text), true)));
+    return change(
+        chat.current(),
+        room -> room.loaded(room.loaded().withoutHints()).with(Line.hint(now, text), true));
   }
 
   /** Adds a notice of this program to the current room. */
+  public Model note(String text) {
+    return note(Line.Kind.NOTE, text);
+  }
+
+  public Model warning(String text) {
+    return note(Line.Kind.WARNING, text);
+  }
+
+  public Model error(String text) {
+    return note(Line.Kind.ERROR, text);
+  }
+
   public Model note(Line.Kind kind, String text) {
     return chat(chat.withNote(chat.current(), Line.note(kind, now, text)));
   }

@@ -22,7 +22,7 @@ final class Attachments {
   /** {@code /upload}: sends files. */
   static Step upload(Model model, String id, String typed) {
     return typed.isEmpty()
-        ? Step.of(error(model, "add a file: /upload ~/log.txt"))
+        ? Step.of(model.error("add a file: /upload ~/log.txt"))
         : begin(model, id, typed, new Cmd.Upload(id, typed));
   }
 
@@ -53,7 +53,7 @@ final class Attachments {
             ? DirectMessages.obstacle(model, talk)
             : Optional.of("sign in to send files: /login");
     return obstacle
-        .map(why -> Step.of(error(model, why)))
+        .map(why -> Step.of(model.error(why)))
         .orElseGet(
             () ->
                 Step.of(
@@ -90,13 +90,13 @@ final class Attachments {
             without,
             new Command.Say(
                 uploaded.id(), user, upload.get().talk(), "", Optional.empty(), uploaded.files()))
-        : Step.of(error(without, upload.get().names() + " wasn't sent, because " + user + " left"));
+        : Step.of(without.error(upload.get().names() + " wasn't sent, because " + user + " left"));
   }
 
   /** Says why files weren't sent, unless the reader has dropped them. */
   static Model onFailed(Model model, String id, String reason) {
     boolean waits = model.outbox().upload(id).isPresent();
-    return waits ? error(model.outbox(model.outbox().withoutUpload(id)), reason) : model;
+    return waits ? model.outbox(model.outbox().withoutUpload(id)).error(reason) : model;
   }
 
   /** {@code /save}: saves the latest file with this name, or the latest ones. */
@@ -108,8 +108,7 @@ final class Attachments {
         .map(files -> save(model, files, false))
         .orElseGet(
             () ->
-                Step.of(
-                    error(model, name.isEmpty() ? "there is no file here" : "no file " + name)));
+                Step.of(model.error(name.isEmpty() ? "there is no file here" : "no file " + name)));
   }
 
   private static List<SharedFile> named(List<SharedFile> files, String name) {
@@ -122,15 +121,11 @@ final class Attachments {
   static Step save(Model model, Line line, boolean open) {
     List<SharedFile> files = line.details().files();
     return files.isEmpty()
-        ? Step.of(error(model, "this message has no file"))
+        ? Step.of(model.error("this message has no file"))
         : save(model, files, open);
   }
 
   private static Step save(Model model, List<SharedFile> files, boolean open) {
     return Step.of(model, new Cmd.Save(files, open, model.ui().settings().downloadFolder()));
-  }
-
-  private static Model error(Model model, String text) {
-    return model.note(Line.Kind.ERROR, text);
   }
 }

@@ -42,11 +42,11 @@ final class DirectMessages {
     String person = known(model, bare(argument));
     String talk = Talk.with(person);
     if (!Names.isValid(person)) {
-      return error(model, "add a name: /dm NAME; /who and /users find names");
+      return model.error("add a name: /dm NAME; /who and /users find names");
     }
     Optional<String> obstacle = obstacle(model, talk);
     if (obstacle.isPresent()) {
-      return error(model, obstacle.get());
+      return model.error(obstacle.get());
     }
     return Rooms.enter(model.chat(model.chat().withRoom(talk)), talk);
   }
@@ -56,7 +56,7 @@ final class DirectMessages {
     String person = known(model, bare(argument));
     return Names.isValid(person)
         ? Preferences.mute(model, Talk.with(person), true)
-        : error(model, "add a name: /ignore NAME silences direct messages");
+        : model.error("add a name: /ignore NAME silences direct messages");
   }
 
   /** {@code /msg NAME text}. */
@@ -65,10 +65,10 @@ final class DirectMessages {
     String person = known(model, bare(parts[0]));
     String talk = Talk.with(person);
     if (parts.length < 2 || !Names.isValid(person)) {
-      return Step.of(error(model, "add a name and a message: /msg NAME text"));
+      return Step.of(model.error("add a name and a message: /msg NAME text"));
     }
     return obstacle(model, talk)
-        .map(why -> Step.of(error(model, why)))
+        .map(why -> Step.of(model.error(why)))
         .orElseGet(() -> Outgoing.say(model, newId.get(), talk, parts[1]));
   }
 
@@ -80,7 +80,7 @@ final class DirectMessages {
     }
     return prefix.isEmpty() && model.identity() instanceof Identity.Member
         ? Step.of(model, new Cmd.Ask(PeopleRequest.accounts("", "", ACCOUNTS_LISTED)))
-        : Step.of(error(model, "add at least two characters: /users al"));
+        : Step.of(model.error("add at least two characters: /users al"));
   }
 
   /** {@code /unread}. */
@@ -96,14 +96,14 @@ final class DirectMessages {
   /** {@code /del}: asks whether to delete the reader's last message here. */
   Step askToTakeBack(Model model) {
     if (!(model.identity() instanceof Identity.Member)) {
-      return Step.of(error(model, "sign in to delete messages"));
+      return Step.of(model.error("sign in to delete messages"));
     }
     return model
         .chat()
         .currentRoom()
         .lastSaidBy(model.me().orElse(""))
         .map(line -> Step.of(askToTakeBack(model, line, newId.get())))
-        .orElseGet(() -> Step.of(error(model, "you have no message here")));
+        .orElseGet(() -> Step.of(model.error("you have no message here")));
   }
 
   /** Asks whether to delete this message of the current conversation. */
@@ -124,9 +124,5 @@ final class DirectMessages {
 
   private static String bare(String person) {
     return person.startsWith("@") ? person.substring(1) : person;
-  }
-
-  private static Model error(Model model, String text) {
-    return model.note(Line.Kind.ERROR, text);
   }
 }

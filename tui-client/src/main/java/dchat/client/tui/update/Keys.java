@@ -132,7 +132,7 @@ public final class Keys {
     Editor longer = model.ui().editor().insert(stripped);
     return Step.of(
         longer == model.ui().editor()
-            ? model.note(Line.Kind.ERROR, "the pasted text is too long")
+            ? model.error("the pasted text is too long")
             : edit(model, longer));
   }
 
@@ -206,7 +206,7 @@ public final class Keys {
         .flatMap(line -> Links.in(line.text()).reversed().stream())
         .findFirst()
         .map(link -> Step.of(model, new Cmd.Open(link.url())))
-        .orElseGet(() -> Step.of(model.note(Line.Kind.NOTE, "there is no link here")));
+        .orElseGet(() -> Step.of(model.note("there is no link here")));
   }
 
   private Step alt(Model model, Key key) {
@@ -309,7 +309,7 @@ public final class Keys {
     if (wantsToLeave(model)) {
       return Step.of(model, new Cmd.Quit());
     }
-    return Step.of(model.note(Line.Kind.NOTE, leaving(model) + "^C again leaves").ui(asked(model)));
+    return Step.of(model.note(leaving(model) + "^C again leaves").ui(asked(model)));
   }
 
   /** Leaves at once, unless something would be lost. */
@@ -318,8 +318,7 @@ public final class Keys {
     if (losesNothing || wantsToLeave(model)) {
       return Step.of(model, new Cmd.Quit());
     }
-    return Step.of(
-        model.note(Line.Kind.WARNING, leaving(model) + "repeat to leave anyway").ui(asked(model)));
+    return Step.of(model.warning(leaving(model) + "repeat to leave anyway").ui(asked(model)));
   }
 
   private static Ui asked(Model model) {
@@ -366,7 +365,7 @@ public final class Keys {
   }
 
   private static Model browse(Model model, String room) {
-    return model.ui(model.ui().mode(new Mode.Browsing(room)));
+    return model.mode(new Mode.Browsing(room));
   }
 
   private static Model askForRoom(Model model) {
@@ -415,6 +414,6 @@ public final class Keys {
   }
 
   static Model wantOlder(Model model) {
-    return model.chat(model.chat().change(model.chat().current(), Conversation::wantingOlder));
+    return model.change(model.chat().current(), Conversation::wantingOlder);
   }
 }

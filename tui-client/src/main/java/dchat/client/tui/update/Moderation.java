@@ -4,7 +4,6 @@ import dchat.client.api.Names;
 import dchat.client.api.Talk;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Restriction;
@@ -252,6 +251,6 @@ final class Moderation {
   }
 
   private static Step error(Model model, String text) {
-    return Step.of(model.note(Line.Kind.ERROR, text));
+    return Step.of(model.error(text));
   }
 }

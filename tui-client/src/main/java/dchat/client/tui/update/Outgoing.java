@@ -73,13 +73,13 @@ public final class Outgoing {
             .outbox(model.outbox().recalled(recalled.lines()).onDisk(recalled.onDisk()))
             .drafts(drafts);
     for (String problem : recalled.problems()) {
-      with = with.note(Line.Kind.ERROR, problem);
+      with = with.error(problem);
     }
     int lines = recalled.lines().size();
     if (lines > 0) {
       String which =
           lines == 1 ? "1 line from last time isn't" : lines + " lines from last time aren't";
-      with = with.note(Line.Kind.NOTE, which + " committed yet");
+      with = with.note(which + " committed yet");
     }
     return pump(with);
   }
@@ -87,8 +87,8 @@ public final class Outgoing {
   static Model onKeeping(Model model, Optional<String> reason) {
     Model with = model.outbox(model.outbox().onDisk(reason.isEmpty()));
     return reason
-        .map(words -> with.note(Line.Kind.ERROR, words))
-        .orElseGet(() -> with.note(Line.Kind.NOTE, "messages are saved again"));
+        .map(words -> with.error(words))
+        .orElseGet(() -> with.note("messages are saved again"));
   }
 
   /** Returns the notice for readers who leave while messages are waiting. */
@@ -152,8 +152,7 @@ public final class Outgoing {
     String talk = say.talk();
     if (replayed && !isShown(model, talk, index)) {
       // Its time is unknown, because it was committed before the part of the log that was read.
-      return model.note(
-          Line.Kind.NOTE, "committed before, as entry " + index + ": " + start(say.shown()));
+      return model.note("committed before, as entry " + index + ": " + start(say.shown()));
     }
     Line line =
         new Line(
@@ -167,7 +166,7 @@ public final class Outgoing {
                 say.replyTo().flatMap(id -> quote(model, talk, id)), say.files()));
     Model shown = model.chat(model.chat().withOwn(talk, line));
     return Talk.isDirect(talk) && !talk.equals(model.chat().current())
-        ? shown.note(Line.Kind.NOTE, "to " + talk + ": " + start(say.shown()))
+        ? shown.note("to " + talk + ": " + start(say.shown()))
         : shown;
   }
 
@@ -196,9 +195,7 @@ public final class Outgoing {
     Command command = pending.command();
     if (command instanceof Command.AddRoom add && code.equals(ROOM_EXISTS)) {
       Model without = model.outbox(model.outbox().without(command.id()));
-      return Step.of(
-          Rooms.enter(without, add.talk())
-              .note(Line.Kind.NOTE, "#" + add.talk() + " already exists"));
+      return Step.of(Rooms.enter(without, add.talk()).note("#" + add.talk() + " already exists"));
     }
     boolean deletes = command instanceof Command.Change c && c.method().equals("DELETE");
     if (code.equals(UNKNOWN_MESSAGE) && pending.mayBeCommitted() && deletes) {

@@ -76,6 +76,6 @@ final class Pages {
   }
 
   private static Model showing(Model model, Mode mode) {
-    return model.ui(model.ui().mode(mode));
+    return model.mode(mode);
   }
 }

@@ -40,14 +40,14 @@ final class Picker {
   Model open(Model model) {
     List<Line> messages = messages(model);
     return messages.isEmpty()
-        ? error(model, "there is no message here")
+        ? model.error("there is no message here")
         : show(model, messages.getLast().index());
   }
 
   /** Opens a conversation at one message, which may have to be loaded. */
   Model open(Model model, String talk, long index) {
     if (!Talk.isDirect(talk) && !model.chat().has(talk)) {
-      return error(model, "there is no room #" + talk + " any more");
+      return model.error("there is no room #" + talk + " any more");
     }
     Model there = Rooms.enter(model.chat(model.chat().withRoom(talk)), talk);
     // Somebody has looked for words in it.
@@ -67,8 +67,8 @@ final class Picker {
       return model;
     }
     return room.loaded().covers(index)
-        ? error(Prompts.back(model), "this message doesn't exist any more")
-        : model.chat(model.chat().change(room.name(), r -> r.at(index)));
+        ? Prompts.back(model).error("this message doesn't exist any more")
+        : model.change(room.name(), r -> r.at(index));
   }
 
   /** Adds a part of a conversation, and keeps the text in place. */
@@ -76,31 +76,29 @@ final class Picker {
     if (came.part() instanceof Part.Flagged) {
       return showPins(model, came);
     }
-    Model next =
-        model.chat(
-            model.chat().change(came.talk(), talk -> talk.answered(came.part(), came.outcome())));
+    Model next = model.change(came.talk(), talk -> talk.answered(came.part(), came.outcome()));
     if (!came.talk().equals(model.chat().current())) {
       return next;
     }
     if (came.outcome() instanceof PartOutcome.Failed(boolean definite, String reason)) {
       if (came.part() instanceof Part.Around) {
-        return error(Prompts.back(next), reason);
+        return Prompts.back(next).error(reason);
       }
       // The stream reports deleted rooms.
-      return definite && Talk.isDirect(came.talk()) ? error(next, reason) : next;
+      return definite && Talk.isDirect(came.talk()) ? next.error(reason) : next;
     }
     return seek(came.part() instanceof Part.After ? inPlace(model, next) : next);
   }
 
   private static Model showPins(Model model, Msg.PartCame came) {
     return switch (came.outcome()) {
-      case PartOutcome.Failed(boolean definite, String reason) -> error(model, reason);
+      case PartOutcome.Failed(boolean definite, String reason) -> model.error(reason);
       case PartOutcome.Page page when page.lines().isEmpty() ->
-          model.note(Line.Kind.NOTE, "no message is pinned here; ^X chooses one, and p pins it");
+          model.note("no message is pinned here; ^X chooses one, and p pins it");
       case PartOutcome.Page page -> {
         SearchOutcome pins = new SearchOutcome.Found(page.lines().reversed());
         String title = "pinned in " + Talk.label(came.talk());
-        yield model.ui(model.ui().mode(new Mode.Search(title, Optional.of(pins), 0)));
+        yield model.mode(new Mode.Search(title, Optional.of(pins), 0));
       }
     };
   }
@@ -184,7 +182,7 @@ final class Picker {
 
   /** Chooses a loaded message and scrolls if it isn't on the screen. */
   private Model show(Model model, long index) {
-    Model picking = model.ui(model.ui().mode(new Mode.Picking(index)));
+    Model picking = model.mode(new Mode.Picking(index));
     Ui ui = picking.ui();
     int height = Layout.of(ui).height();
     int below = timeline.rowsBelow(picking, index, Layout.of(ui).timelineWidth() - 1);
@@ -200,7 +198,7 @@ final class Picker {
   private static Model write(Model model, Mode.Act act, Line line) {
     Optional<String> obstacle = obstacle(model, act, line);
     if (obstacle.isPresent()) {
-      return error(Prompts.back(model), obstacle.get());
+      return Prompts.back(model).error(obstacle.get());
     }
     Editor draft = model.ui().draft().editor();
     Editor input =
@@ -241,11 +239,11 @@ final class Picker {
   private Model delete(Model model, Line line) {
     Model typing = Prompts.back(model);
     if (!(model.identity() instanceof Identity.Member)) {
-      return error(typing, "sign in to delete messages: /login");
+      return typing.error("sign in to delete messages: /login");
     }
     return isOwn(model, line)
         ? DirectMessages.askToTakeBack(typing, line, newId.get())
-        : error(typing, "you can only delete your own messages");
+        : typing.error("you can only delete your own messages");
   }
 
   /** Sends what was written about an earlier message. */
@@ -268,7 +266,7 @@ final class Picker {
   private Step react(Model model, Line line, String emoji) {
     Optional<String> obstacle = obstacle(model, Mode.Act.REACTION, line);
     if (obstacle.isPresent()) {
-      return Step.of(error(model, obstacle.get()));
+      return Step.of(model.error(obstacle.get()));
     }
     String me = model.me().orElse("");
     return Outgoing.add(
@@ -285,7 +283,7 @@ final class Picker {
   /** Pins a message for everybody who reads it, or unpins it. */
   private Step pin(Model model, Line line) {
     if (!(model.identity() instanceof Identity.Member)) {
-      return Step.of(error(model, "sign in to pin messages: /login"));
+      return Step.of(model.error("sign in to pin messages: /login"));
     }
     boolean pinned = line.details().is("pinned");
     String talk = model.chat().current();
@@ -300,9 +298,5 @@ final class Picker {
             Map.of(),
             pinned ? "unpin" : "pin",
             true));
-  }
-
-  private static Model error(Model model, String text) {
-    return model.note(Line.Kind.ERROR, text);
   }
 }

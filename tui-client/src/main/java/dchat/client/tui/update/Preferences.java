@@ -2,7 +2,6 @@ package dchat.client.tui.update;
 
 import dchat.client.api.Talk;
 import dchat.client.tui.model.Cmd;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Settings;
 import dchat.client.tui.model.Step;
@@ -50,9 +49,7 @@ final class Preferences {
               .then(m -> theme(m, ""))
               .then(m -> notifyCommand(m, ""))
               .then(m -> downloadFolder(m, ""));
-      default ->
-          Step.of(
-              model.note(Line.Kind.ERROR, "there is no setting " + parts[0] + "; /set lists all"));
+      default -> Step.of(model.error("there is no setting " + parts[0] + "; /set lists all"));
     };
   }
 
@@ -62,7 +59,6 @@ final class Preferences {
     return model
         .ui(model.ui().settings(settings.muted(Settings.with(settings.muted(), name, muted))))
         .note(
-            Line.Kind.NOTE,
             Talk.label(name)
                 + (muted
                     ? " is muted; /unmute "
@@ -95,14 +91,12 @@ final class Preferences {
     Settings settings = model.ui().settings();
     if (folder.isEmpty()) {
       return Step.of(
-          model.note(
-              Line.Kind.NOTE,
-              "download-folder is " + settings.downloadFolder().orElse("the usual one")));
+          model.note("download-folder is " + settings.downloadFolder().orElse("the usual one")));
     }
     return Step.of(
         model
             .ui(model.ui().settings(settings.downloadFolder(Optional.of(folder))))
-            .note(Line.Kind.NOTE, "download-folder is " + folder),
+            .note("download-folder is " + folder),
         new Cmd.KeepSetting("download-folder", folder));
   }
 
@@ -112,7 +106,6 @@ final class Preferences {
       String now = settings.notifyCommand().orElse("off");
       return Step.of(
           model.note(
-              Line.Kind.NOTE,
               "notify-command is "
                   + now
                   + "; it can be off or a shell command, which gets $DCHAT_TITLE and $DCHAT_TEXT"));
@@ -121,20 +114,18 @@ final class Preferences {
     return Step.of(
         model
             .ui(model.ui().settings(settings.notifyCommand(next)))
-            .note(Line.Kind.NOTE, "notify-command is " + command),
+            .note("notify-command is " + command),
         new Cmd.KeepSetting("notify-command", next.orElse("")));
   }
 
   private static Step which(Model model, String name, Enum<?> now, String all) {
-    return Step.of(
-        model.note(Line.Kind.NOTE, name + " is " + Settings.word(now) + "; it can be " + all));
+    return Step.of(model.note(name + " is " + Settings.word(now) + "; it can be " + all));
   }
 
   private static Step use(Model model, Settings settings, String changed, Enum<?> value) {
     Model with = model.ui(model.ui().settings(settings));
     return Step.of(
         with.note(
-            Line.Kind.NOTE,
             "theme "
                 + Settings.word(settings.theme())
                 + ", notify "

@@ -7,7 +7,6 @@ import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Editor;
 import dchat.client.tui.model.History;
 import dchat.client.tui.model.Key;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.PeopleRequest;
@@ -50,7 +49,7 @@ final class Prompts {
     }
     if (!Names.isValid(typed)) {
       String problem = typed.isEmpty() ? "" : "letters, digits, . _ - only, at most 32";
-      return Step.of(model.ui(model.ui().mode(new Mode.Naming(problem))));
+      return Step.of(model.mode(new Mode.Naming(problem)));
     }
     Model named = cleared.me(typed).ui(cleared.ui().mode(new Mode.Typing()));
     return new Step(
@@ -87,7 +86,7 @@ final class Prompts {
   }
 
   private static Model ask(Model model, Mode.Asking asking, Secret typed) {
-    return model.ui(model.ui().mode(new Mode.Asking(asking.form(), typed)));
+    return model.mode(new Mode.Asking(asking.form(), typed));
   }
 
   /** Opens a question. The draft is kept until it is answered. */
@@ -131,12 +130,10 @@ final class Prompts {
 
   private static Model refused(Model model, Question question) {
     return switch (question) {
-      case Question.TakeOver t ->
-          model.note(Line.Kind.NOTE, "the other device stays signed in; /login asks again");
-      case Question.DeleteRoom(String room) ->
-          model.note(Line.Kind.NOTE, "#" + room + " was not deleted");
-      case Question.SendUnencrypted s -> model.note(Line.Kind.NOTE, "the password was not sent");
-      case Question.GoOn(PeopleRequest change) -> model.note(Line.Kind.NOTE, "nothing was changed");
+      case Question.TakeOver t -> model.note("the other device stays signed in; /login asks again");
+      case Question.DeleteRoom(String room) -> model.note("#" + room + " was not deleted");
+      case Question.SendUnencrypted s -> model.note("the password was not sent");
+      case Question.GoOn(PeopleRequest change) -> model.note("nothing was changed");
       case Question.TakeBack t -> model;
       case Question.Paste p -> model;
       case Question.AsFile a -> model;
@@ -176,9 +173,7 @@ final class Prompts {
     String talk = typing.chat().current();
     Optional<String> obstacle = DirectMessages.obstacle(typing, talk);
     if (obstacle.isPresent()) {
-      return Step.of(
-          Keys.edit(typing, typing.ui().editor().insert(text))
-              .note(Line.Kind.ERROR, obstacle.get()));
+      return Step.of(Keys.edit(typing, typing.ui().editor().insert(text)).error(obstacle.get()));
     }
     Step step = Step.of(typing);
     for (String portion : TextSplitter.of(text)) {
@@ -190,8 +185,7 @@ final class Prompts {
   /** {@code ^R}: finds the newest earlier line that contains the present input. */
   static Model startRecalling(Model model) {
     History history = model.ui().history();
-    return model.ui(
-        model.ui().mode(new Mode.Recalling("", Optional.empty(), history.lines().size())));
+    return model.mode(new Mode.Recalling("", Optional.empty(), history.lines().size()));
   }
 
   static Step recalling(Model model, Mode.Recalling recalling, Key key) {
@@ -231,14 +225,11 @@ final class Prompts {
       at--;
     }
     boolean found = at >= 0 && !query.isEmpty();
-    return model.ui(
-        model
-            .ui()
-            .mode(
-                new Mode.Recalling(
-                    query,
-                    found ? Optional.of(lines.get(at)) : Optional.empty(),
-                    found ? at : lines.size())));
+    return model.mode(
+        new Mode.Recalling(
+            query,
+            found ? Optional.of(lines.get(at)) : Optional.empty(),
+            found ? at : lines.size()));
   }
 
   static boolean isLeaving(Key key) {

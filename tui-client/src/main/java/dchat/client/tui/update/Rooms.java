@@ -60,7 +60,7 @@ final class Rooms {
   static Model close(Model model) {
     String name = model.chat().current();
     if (name.equals(Room.GENERAL)) {
-      return model.note(Line.Kind.ERROR, "#general always stays; /mute silences it");
+      return model.error("#general always stays; /mute silences it");
     }
     Model away = enter(model, Room.GENERAL);
     if (model.chat().currentRoom().gone().isPresent()) {
@@ -71,7 +71,7 @@ final class Rooms {
     String back =
         Talk.isDirect(name) ? "the next message" : "a message that mentions you or /join " + name;
     return away.ui(away.ui().settings(closed))
-        .note(Line.Kind.NOTE, Talk.label(name) + " is closed; " + back + " opens it again");
+        .note(Talk.label(name) + " is closed; " + back + " opens it again");
   }
 
   /** Adds a room that this reader created, unless the event stream is already past that index. */
@@ -107,8 +107,7 @@ final class Rooms {
               own ? Line.Kind.NOTE : Line.Kind.WARNING,
               what + (own ? room.gone().get() : "doesn't exist") + "; you are in #general now");
     }
-    return free.note(
-        Line.Kind.WARNING,
+    return free.warning(
         what
             + room.gone().get()
             + (free.ui().draft().isEmpty()

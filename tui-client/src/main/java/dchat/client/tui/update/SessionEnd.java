@@ -4,7 +4,6 @@ import dchat.client.api.Session;
 import dchat.client.api.StreamEvent;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Step;
 import java.time.Duration;
@@ -46,7 +45,7 @@ final class SessionEnd {
     Model locked =
         model
             .identity(new Identity.Locked(why, asksForPassword(why)))
-            .note(Line.Kind.WARNING, words + kept + ". " + remedy(why));
+            .warning(words + kept + ". " + remedy(why));
     return model
         .identity()
         .signedIn()
@@ -64,9 +63,7 @@ final class SessionEnd {
   /** Lets a guest go on whose ban is over, because the cluster accepts them again. */
   static Model admitted(Model model) {
     return model.identity().locked().equals(Optional.of(Identity.Why.GUEST_BANNED))
-        ? model
-            .identity(new Identity.Guest())
-            .note(Line.Kind.NOTE, "the ban is over; you can write again")
+        ? model.identity(new Identity.Guest()).note("the ban is over; you can write again")
         : model;
   }
 

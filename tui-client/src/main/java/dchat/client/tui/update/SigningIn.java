@@ -9,7 +9,6 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Enrolment;
 import dchat.client.tui.model.Form;
 import dchat.client.tui.model.Identity;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
@@ -44,7 +43,7 @@ final class SigningIn {
     String[] words = argument.split("\\s+", 2);
     String name = argument.isEmpty() ? model.me().orElse("") : words[0];
     if (!Names.isValid(name)) {
-      return Step.of(error(model, "add a name: /login NAME; /users PREFIX finds names"));
+      return Step.of(model.error("add a name: /login NAME; /users PREFIX finds names"));
     }
     return Step.of(
         words.length == 1
@@ -54,19 +53,19 @@ final class SigningIn {
 
   private static Model choosePassword(Model model, String name, Enrolment enrolment) {
     return ask(
-        note(model, "choose a password for " + name + ", 8 characters or more; Esc cancels"),
+        model.note("choose a password for " + name + ", 8 characters or more; Esc cancels"),
         new Form.Register(name, enrolment));
   }
 
   /** {@code /register}. */
   static Step register(Model model, String argument) {
     if (model.identity() instanceof Identity.Member) {
-      return Step.of(error(model, "you are signed in; /logout first"));
+      return Step.of(model.error("you are signed in; /logout first"));
     }
     String[] words = argument.split("\\s+", 2);
     String name = argument.isEmpty() ? model.me().orElse("") : words[0];
     if (!Names.isValid(name)) {
-      return Step.of(error(model, "a name has 1 to 32 letters, digits, dots, dashes, underscores"));
+      return Step.of(model.error("a name has 1 to 32 letters, digits, dots, dashes, underscores"));
     }
     return Step.of(
         choosePassword(model, name, Enrolment.register(words.length > 1 ? words[1] : "")));
@@ -83,13 +82,14 @@ final class SigningIn {
                     forget(model, Identity.Why.SIGNED_OUT),
                     List.of(
                         new Cmd.SignOut(session), new Cmd.Use(session.name(), Optional.empty()))))
-        .orElseGet(() -> Step.of(error(model, "you aren't signed in")));
+        .orElseGet(() -> Step.of(model.error("you aren't signed in")));
   }
 
   private static Model forget(Model model, Identity.Why why) {
-    return note(
-        model.away().identity(new Identity.Locked(why, false)),
-        "signed out; /login signs in again, /name NAME goes on as a guest, /quit leaves");
+    return model
+        .away()
+        .identity(new Identity.Locked(why, false))
+        .note("signed out; /login signs in again, /name NAME goes on as a guest, /quit leaves");
   }
 
   /** {@code /passwd}. */
@@ -97,7 +97,7 @@ final class SigningIn {
     return Step.of(
         model.identity() instanceof Identity.Member
             ? ask(model, new Form.OldPassword())
-            : error(model, SIGN_IN_FIRST));
+            : model.error(SIGN_IN_FIRST));
   }
 
   /** {@code /delete-account}. */
@@ -105,21 +105,20 @@ final class SigningIn {
     return Step.of(
         model.identity() instanceof Identity.Member
             ? ask(
-                note(
-                    model,
+                model.note(
                     "this deletes your account, and you lose your direct messages; your other"
                         + " messages stay, marked. Esc cancels"),
                 new Form.DeleteAccount())
-            : error(model, SIGN_IN_FIRST));
+            : model.error(SIGN_IN_FIRST));
   }
 
   private static Model ask(Model model, Form form) {
-    return model.ui(model.ui().mode(new Mode.Asking(form, Secret.EMPTY)));
+    return model.mode(new Mode.Asking(form, Secret.EMPTY));
   }
 
   /** Handles an entered password. */
   Step submit(Model asking, Form form, Secret secret) {
-    Model model = asking.ui(asking.ui().mode(new Mode.Typing()));
+    Model model = asking.mode(new Mode.Typing());
     return switch (form) {
       case Form.SignIn(String name) -> signIn(model, name, secret, false, Optional.empty());
       case Form.Register(String name, Enrolment enrolment) ->
@@ -141,7 +140,7 @@ final class SigningIn {
   }
 
   private static Model differ(Model model) {
-    return error(model, "the passwords differ, try again");
+    return model.error("the passwords differ, try again");
   }
 
   private Step change(Model model, Secret old, Secret fresh) {
@@ -153,7 +152,7 @@ final class SigningIn {
         .identity()
         .signedIn()
         .map(session -> Step.of(model, command.apply(session)))
-        .orElseGet(() -> Step.of(error(model, SIGN_IN_FIRST)));
+        .orElseGet(() -> Step.of(model.error(SIGN_IN_FIRST)));
   }
 
   /** Ends the session on the other device. */
@@ -165,8 +164,7 @@ final class SigningIn {
       Model model, String name, Secret password, boolean takeover, Optional<Enrolment> enrolment) {
     boolean register = enrolment.filter(e -> e.kind() == Enrolment.Kind.REGISTER).isPresent();
     return Step.of(
-        note(
-            model,
+        model.note(
             takeover
                 ? "taking over from the other device ..."
                 : (register ? "registering " : "signing in as ") + name + " ..."),
@@ -186,7 +184,7 @@ final class SigningIn {
       case SignInOutcome.Refused(String code, String detail) ->
           Step.of(refused(model, ended, code, detail));
       case SignInOutcome.Failed(String detail) ->
-          Step.of(error(model, "not signed in, try /login again: " + detail));
+          Step.of(model.error("not signed in, try /login again: " + detail));
     };
   }
 
@@ -207,7 +205,7 @@ final class SigningIn {
     for (String id : lines) {
       clean = clean.outbox(clean.outbox().without(id));
     }
-    return note(clean, "a waiting message was your password, so it was deleted");
+    return clean.note("a waiting message was your password, so it was deleted");
   }
 
   private static Step signedIn(Model model, Session session) {
@@ -218,7 +216,7 @@ final class SigningIn {
     List<Cmd> commands =
         List.of(
             new Cmd.Use(name, Optional.of(session)), new Cmd.Remember(name), new Cmd.Recall(name));
-    return new Step(note(member, "you are signed in as " + name), commands);
+    return new Step(member.note("you are signed in as " + name), commands);
   }
 
   /**
@@ -236,13 +234,13 @@ final class SigningIn {
   private static Model elsewhere(Model model, Msg.SignInEnded ended) {
     return model.ui().mode() instanceof Mode.Typing
         ? Prompts.ask(model, new Question.TakeOver(ended.name(), ended.password()))
-        : error(model, ended.name() + " is signed in on another device; /login to take over");
+        : model.error(ended.name() + " is signed in on another device; /login to take over");
   }
 
   /** Asks again if the reader can correct the mistake, unless they have continued typing. */
   private static Model refused(Model model, Msg.SignInEnded ended, String code, String detail) {
     String name = ended.name();
-    Model told = error(model, detail);
+    Model told = model.error(detail);
     boolean free = isFree(model);
     return switch (code) {
       case "bad-credentials" -> free ? askAgain(model, told, ended) : told;
@@ -251,8 +249,8 @@ final class SigningIn {
               ? ask(told, new Form.Register(name, ended.enrolment().orElse(Enrolment.register(""))))
               : told;
       case "registration-closed", "invitation-invalid" ->
-          note(told, "with the code of an invitation: /register " + name + " CODE");
-      case "name-taken" -> note(told, "if it is yours: /login " + name);
+          told.note("with the code of an invitation: /register " + name + " CODE");
+      case "name-taken" -> told.note("if it is yours: /login " + name);
       default -> told;
     };
   }
@@ -268,15 +266,14 @@ final class SigningIn {
   static Model onExposed(Model model, Msg.Exposed exposed) {
     String node = exposed.node();
     Model told =
-        model.note(
-            Line.Kind.WARNING,
+        model.warning(
             "the connection to "
                 + node
                 + " is not encrypted: others on the network could read your password. Addresses"
                 + " that begin with https:// are safe");
     return model.ui().mode() instanceof Mode.Typing
         ? Prompts.ask(told, new Question.SendUnencrypted(exposed.command(), node))
-        : note(told, "the password was not sent; try again to be asked");
+        : told.note("the password was not sent; try again to be asked");
   }
 
   static Step onAccountChanged(Model model, Msg.AccountChanged changed) {
@@ -288,14 +285,14 @@ final class SigningIn {
     return switch (changed.outcome()) {
       case Outcome.Done c ->
           switch (changed.change()) {
-            case PASSWORD -> Step.of(note(model, "password changed"));
+            case PASSWORD -> Step.of(model.note("password changed"));
             case DELETED -> deleted(model);
           };
-      case Outcome.Rejected(String code, String detail) -> Step.of(error(model, detail));
+      case Outcome.Rejected(String code, String detail) -> Step.of(model.error(detail));
       case Outcome.Unknown(String detail) ->
-          Step.of(error(model, "it isn't known whether " + what + ": " + detail));
+          Step.of(model.error("it isn't known whether " + what + ": " + detail));
       case Outcome.NoLeader(String detail) ->
-          Step.of(error(model, "nothing was changed, there is no leader: " + detail));
+          Step.of(model.error("nothing was changed, there is no leader: " + detail));
     };
   }
 
@@ -306,7 +303,7 @@ final class SigningIn {
             .chat(model.chat().withoutDirects("is closed: you have no account any more"));
     Model settled = Rooms.settle(model, guest, Optional.empty());
     return Step.of(
-        note(settled, "the account is deleted; you are a guest now"),
+        settled.note("the account is deleted; you are a guest now"),
         new Cmd.Use(model.me().orElse(""), Optional.empty()));
   }
 
@@ -330,7 +327,7 @@ final class SigningIn {
       return Step.of(
           (asks ? Prompts.back(model) : model)
               .identity(new Identity.Locked(why, false))
-              .note(Line.Kind.WARNING, why.words() + ". " + SessionEnd.remedy(why)));
+              .warning(why.words() + ". " + SessionEnd.remedy(why)));
     }
     if (!stillMe) {
       return Step.of(model);
@@ -348,8 +345,7 @@ final class SigningIn {
   private static Step welcome(Model model, Msg.NamesFound found, boolean required) {
     return Step.of(
         found.why() == Cmd.Why.WELCOME
-            ? note(
-                model,
+            ? model.note(
                 required
                     ? found.prefix()
                         + " isn't registered yet: /register "
@@ -364,22 +360,22 @@ final class SigningIn {
 
   private static Model list(Model model, Msg.NamesFound found) {
     if (found.names().isEmpty()) {
-      return error(model, "no node answers");
+      return model.error("no node answers");
     }
     List<String> names = found.names().get();
-    return note(
-        model,
+    return model.note(
         names.isEmpty()
             ? "no registered name begins with " + found.prefix()
             : "registered: " + String.join(", ", names));
   }
 
   private static Model registered(Model model, String name) {
-    return note(
-        model.identity(new Identity.Locked(Identity.Why.REGISTERED, true)),
-        name
-            + " is registered. If that is you, enter the password; if not, Esc and /name"
-            + " another");
+    return model
+        .identity(new Identity.Locked(Identity.Why.REGISTERED, true))
+        .note(
+            name
+                + " is registered. If that is you, enter the password; if not, Esc and /name"
+                + " another");
   }
 
   /**
@@ -399,13 +395,5 @@ final class SigningIn {
 
   private static boolean isFree(Model model) {
     return model.ui().mode() instanceof Mode.Typing && model.ui().editor().isEmpty();
-  }
-
-  private static Model note(Model model, String text) {
-    return model.note(Line.Kind.NOTE, text);
-  }
-
-  private static Model error(Model model, String text) {
-    return model.note(Line.Kind.ERROR, text);
   }
 }

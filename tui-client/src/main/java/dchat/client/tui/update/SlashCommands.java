@@ -9,7 +9,6 @@ import dchat.client.api.Survey;
 import dchat.client.api.Talk;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.PeopleRequest;
@@ -114,7 +113,7 @@ final class SlashCommands {
     boolean inRoom = here || IN_ROOM.contains(parts[0]);
     Optional<String> gone = Rooms.obstacle(model, model.chat().current());
     if (inRoom && gone.isPresent()) {
-      return Step.of(error(model, gone.get()));
+      return Step.of(model.error(gone.get()));
     }
     if (argument.isEmpty() && (parts[0].equals("/mute") || parts[0].equals("/unmute"))) {
       return Step.of(Preferences.mute(model, model.chat().current(), parts[0].equals("/mute")));
@@ -123,7 +122,7 @@ final class SlashCommands {
       return moderation.run(model, parts[0], argument);
     }
     return switch (parts[0]) {
-      case "/help" -> Step.of(model.ui(model.ui().mode(new Mode.Help(0))));
+      case "/help" -> Step.of(model.mode(new Mode.Help(0)));
       case "/join", "/room" -> Step.of(join(model, argument));
       case "/close" -> Step.of(Rooms.close(model));
       case "/leave" -> Moderation.leave(model);
@@ -132,18 +131,18 @@ final class SlashCommands {
           askToDelete(model, argument.isEmpty() ? model.chat().current() : argument);
       case "/topic" -> topic(model, argument);
       case "/rooms" ->
-          Step.of(note(model, "rooms: #" + String.join(" #", model.chat().roomNames())));
+          Step.of(model.note("rooms: #" + String.join(" #", model.chat().roomNames())));
       case "/dm" ->
           argument.contains(" ")
               ? directs.say(model, argument)
               : Step.of(DirectMessages.open(model, argument));
       case "/ignore" -> Step.of(DirectMessages.ignore(model, argument));
       case "/away" ->
-          Step.of(note(model, "others see who is here; you needn't say that you are away"));
+          Step.of(model.note("others see who is here; you needn't say that you are away"));
       case "/msg" -> directs.say(model, argument);
       case "/me" -> act(model, argument);
       case "/users" -> DirectMessages.find(model, argument);
-      case "/unread" -> Step.of(note(model, DirectMessages.unread(model)));
+      case "/unread" -> Step.of(model.note(DirectMessages.unread(model)));
       case "/del" -> directs.askToTakeBack(model);
       case "/login" -> SigningIn.login(model, argument);
       case "/register" -> SigningIn.register(model, argument);
@@ -153,7 +152,7 @@ final class SlashCommands {
       case "/notify" -> Preferences.bell(model, argument);
       case "/theme" -> Preferences.theme(model, argument);
       case "/set" -> Preferences.set(model, argument);
-      case "/who" -> Step.of(note(model, Rooms.who(model)));
+      case "/who" -> Step.of(model.note(Rooms.who(model)));
       case "/search" -> search(model, argument);
       case "/upload" -> Attachments.upload(model, newId.get(), argument);
       case "/save" -> Attachments.save(model, argument);
@@ -161,7 +160,7 @@ final class SlashCommands {
           argument.isEmpty()
               ? Step.of(model, new Cmd.GetPart(model.chat().current(), new Part.Flagged("pinned")))
               : moderation.run(model, parts[0], argument);
-      case "/cluster" -> Step.of(model.ui(model.ui().mode(new Mode.ClusterView())), new Cmd.Poll());
+      case "/cluster" -> Step.of(model.mode(new Mode.ClusterView()), new Cmd.Poll());
       case "/node" -> node(model, argument);
       case "/reconnect" -> Step.of(model, new Cmd.Reconnect(Optional.empty()));
       case "/retry" -> Outgoing.pump(model.outbox(model.outbox().retryRejected()));
@@ -180,11 +179,11 @@ final class SlashCommands {
     String room = bare(argument);
     if (!Names.isValid(room)) {
       return Step.of(
-          error(model, "a room's name has 1 to 32 letters, digits, dots, dashes, underscores"));
+          model.error("a room's name has 1 to 32 letters, digits, dots, dashes, underscores"));
     }
     Optional<String> known = model.chat().roomNamed(room);
     if (known.isPresent()) {
-      return Step.of(note(Rooms.enter(model, known.get()), "#" + known.get() + " already exists"));
+      return Step.of(Rooms.enter(model, known.get()).note("#" + known.get() + " already exists"));
     }
     return Outgoing.add(model, new Command.AddRoom(newId.get(), model.me().orElse(""), room));
   }
@@ -193,13 +192,13 @@ final class SlashCommands {
   static Step askToDelete(Model model, String argument) {
     String room = model.chat().roomNamed(bare(argument)).orElse(bare(argument));
     if (Talk.isDirect(room)) {
-      return Step.of(error(model, "only rooms can be deleted"));
+      return Step.of(model.error("only rooms can be deleted"));
     }
     if (room.equals(Room.GENERAL)) {
-      return Step.of(error(model, "#general can't be deleted"));
+      return Step.of(model.error("#general can't be deleted"));
     }
     if (!model.chat().has(room) || model.chat().room(room).gone().isPresent()) {
-      return Step.of(error(model, "there is no room #" + room));
+      return Step.of(model.error("there is no room #" + room));
     }
     Model asked = Prompts.ask(model, new Question.DeleteRoom(room));
     return model.identity() instanceof Identity.Member
@@ -223,10 +222,9 @@ final class SlashCommands {
           .listing()
           .numbered(number)
           .map(name -> Rooms.enter(model, name))
-          .orElseGet(() -> error(model, "there is no room number " + number));
+          .orElseGet(() -> model.error("there is no room number " + number));
     }
-    return error(
-        model,
+    return model.error(
         room.isEmpty()
             ? "add a room; /rooms lists them"
             : "there is no room #" + room + "; /create " + room + " makes it");
@@ -235,14 +233,14 @@ final class SlashCommands {
   private Step topic(Model model, String topic) {
     String room = model.chat().current();
     if (Talk.isDirect(room)) {
-      return Step.of(error(model, "only rooms have topics"));
+      return Step.of(model.error("only rooms have topics"));
     }
     if (topic.isEmpty()) {
       String known = model.chat().currentRoom().topic();
-      return Step.of(note(model, known.isEmpty() ? "#" + room + " has no topic" : known));
+      return Step.of(model.note(known.isEmpty() ? "#" + room + " has no topic" : known));
     }
     if (model.identity() instanceof Identity.Guest) {
-      return Step.of(error(model, "sign in to set a topic"));
+      return Step.of(model.error("sign in to set a topic"));
     }
     return Outgoing.add(
         model, Command.Change.topic(newId.get(), model.me().orElse(""), room, topic));
@@ -252,10 +250,10 @@ final class SlashCommands {
   private Step act(Model model, String what) {
     String talk = model.chat().current();
     if (what.isEmpty()) {
-      return Step.of(error(model, "add an action: /me waves"));
+      return Step.of(model.error("add an action: /me waves"));
     }
     return DirectMessages.obstacle(model, talk)
-        .map(why -> Step.of(error(model, why)))
+        .map(why -> Step.of(model.error(why)))
         .orElseGet(() -> Outgoing.say(model, newId.get(), talk, Timeline.action(model.me(), what)));
   }
 
@@ -268,8 +266,7 @@ final class SlashCommands {
     if (wanted.isEmpty()) {
       String others = String.join(", ", members.stream().map(ClusterStatus.Member::id).toList());
       return Step.of(
-          note(
-              model,
+          model.note(
               "served by " + model.link().node().orElse("no node") + "; members: " + others));
     }
     return members.stream()
@@ -278,15 +275,13 @@ final class SlashCommands {
         .findFirst()
         .map(url -> Step.of(model, new Cmd.Reconnect(Optional.of(url))))
         .orElseGet(
-            () -> Step.of(error(model, "no member " + wanted + " is known; /node lists all")));
+            () -> Step.of(model.error("no member " + wanted + " is known; /node lists all")));
   }
 
   private static Step search(Model model, String words) {
     return words.isEmpty()
-        ? Step.of(error(model, "add words to search for: /search red fish"))
-        : Step.of(
-            model.ui(model.ui().mode(new Mode.Search(words, Optional.empty(), 0))),
-            new Cmd.Search(words));
+        ? Step.of(model.error("add words to search for: /search red fish"))
+        : Step.of(model.mode(new Mode.Search(words, Optional.empty(), 0)), new Cmd.Search(words));
   }
 
   /** Guests choose the name under which they write. Members have an account for that. */
@@ -294,8 +289,7 @@ final class SlashCommands {
     if (model.identity() instanceof Identity.Member) {
       return name.isEmpty()
           ? Step.of(
-              note(
-                  model,
+              model.note(
                   "others see you as %s; /name and a new name changes that, /name - removes it"
                       .formatted(model.chat().displayNames().of(model.me().orElse("")))))
           : Step.of(
@@ -305,7 +299,7 @@ final class SlashCommands {
                       "me", Optional.of(name).filter(given -> !given.equals("-")))));
     }
     if (!Names.isValid(name)) {
-      return Step.of(error(model, "a name has 1 to 32 letters, digits, dots, dashes, underscores"));
+      return Step.of(model.error("a name has 1 to 32 letters, digits, dots, dashes, underscores"));
     }
     Model seat = SigningIn.seat(model, name);
     Step renamed =
@@ -323,13 +317,5 @@ final class SlashCommands {
 
   private static String bare(String room) {
     return room.startsWith("#") ? room.substring(1) : room;
-  }
-
-  private static Model note(Model model, String text) {
-    return model.note(Line.Kind.NOTE, text);
-  }
-
-  private static Model error(Model model, String text) {
-    return model.note(Line.Kind.ERROR, text);
   }
 }

@@ -113,10 +113,7 @@ public final class Update {
       case Msg.DisplayNamesCame(DisplayNames names) ->
           Step.of(model.chat(model.chat().presence(model.chat().presence().names(names))));
       case Msg.Told(String text, boolean bad) ->
-          Step.of(
-              bad
-                  ? model.note(Line.Kind.ERROR, text).link(model.link().notStarted())
-                  : model.note(Line.Kind.NOTE, text));
+          Step.of(bad ? model.error(text).link(model.link().notStarted()) : model.note(text));
       case Msg.Closed() -> Step.of(model, new Cmd.Quit());
     };
   }
@@ -135,9 +132,7 @@ public final class Update {
             .chat(model.chat().change(model.chat().current(), Conversation::wantingAgain));
     if (isOver(model, now, Link.LONG_ELECTION)) {
       later =
-          later.note(
-              Line.Kind.WARNING,
-              "no leader for 3 s; your messages wait here and are sent automatically");
+          later.warning("no leader for 3 s; your messages wait here and are sent automatically");
     }
     Step step = Outgoing.pump(later).then(m -> Step.of(m, triesAgain(model, now)));
     if (!later.link().isPollDue(now, !later.outbox().isStuck(now))) {
@@ -178,11 +173,9 @@ public final class Update {
       case StreamEvent.PeopleChanged p -> Step.of(model, new Cmd.ReadDisplayNames());
       case StreamEvent.RoleChanged(String role) ->
           // The answer says what the role is good for.
-          Step.of(
-              model.note(Line.Kind.NOTE, "your role is now: " + role),
-              new Cmd.Ask(PeopleRequest.me()));
+          Step.of(model.note("your role is now: " + role), new Cmd.Ask(PeopleRequest.me()));
       case StreamEvent.Read(String talk, long marker) ->
-          Step.of(model.chat(model.chat().change(talk, room -> room.marked(marker, model.me()))));
+          Step.of(model.change(talk, room -> room.marked(marker, model.me())));
       case StreamEvent.SessionOver over -> SessionEnd.onSessionOver(model, over);
     };
   }
@@ -201,7 +194,7 @@ public final class Update {
     Model live =
         SessionEnd.admitted(
             model.link(model.link().live(node, model.now())).outbox(model.outbox().hurry()));
-    return Outgoing.pump(wasOffline ? live.note(Line.Kind.NOTE, "connected again") : live)
+    return Outgoing.pump(wasOffline ? live.note("connected again") : live)
         .then(m -> Step.of(m, new Cmd.ReadDisplayNames()));
   }
 
@@ -213,7 +206,7 @@ public final class Update {
     boolean longWithout = model.link().leaderless(model.now()).compareTo(Link.LONG_ELECTION) > 0;
     Model heard = model.link(model.link().heard(beat, model.now()));
     if (longWithout && beat.leader().isPresent()) {
-      heard = heard.note(Line.Kind.NOTE, beat.leader().get() + " leads now, term " + beat.term());
+      heard = heard.note(beat.leader().get() + " leads now, term " + beat.term());
     }
     return new Step(heard, catchUp).then(Outgoing::pump);
   }
@@ -229,8 +222,7 @@ public final class Update {
             .identity(new Identity.Guest())
             .marks(Marks.START)
             .outbox(model.outbox().heldBack(Outbox.OTHER_CHAT));
-    Model settled =
-        other.note(Line.Kind.WARNING, "a different chat runs here now; the previous one is gone");
+    Model settled = other.warning("a different chat runs here now; the previous one is gone");
     List<Cmd> commands = new ArrayList<>();
     model.identity().signedIn().ifPresent(session -> commands.add(new Cmd.Forget(session)));
     model.outbox().inFlight().forEach(flight -> commands.add(new Cmd.Withdraw(flight.id())));
@@ -274,7 +266,7 @@ public final class Update {
       after = Rooms.enter(after, talk);
     }
     if (event.type() == ChatEvent.Type.ROOM_DELETE && own) {
-      after = after.note(Line.Kind.NOTE, "#" + talk + " is deleted");
+      after = after.note("#" + talk + " is deleted");
     }
     after = missed(after, event);
     Step step = rings(model, event) ? ringing(after, event) : Step.of(after);
@@ -303,9 +295,7 @@ public final class Update {
         isOfOthers(model, event)
             && event.talk().equals(model.chat().current())
             && !Marks.isAttentive(model);
-    return missed
-        ? model.chat(model.chat().change(event.talk(), room -> room.missed(event.index())))
-        : model;
+    return missed ? model.change(event.talk(), room -> room.missed(event.index())) : model;
   }
 
   private static boolean isOfOthers(Model model, ChatEvent event) {
@@ -380,7 +370,7 @@ public final class Update {
         .map(
             part ->
                 Step.of(
-                    model.chat(model.chat().change(talk.name(), t -> t.asked(part))),
+                    model.change(talk.name(), t -> t.asked(part)),
                     new Cmd.GetPart(talk.name(), part)))
         .orElseGet(() -> Step.of(model));
   }
@@ -388,9 +378,7 @@ public final class Update {
   /** Shows the results, unless the reader has already closed the search. */
   private static Model onSearched(Model model, String words, SearchOutcome outcome) {
     boolean waits = model.ui().mode() instanceof Mode.Search search && search.words().equals(words);
-    return waits
-        ? model.ui(model.ui().mode(new Mode.Search(words, Optional.of(outcome), 0)))
-        : model;
+    return waits ? model.mode(new Mode.Search(words, Optional.of(outcome), 0)) : model;
   }
 
   private static Step onPolled(Model model, Survey survey) {

@@ -5,7 +5,6 @@ import dchat.client.api.Talk;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Editor;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pending;
@@ -59,8 +58,7 @@ final class Waiting {
         .orElseGet(
             () ->
                 Step.of(
-                    model.note(
-                        Line.Kind.ERROR,
+                    model.error(
                         "this belongs to an earlier message; scroll up to it in "
                             + Talk.label(talk)
                             + " and repeat /edit")));
@@ -116,16 +114,13 @@ final class Waiting {
   private static Step giveUp(Model model, Pending line) {
     boolean underWay = model.outbox().isUnderWay(line);
     Model without = model.outbox(model.outbox().givenUp(line.id()));
-    Model told =
-        underWay || line.mayBeCommitted() ? without.note(Line.Kind.WARNING, MAY_BE_SENT) : without;
+    Model told = underWay || line.mayBeCommitted() ? without.warning(MAY_BE_SENT) : without;
     return underWay ? Step.of(told, new Cmd.Withdraw(line.id())) : Step.of(told);
   }
 
   private static Step giveUp(Model model, Upload upload) {
     return Step.of(
-        model
-            .outbox(model.outbox().withoutUpload(upload.id()))
-            .note(Line.Kind.NOTE, "not sent: " + upload.names()),
+        model.outbox(model.outbox().withoutUpload(upload.id())).note("not sent: " + upload.names()),
         new Cmd.Withdraw(upload.id()));
   }
 
@@ -153,7 +148,7 @@ final class Waiting {
   }
 
   private static Step nothing(Model model) {
-    return Step.of(model.note(Line.Kind.NOTE, "no messages are waiting here"));
+    return Step.of(model.note("no messages are waiting here"));
   }
 
   /** Returns what was typed for a command, or empty if it can't be edited. */

@@ -10,8 +10,8 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
 /** Reads a list that nodes send in pages. Returns all pages as one answer, or the first failure. */
-public final class Pages {
-  private Pages() {}
+public final class Paging {
+  private Paging() {}
 
   /**
    * Reads a list from its beginning to its end.
@@ -23,7 +23,7 @@ public final class Pages {
         path,
         get,
         page -> cursor(page, "next", "after").or(() -> cursor(page, "prev", "before")),
-        Pages::append);
+        Paging::append);
   }
 
   /** Reads messages. The newest page comes first, but the oldest message stays in front. */
