@@ -61,7 +61,13 @@ public sealed interface StreamEvent {
   /** The state of the node that serves the stream. Arrives at least every ten seconds. */
   record Heartbeat(
       String node, Optional<String> leader, long term, long commitIndex, long appliedIndex)
-      implements StreamEvent {}
+      implements StreamEvent {
+    /** Returns the state after the node has applied this index. */
+    public Heartbeat atLeast(long index) {
+      return new Heartbeat(
+          node, leader, term, Math.max(commitIndex, index), Math.max(appliedIndex, index));
+    }
+  }
 
   /** Connecting to {@code node}. */
   record Connecting(URI node) implements StreamEvent {}

@@ -11,31 +11,41 @@ import java.util.Optional;
 /**
  * The state of the connection and the cluster, as far as this client knows.
  *
- * @param stage state of the event stream
- * @param since when the stage began
- * @param address where the stream comes from: a node or a load balancer
- * @param heartbeat the last status report of the serving node
- * @param leaderlessSince when the serving node lost its leader
- * @param failures why no node serves the stream
- * @param retryAt when the nodes are tried again
  * @param survey the nodes' last reports about the cluster; kept while none answers
- * @param heardAt when the serving node last reported its state
  * @param lastPoll when the nodes were last asked
- * @param caughtUpAt events up to this index had happened before the connection began; {@link
- *     #UNKNOWN} until the node has reported it
  */
-public record Link(
-    Stage stage,
-    Instant since,
-    Optional<URI> address,
-    Optional<StreamEvent.Heartbeat> heartbeat,
-    Optional<Instant> leaderlessSince,
-    List<StreamEvent.Failure> failures,
-    Instant retryAt,
-    Optional<Survey> survey,
-    Instant heardAt,
-    Instant lastPoll,
-    long caughtUpAt) {
+public record Link(Phase phase, Server server, Optional<Survey> survey, Instant lastPoll) {
+
+  /**
+   * How far the event stream has come.
+   *
+   * @param since when the stage began
+   * @param failures why no node serves the stream
+   * @param retryAt when the nodes are tried again
+   */
+  public record Phase(
+      Stage stage, Instant since, List<StreamEvent.Failure> failures, Instant retryAt) {}
+
+  /**
+   * The node that serves the stream, or did so last.
+   *
+   * @param address where the stream comes from: a node or a load balancer
+   * @param heartbeat its last status report
+   * @param heardAt when that came
+   * @param leaderlessSince when it lost its leader
+   * @param caughtUpAt events up to this index had happened before the connection began; {@link
+   *     #UNKNOWN} until the node has reported it
+   */
+  record Server(
+      Optional<URI> address,
+      Optional<StreamEvent.Heartbeat> heartbeat,
+      Instant heardAt,
+      Optional<Instant> leaderlessSince,
+      long caughtUpAt) {
+    Server with(Optional<StreamEvent.Heartbeat> beat, Optional<Instant> leaderless) {
+      return new Server(address, beat, heardAt, leaderless, caughtUpAt);
+    }
+  }
 
   /** The state of the event stream. */
   public enum Stage {
@@ -76,40 +86,34 @@ public record Link(
   private static final Duration STARTING_POLL = Duration.ofMillis(200);
   private static final Duration QUIET = Duration.ofSeconds(2);
 
-  public Link {
-    failures = List.copyOf(failures);
+  static Link connecting(Instant now) {
+    Server none = new Server(Optional.empty(), Optional.empty(), now, Optional.empty(), UNKNOWN);
+    return new Link(new Phase(Stage.CONNECTING, now, List.of(), now), none, Optional.empty(), now);
   }
 
-  static Link connecting(Instant now) {
-    return new Link(
-        Stage.CONNECTING,
-        now,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        List.of(),
-        now,
-        Optional.empty(),
-        now,
-        now,
-        UNKNOWN);
+  public Stage stage() {
+    return phase.stage;
+  }
+
+  public Optional<StreamEvent.Heartbeat> heartbeat() {
+    return server.heartbeat;
   }
 
   /** Returns whether commands can be sent. */
   public boolean isConnected() {
-    return stage == Stage.LIVE;
+    return stage() == Stage.LIVE;
   }
 
   public Health health() {
-    return switch (stage) {
+    return switch (stage()) {
       case STARTING -> Health.STARTING;
       case CONNECTING -> Health.CONNECTING;
       case OFFLINE -> Health.OFFLINE;
       case LIVE -> {
-        if (heartbeat.isEmpty()) {
+        if (heartbeat().isEmpty()) {
           yield Health.CONNECTING;
         }
-        if (leaderlessSince.isEmpty()) {
+        if (server.leaderlessSince.isEmpty()) {
           yield lag() > TOLERABLE_LAG ? Health.BEHIND : Health.LIVE;
         }
         yield hasQuorum() ? Health.ELECTING : Health.NO_QUORUM;
@@ -123,7 +127,7 @@ public record Link(
 
   /** Returns whether an event has just happened, and wasn't missed during an interruption. */
   public boolean isNew(long index) {
-    return index > caughtUpAt;
+    return index > server.caughtUpAt;
   }
 
   /**
@@ -133,17 +137,17 @@ public record Link(
    * @param lastIndex the last known event
    */
   public boolean hasMissedMuch(StreamEvent.Heartbeat beat, long lastIndex) {
-    return caughtUpAt == UNKNOWN
+    return server.caughtUpAt == UNKNOWN
         && lastIndex != Line.LOCAL
         && beat.appliedIndex() - lastIndex > LONG_REPLAY;
   }
 
   public Optional<String> node() {
-    return heartbeat.map(StreamEvent.Heartbeat::node);
+    return heartbeat().map(StreamEvent.Heartbeat::node);
   }
 
   public Optional<String> leader() {
-    return heartbeat.flatMap(StreamEvent.Heartbeat::leader);
+    return heartbeat().flatMap(StreamEvent.Heartbeat::leader);
   }
 
   /** Returns how long the serving node's last answer took. */
@@ -156,16 +160,19 @@ public record Link(
   }
 
   public long lag() {
-    return heartbeat.map(h -> Math.max(0, h.commitIndex() - h.appliedIndex())).orElse(0L);
+    return heartbeat().map(h -> Math.max(0, h.commitIndex() - h.appliedIndex())).orElse(0L);
   }
 
   /** Returns how long there has been no leader; zero while there is one. */
   public Duration leaderless(Instant now) {
-    return leaderlessSince.map(then -> positive(Duration.between(then, now))).orElse(Duration.ZERO);
+    return server
+        .leaderlessSince
+        .map(then -> positive(Duration.between(then, now)))
+        .orElse(Duration.ZERO);
   }
 
   public Duration untilRetry(Instant now) {
-    return positive(Duration.between(now, retryAt));
+    return positive(Duration.between(now, phase.retryAt));
   }
 
   private static Duration positive(Duration duration) {
@@ -178,7 +185,7 @@ public record Link(
    */
   public boolean isPollDue(Instant now, boolean calm) {
     Duration pause =
-        stage == Stage.STARTING
+        stage() == Stage.STARTING
             ? STARTING_POLL
             : calm && health() == Health.LIVE ? CALM_POLL : ANXIOUS_POLL;
     return Duration.between(lastPoll, now).compareTo(pause) >= 0;
@@ -186,90 +193,60 @@ public record Link(
 
   /** The nodes have just been started, so it is normal that none answers yet. */
   public Link starting() {
-    return with(Stage.STARTING, since, leaderlessSince, failures, retryAt, lastPoll);
+    return entering(Stage.STARTING, phase.since, phase.retryAt);
   }
 
   /** Something went wrong during the start, so from now on the reader sees which nodes fail. */
   public Link notStarted() {
-    return stage == Stage.STARTING
-        ? with(Stage.OFFLINE, since, leaderlessSince, failures, retryAt, lastPoll)
-        : this;
+    return stage() == Stage.STARTING ? entering(Stage.OFFLINE, phase.since, phase.retryAt) : this;
   }
 
   public Link polled(Instant now) {
-    return with(stage, since, leaderlessSince, failures, retryAt, now);
+    return new Link(phase, server, survey, now);
   }
 
   /** The next attempt to connect begins. */
   public Link trying(Instant now) {
-    return switch (stage) {
-      case LIVE -> with(Stage.CONNECTING, heardAt, leaderlessSince, failures, retryAt, lastPoll);
-      case STARTING -> with(stage, since, leaderlessSince, failures, now, lastPoll);
+    return switch (stage()) {
+      case LIVE -> entering(Stage.CONNECTING, server.heardAt, phase.retryAt);
+      case STARTING -> entering(Stage.STARTING, phase.since, now);
       case CONNECTING, OFFLINE -> this;
     };
   }
 
+  private Link entering(Stage next, Instant since, Instant retryAt) {
+    return new Link(new Phase(next, since, phase.failures, retryAt), server, survey, lastPoll);
+  }
+
   /** Connected to a node, which now gets time to report its state. */
   public Link live(URI there, Instant now) {
-    return new Link(
-        Stage.LIVE,
-        now,
-        Optional.of(there),
-        heartbeat,
-        Optional.empty(),
-        List.of(),
-        now,
-        survey,
-        now,
-        Instant.EPOCH,
-        UNKNOWN);
+    Server next = new Server(Optional.of(there), heartbeat(), now, Optional.empty(), UNKNOWN);
+    return new Link(new Phase(Stage.LIVE, now, List.of(), now), next, survey, Instant.EPOCH);
   }
 
   public Link offline(List<StreamEvent.Failure> why, Duration retryIn, Instant now) {
     boolean starts =
-        stage == Stage.STARTING && Duration.between(since, now).compareTo(LONG_START) < 0;
-    Instant began = starts || stage == Stage.OFFLINE ? since : now;
-    return with(
-        starts ? Stage.STARTING : Stage.OFFLINE,
-        began,
-        Optional.empty(),
-        why,
-        now.plus(retryIn),
-        lastPoll);
+        stage() == Stage.STARTING && Duration.between(phase.since, now).compareTo(LONG_START) < 0;
+    Instant began = starts || stage() == Stage.OFFLINE ? phase.since : now;
+    Phase next = new Phase(starts ? Stage.STARTING : Stage.OFFLINE, began, why, now.plus(retryIn));
+    return new Link(next, server.with(heartbeat(), Optional.empty()), survey, lastPoll);
   }
 
   public Link heard(StreamEvent.Heartbeat beat, Instant now) {
     Optional<Instant> leaderless =
-        beat.leader().isPresent() ? Optional.empty() : leaderlessSince.or(() -> Optional.of(now));
-    Instant poll = leaderless.equals(leaderlessSince) ? lastPoll : Instant.EPOCH;
-    return new Link(
-        stage,
-        since,
-        address,
-        Optional.of(beat),
-        leaderless,
-        failures,
-        retryAt,
-        survey,
-        now,
-        poll,
-        caughtUpAt == UNKNOWN ? beat.appliedIndex() : caughtUpAt);
+        beat.leader().isPresent()
+            ? Optional.empty()
+            : server.leaderlessSince.or(() -> Optional.of(now));
+    Instant poll = leaderless.equals(server.leaderlessSince) ? lastPoll : Instant.EPOCH;
+    long caughtUpAt = server.caughtUpAt == UNKNOWN ? beat.appliedIndex() : server.caughtUpAt;
+    Server next = new Server(server.address, Optional.of(beat), now, leaderless, caughtUpAt);
+    return new Link(phase, next, survey, poll);
   }
 
   public Link learned(Survey answers) {
-    Optional<Survey> known = answers.replies().isEmpty() ? survey : Optional.of(answers);
-    return new Link(
-        stage,
-        since,
-        address,
-        heartbeat,
-        leaderlessSince,
-        failures,
-        retryAt,
-        known,
-        heardAt,
-        lastPoll,
-        caughtUpAt);
+    return answers.replies().isEmpty()
+        ? this
+        : new Link(phase, server, Optional.of(answers), lastPoll);
   }
 
   /**
@@ -277,27 +254,8 @@ public record Link(
    * event.
    */
   public Link reached(long index) {
-    Optional<StreamEvent.Heartbeat> further =
-        heartbeat.map(
-            h ->
-                new StreamEvent.Heartbeat(
-                    h.node(),
-                    h.leader(),
-                    h.term(),
-                    Math.max(h.commitIndex(), index),
-                    Math.max(h.appliedIndex(), index)));
-    return new Link(
-        stage,
-        since,
-        address,
-        further,
-        leaderlessSince,
-        failures,
-        retryAt,
-        survey,
-        heardAt,
-        lastPoll,
-        caughtUpAt);
+    Optional<StreamEvent.Heartbeat> further = heartbeat().map(beat -> beat.atLeast(index));
+    return new Link(phase, server.with(further, server.leaderlessSince), survey, lastPoll);
   }
 
   /**
@@ -309,42 +267,22 @@ public record Link(
     if (answers.replies().isEmpty()) {
       return false;
     }
-    if (stage != Stage.LIVE || heartbeat.isEmpty()) {
+    if (stage() != Stage.LIVE || heartbeat().isEmpty()) {
       // An attempt that is under way must not be broken off, because a starting node answers
       // slowly.
-      return stage == Stage.OFFLINE || stage == Stage.STARTING && now.isBefore(retryAt);
+      return stage() == Stage.OFFLINE || stage() == Stage.STARTING && now.isBefore(phase.retryAt);
     }
-    StreamEvent.Heartbeat beat = heartbeat.get();
-    boolean quiet = Duration.between(heardAt, now).compareTo(QUIET) > 0;
+    StreamEvent.Heartbeat beat = heartbeat().get();
+    boolean quiet = Duration.between(server.heardAt, now).compareTo(QUIET) > 0;
     // Through a load balancer, another node may have answered at the same address.
     boolean hangs =
         !answers.hasAnswered(beat.node())
-            && answers.replies().stream().noneMatch(r -> address.equals(Optional.of(r.from())));
+            && answers.replies().stream()
+                .noneMatch(r -> server.address.equals(Optional.of(r.from())));
     boolean behind = answers.replies().stream().anyMatch(r -> r.status().term() > beat.term());
     boolean onlyOthersLed =
         leaderless(now).compareTo(QUIET) > 0
             && answers.replies().stream().anyMatch(r -> r.status().leader().isPresent());
     return quiet && (hangs || behind) || onlyOthersLed;
-  }
-
-  private Link with(
-      Stage newStage,
-      Instant newSince,
-      Optional<Instant> newLeaderless,
-      List<StreamEvent.Failure> newFailures,
-      Instant newRetry,
-      Instant newPoll) {
-    return new Link(
-        newStage,
-        newSince,
-        address,
-        heartbeat,
-        newLeaderless,
-        newFailures,
-        newRetry,
-        survey,
-        heardAt,
-        newPoll,
-        caughtUpAt);
   }
 }

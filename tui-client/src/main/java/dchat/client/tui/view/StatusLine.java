@@ -60,7 +60,8 @@ public final class StatusLine {
   /** Shows the serving node, the leader, the progress and the state. */
   public static String cluster(Link link, Instant now, boolean narrow) {
     return switch (link.health()) {
-      case STARTING -> "STARTING the nodes, " + seconds(Duration.between(link.since(), now));
+      case STARTING ->
+          "STARTING the nodes, " + seconds(Duration.between(link.phase().since(), now));
       case CONNECTING -> link.node().map(n -> n + " lost, ").orElse("") + "CONNECTING";
       case LIVE -> served(link, "*") + (narrow ? "" : figures(link)) + " LIVE";
       case BEHIND -> served(link, "*") + " STALE +" + link.lag();
@@ -92,7 +93,7 @@ public final class StatusLine {
   }
 
   private static String reasons(Link link, boolean narrow) {
-    List<StreamEvent.Failure> failures = link.failures();
+    List<StreamEvent.Failure> failures = link.phase().failures();
     if (failures.isEmpty() || narrow) {
       return "";
     }
