@@ -16,7 +16,6 @@ import dchat.client.tui.model.Enrolment;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
-import dchat.client.tui.model.Pending;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Restriction;
 import dchat.client.tui.model.Settings;
@@ -26,8 +25,6 @@ import dchat.client.tui.update.Update;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -67,16 +64,12 @@ final class Effects implements AutoCloseable {
   private final Consumer<Msg> post;
   private final PeopleEffects people;
   private final FileEffects files;
+  private final Unsent unsent;
   private final EventStream stream;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final AtomicBoolean polling = new AtomicBoolean();
   private final Map<String, Thread> sending = new ConcurrentHashMap<>();
   private volatile CompletableFuture<Void> passwordChange = CompletableFuture.completedFuture(null);
-  private boolean keeps = true;
-  private boolean leavesUnfinished;
-
-  /** What stays in the store, by user and conversation. */
-  private final Map<String, Map<String, String>> unfinished = new HashMap<>();
 
   Effects(ChatSession session, Consumer<Msg> post) {
     this.session = session;
@@ -84,12 +77,13 @@ final class Effects implements AutoCloseable {
     this.post = post;
     this.people = new PeopleEffects(client, post);
     this.files = new FileEffects(client, post);
+    this.unsent = new Unsent(client, session.outbox());
     this.stream = client.events(OptionalLong.empty(), this::streamed);
   }
 
   /** Leaves unfinished messages in the store, for a client that can show them in the input. */
   void leaveUnfinished() {
-    leavesUnfinished = true;
+    unsent.leaveUnfinished();
   }
 
   void run(Cmd command) {
@@ -211,68 +205,13 @@ final class Effects implements AutoCloseable {
         step = step.then(m -> update.apply(m, recall(name)));
       }
     }
-    Optional<Msg.Keeping> keeping = keep(model, step.model());
+    Optional<Msg.Keeping> keeping = unsent.keep(model, step.model());
     return keeping.isPresent() ? step.then(m -> update.apply(m, keeping.get())) : step;
   }
 
   /** Loads the stored messages of that name. */
   Msg.Recalled recall(String name) {
-    Optional<OutboxFolder> outbox = session.outbox();
-    if (outbox.isEmpty()) {
-      return new Msg.Recalled(List.of(), List.of(), false);
-    }
-    try {
-      OutboxFolder.Found found = outbox.get().recall(name);
-      client.expect(found.chat());
-      keeps = true;
-      if (leavesUnfinished) {
-        unfinished.computeIfAbsent(name, user -> new HashMap<>()).putAll(found.drafts());
-        return new Msg.Recalled(found.lines(), found.problems(), true);
-      }
-      return new Msg.Recalled(found.lines(), found.problems(), true, found.drafts());
-    } catch (IOException e) {
-      boolean known = !keeps;
-      keeps = false;
-      return new Msg.Recalled(
-          List.of(), known ? List.of() : List.of(notKept(PrivateFile.describe(e))), false);
-    }
-  }
-
-  private static String notKept(String reason) {
-    return "messages can't be saved and are lost if you leave: " + reason;
-  }
-
-  /**
-   * Stores messages that must survive this program, before they are shown or sent.
-   *
-   * @return whether storing works, if that has changed
-   */
-  private Optional<Msg.Keeping> keep(Model before, Model after) {
-    Optional<OutboxFolder> outbox = session.outbox();
-    if (outbox.isEmpty() || before.outbox() == after.outbox() && before.desks() == after.desks()) {
-      return Optional.empty();
-    }
-    List<Pending> lines = after.everything().kept();
-    boolean kept = keeps;
-    try {
-      Map<String, Map<String, String>> drafts = after.unfinished();
-      unfinished.forEach((user, left) -> drafts.merge(user, left, Effects::with));
-      outbox.get().keep(lines, drafts);
-      // Storing nothing doesn't prove that it works again.
-      keeps |= !lines.isEmpty();
-      return kept == keeps ? Optional.empty() : Optional.of(new Msg.Keeping(Optional.empty()));
-    } catch (IOException e) {
-      keeps = false;
-      return kept
-          ? Optional.of(new Msg.Keeping(Optional.of(notKept(PrivateFile.describe(e)))))
-          : Optional.empty();
-    }
-  }
-
-  private static Map<String, String> with(Map<String, String> drafts, Map<String, String> left) {
-    Map<String, String> all = new HashMap<>(left);
-    all.putAll(drafts);
-    return all;
+    return unsent.recall(name);
   }
 
   private void send(Cmd.Send send) {
@@ -290,11 +229,10 @@ final class Effects implements AutoCloseable {
 
   private void signIn(Cmd.SignIn wanted) {
     String password = wanted.password().password();
-    if (wanted.enrolment().isPresent()) {
-      if (enrol(wanted, wanted.enrolment().get()) instanceof Outcome.Failed failed) {
-        signInEnded(wanted, SignInOutcome.of(failed));
-        return;
-      }
+    if (wanted.enrolment().isPresent()
+        && enrol(wanted, wanted.enrolment().get()) instanceof Outcome.Failed failed) {
+      signInEnded(wanted, SignInOutcome.of(failed));
+      return;
     }
     signInEnded(
         wanted, accounts().signIn(wanted.name(), password, wanted.takeover(), wanted.key()));
@@ -333,9 +271,7 @@ final class Effects implements AutoCloseable {
         session.sessions().get().delete(over.get());
       }
     } catch (IOException e) {
-      post.accept(
-          new Msg.Told(
-              "the session can't be kept for the next start: " + PrivateFile.describe(e), true));
+      complain("the session can't be kept for the next start: " + PrivateFile.describe(e));
     }
   }
 
@@ -345,8 +281,7 @@ final class Effects implements AutoCloseable {
         session.sessions().get().delete(over);
       }
     } catch (IOException e) {
-      post.accept(
-          new Msg.Told("the old session can't be deleted: " + PrivateFile.describe(e), true));
+      complain("the old session can't be deleted: " + PrivateFile.describe(e));
     }
   }
 
@@ -396,13 +331,7 @@ final class Effects implements AutoCloseable {
 
   /** Stores what is unfinished, and moves the last read marker if that doesn't take long. */
   void finish(Model model) {
-    try {
-      if (session.outbox().isPresent()) {
-        session.outbox().get().keep(model.everything().kept(), model.unfinished());
-      }
-    } catch (IOException e) {
-      // The reader knows already that nothing can be stored.
-    }
+    unsent.finish(model);
     Marks.last(model).ifPresent(this::finish);
   }
 
@@ -425,7 +354,7 @@ final class Effects implements AutoCloseable {
     try {
       session.settings().write(setting, value);
     } catch (IOException e) {
-      post.accept(new Msg.Told("the settings can't be kept: " + PrivateFile.describe(e), true));
+      complain("the settings can't be kept: " + PrivateFile.describe(e));
     }
   }
 
@@ -439,14 +368,18 @@ final class Effects implements AutoCloseable {
 
   private void notify(String command, String title, String text) {
     if (!Programs.notify(command, title, text)) {
-      post.accept(new Msg.Told("notify-command fails: " + command, true));
+      complain("notify-command fails: " + command);
     }
   }
 
   private void open(String url) {
     if (!Programs.open(url)) {
-      post.accept(new Msg.Told("can't open links on this machine: " + url, true));
+      complain("can't open links on this machine: " + url);
     }
+  }
+
+  private void complain(String text) {
+    post.accept(new Msg.Told(text, true));
   }
 
   private void poll() {

@@ -21,7 +21,6 @@ import dchat.client.tui.text.TextSplitter;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.Timeline;
 import dchat.client.unicode.Sanitizer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -38,9 +37,6 @@ public final class Keys {
 
   /** How many rows one step of the mouse wheel scrolls. */
   static final int WHEEL_ROWS = 3;
-
-  /** A second attempt to leave within this time ends the chat. */
-  private static final Duration CHANGE_OF_MIND = Duration.ofSeconds(10);
 
   private final Timeline timeline;
   private final SlashCommands commands;
@@ -183,13 +179,14 @@ public final class Keys {
     return switch (key.name() == Key.Name.CHAR ? key.text() : key.name().name()) {
       case "c" ->
           ui.editor().isEmpty()
-              ? leave(model)
+              ? Leaving.leave(model)
               // The Up key brings it back, because many people press this to copy something.
               : Step.of(
                   model.ui(
                       ui.history(Prompts.remembering(model, ui.editor()))
                           .editor(ui.editor().cleared())));
-      case "d" -> ui.editor().isEmpty() ? leaveUnlessPending(model) : Step.of(edited(model, key));
+      case "d" ->
+          ui.editor().isEmpty() ? Leaving.leaveUnlessPending(model) : Step.of(edited(model, key));
       case "r" -> Step.of(Prompts.startRecalling(model));
       case "o" -> openLink(model);
       case "x" -> Step.of(picker.open(Prompts.withoutAbout(model)));
@@ -303,39 +300,6 @@ public final class Keys {
     return next.map(
             h -> model.ui(ui.editor(Editor.of(h.shown()).withCutOf(ui.editor())).history(h)))
         .orElse(model);
-  }
-
-  private static Step leave(Model model) {
-    if (wantsToLeave(model)) {
-      return Step.of(model, new Cmd.Quit());
-    }
-    return Step.of(model.note(leaving(model) + "^C again leaves").ui(asked(model)));
-  }
-
-  /** Leaves at once, unless something would be lost. */
-  static Step leaveUnlessPending(Model model) {
-    boolean losesNothing = model.everything().endangered() == 0 && model.loss().isEmpty();
-    if (losesNothing || wantsToLeave(model)) {
-      return Step.of(model, new Cmd.Quit());
-    }
-    return Step.of(model.warning(leaving(model) + "repeat to leave anyway").ui(asked(model)));
-  }
-
-  private static Ui asked(Model model) {
-    return model.ui().quitAsked(model.now());
-  }
-
-  private static boolean wantsToLeave(Model model) {
-    return Duration.between(model.ui().quitAsked(), model.now()).compareTo(CHANGE_OF_MIND) < 0;
-  }
-
-  private static String leaving(Model model) {
-    String loss = model.loss().map(words -> words + "; ").orElse("");
-    int lost = model.everything().endangered();
-    if (lost == 0) {
-      return Outgoing.farewell(model).map(kept -> kept + "; ").orElse("") + loss;
-    }
-    return lost + (lost == 1 ? " line isn't" : " lines aren't") + " committed yet; " + loss;
   }
 
   private Step browsing(Model model, String room, Key key) {

@@ -167,7 +167,7 @@ final class SlashCommands {
       case "/edit" -> Waiting.edit(model);
       case "/drop" -> Waiting.drop(model, argument);
       case "/name" -> rename(model, argument);
-      case "/quit" -> Keys.leaveUnlessPending(model);
+      case "/quit" -> Leaving.leaveUnlessPending(model);
       default ->
           parts[0].matches("/\\d{1,4}")
               ? Step.of(join(model, parts[0].substring(1)))

@@ -105,7 +105,7 @@ public final class Update {
       case Msg.SignInEnded ended -> SigningIn.onEnded(model, ended).then(Outgoing::pump);
       case Msg.Exposed exposed -> Step.of(SigningIn.onExposed(model, exposed));
       case Msg.AccountChanged changed -> SigningIn.onAccountChanged(model, changed);
-      case Msg.NamesFound found -> SigningIn.onNames(model, found);
+      case Msg.NamesFound found -> FoundNames.onNames(model, found);
       case Msg.PartCame came -> Step.of(picker.onPart(model, came));
       case Msg.Marked marked -> Step.of(Marks.onMarked(model, marked));
       case Msg.PeopleCame(ActivePeople people) ->

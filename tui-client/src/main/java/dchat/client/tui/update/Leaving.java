@@ -1,0 +1,49 @@
+package dchat.client.tui.update;
+
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Step;
+import dchat.client.tui.model.Ui;
+import java.time.Duration;
+
+/** Ends the chat, after a warning if something would be lost. */
+final class Leaving {
+  /** A second attempt to leave within this time ends the chat. */
+  private static final Duration CHANGE_OF_MIND = Duration.ofSeconds(10);
+
+  private Leaving() {}
+
+  /** Leaves at the second attempt. */
+  static Step leave(Model model) {
+    if (wantsToLeave(model)) {
+      return Step.of(model, new Cmd.Quit());
+    }
+    return Step.of(model.note(leaving(model) + "^C again leaves").ui(asked(model)));
+  }
+
+  /** Leaves at once, unless something would be lost. */
+  static Step leaveUnlessPending(Model model) {
+    boolean losesNothing = model.everything().endangered() == 0 && model.loss().isEmpty();
+    if (losesNothing || wantsToLeave(model)) {
+      return Step.of(model, new Cmd.Quit());
+    }
+    return Step.of(model.warning(leaving(model) + "repeat to leave anyway").ui(asked(model)));
+  }
+
+  private static Ui asked(Model model) {
+    return model.ui().quitAsked(model.now());
+  }
+
+  private static boolean wantsToLeave(Model model) {
+    return Duration.between(model.ui().quitAsked(), model.now()).compareTo(CHANGE_OF_MIND) < 0;
+  }
+
+  private static String leaving(Model model) {
+    String loss = model.loss().map(words -> words + "; ").orElse("");
+    int lost = model.everything().endangered();
+    if (lost == 0) {
+      return Outgoing.farewell(model).map(kept -> kept + "; ").orElse("") + loss;
+    }
+    return lost + (lost == 1 ? " line isn't" : " lines aren't") + " committed yet; " + loss;
+  }
+}
