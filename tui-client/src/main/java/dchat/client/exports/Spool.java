@@ -1,10 +1,9 @@
 package dchat.client.exports;
 
-import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.tui.text.TextSplitter;
 import java.io.BufferedOutputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
@@ -131,54 +130,28 @@ public final class Spool implements AutoCloseable {
 
   private static byte[] json(Message message, String text, String part, boolean isFirst)
       throws IOException {
-    var bytes = new ByteArrayOutputStream(256);
-    try (JsonGenerator json = JSON.createGenerator(bytes)) {
-      json.writeStartObject();
-      json.writeStringField("id", message.id() + part);
-      json.writeStringField("user", message.author().name());
-      if (message.author().account().isPresent()) {
-        json.writeStringField("account", message.author().account().get());
-      }
-      json.writeStringField("text", text);
-      json.writeNumberField("at", message.atMicros() / 1_000);
-      if (isFirst) {
-        writeDetails(json, message);
-      }
-      json.writeEndObject();
+    ObjectNode json = JSON.createObjectNode().put("id", message.id() + part);
+    json.put("user", message.author().name());
+    message.author().account().ifPresent(account -> json.put("account", account));
+    json.put("text", text).put("at", message.atMicros() / 1_000);
+    if (isFirst) {
+      putDetails(json, message);
     }
-    return bytes.toByteArray();
+    return JSON.writeValueAsBytes(json);
   }
 
-  private static void writeDetails(JsonGenerator json, Message message) throws IOException {
-    if (!message.files().isEmpty()) {
-      json.writeArrayFieldStart("files");
-      for (Attachment file : message.files()) {
-        json.writeString(file.id());
-      }
-      json.writeEndArray();
-    }
-    if (message.replyTo().isPresent()) {
-      json.writeStringField("replyTo", message.replyTo().get());
-    }
+  private static void putDetails(ObjectNode json, Message message) {
+    message.files().forEach(file -> json.withArrayProperty("files").add(file.id()));
+    message.replyTo().ifPresent(id -> json.put("replyTo", id));
     if (message.editedAtMillis() > 0) {
-      json.writeNumberField("editedAt", message.editedAtMillis());
+      json.put("editedAt", message.editedAtMillis());
     }
     if (message.pinned()) {
-      json.writeBooleanField("pinned", true);
+      json.put("pinned", true);
     }
-    if (!message.reactions().isEmpty()) {
-      json.writeArrayFieldStart("reactions");
-      for (Map.Entry<String, List<String>> reaction : message.reactions().entrySet()) {
-        json.writeStartObject();
-        json.writeStringField("emoji", reaction.getKey());
-        json.writeArrayFieldStart("accounts");
-        for (String account : reaction.getValue()) {
-          json.writeString(account);
-        }
-        json.writeEndArray();
-        json.writeEndObject();
-      }
-      json.writeEndArray();
+    for (Map.Entry<String, List<String>> reaction : message.reactions().entrySet()) {
+      ObjectNode one = json.withArrayProperty("reactions").addObject();
+      reaction.getValue().forEach(one.put("emoji", reaction.getKey()).putArray("accounts")::add);
     }
   }
 
