@@ -27,7 +27,7 @@ sealed interface Answer {
   /**
    * Not proposed: the node is overloaded, or another change must finish first.
    *
-   * @param status 503 if only this node is busy
+   * @param status below 500 if the reason isn't this node's load, so that others would say the same
    */
   record Busy(int status, Duration pause, String detail) implements Answer {}
 
@@ -50,7 +50,6 @@ sealed interface Answer {
 
   static Answer of(HttpResponse<String> response, Request request) {
     boolean fromNode = isFromNode(response);
-
     int status = response.statusCode();
     if (status == 200 || status == 201) {
       return Json.tree(response.body())

@@ -7,7 +7,6 @@ import dchat.client.tui.model.Restriction;
 import dchat.client.tui.text.Loss;
 import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -372,13 +371,11 @@ final class AccountCommand implements Runnable {
     }
 
     private void show(JsonNode preview) {
-      PrintWriter notes = spec.commandLine().getErr();
-      notes.printf(
-          "This erases %s in rooms and %s. What stays:%n",
-          Loss.count(preview.path("messages"), "message", "messages"),
-          Loss.count(preview.path("directMessages"), "direct message", "direct messages"));
-      preview.path("stays").forEach(item -> notes.println("- " + Sanitizer.line(item.asText())));
-      notes.flush();
+      String messages = Loss.count(preview.path("messages"), "message", "messages");
+      String direct =
+          Loss.count(preview.path("directMessages"), "direct message", "direct messages");
+      Answers.note(spec, "This erases %s in rooms and %s. What stays:".formatted(messages, direct));
+      preview.path("stays").forEach(item -> Answers.note(spec, "- " + item.asText()));
     }
   }
 }

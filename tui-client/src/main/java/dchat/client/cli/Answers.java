@@ -39,8 +39,22 @@ final class Answers {
 
   /** Prints a line about a problem on standard error. */
   static void complain(CommandSpec spec, String line) {
-    PrintWriter err = spec.commandLine().getErr();
-    err.println("dchat: " + Sanitizer.line(line));
-    err.flush();
+    note(spec, "dchat: " + line);
+  }
+
+  /** Prints a line for people on standard error, where scripts don't read it. */
+  static void note(CommandSpec spec, String line) {
+    write(spec.commandLine().getErr(), line);
+  }
+
+  /** Prints a result, and returns the exit code for success. */
+  static int succeed(CommandSpec spec, String line) {
+    write(spec.commandLine().getOut(), line);
+    return ExitCode.OK;
+  }
+
+  private static void write(PrintWriter writer, String line) {
+    writer.println(Sanitizer.line(line));
+    writer.flush();
   }
 }

@@ -5,8 +5,6 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.ClusterStatus;
 import dchat.client.api.Outcome;
 import dchat.client.api.Survey;
-import dchat.client.unicode.Sanitizer;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -86,16 +84,11 @@ final class ChangeOptions {
 
   /** Prints a result. */
   int tell(String line) {
-    PrintWriter out = spec.commandLine().getOut();
-    out.println(Sanitizer.line(line));
-    out.flush();
-    return ExitCode.OK;
+    return Answers.succeed(spec, line);
   }
 
   void note(String line) {
-    PrintWriter err = spec.commandLine().getErr();
-    err.println(Sanitizer.line(line));
-    err.flush();
+    Answers.note(spec, line);
   }
 
   /** Describes the members in a few words: {@code node0, node1 (leader), node3 (learner)}. */

@@ -1,6 +1,5 @@
 package dchat.client.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
@@ -14,7 +13,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.function.LongConsumer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -97,8 +95,7 @@ final class FilesOption {
   /**
    * Stores the files for a message.
    *
-   * @param message its id, from which those of the files follow. So they are stored only once if
-   *     the command is repeated
+   * @param message its id
    * @param stored receives the files
    * @return the last answer
    */
@@ -111,9 +108,7 @@ final class FilesOption {
       throws IOException, InterruptedException {
     Outcome last = new Outcome.NoLeader("no file");
     for (LocalFile file : files) {
-      String id =
-          UUID.nameUUIDFromBytes((message + " " + stored.size()).getBytes(UTF_8)).toString();
-      SharedFile shared = file.as(id);
+      SharedFile shared = file.in(message, stored.size());
       LongConsumer meter = meter(spec, shared);
       last =
           client.upload(

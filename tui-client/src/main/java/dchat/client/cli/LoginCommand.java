@@ -104,8 +104,7 @@ final class LoginCommand implements Callable<Integer> {
               + "; set XDG_STATE_HOME to a folder of yours",
           ExitCode.FAILED);
     }
-    spec.commandLine().getOut().println("signed in as " + session.name());
-    return ExitCode.OK;
+    return Answers.succeed(spec, "signed in as " + session.name());
   }
 
   private String password() throws IOException {

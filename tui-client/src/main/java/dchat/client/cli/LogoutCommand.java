@@ -30,22 +30,16 @@ final class LogoutCommand implements Callable<Integer> {
     try (ClusterClient client = nodes.connect()) {
       Optional<Session> session = NameOption.session(name.given(), client);
       if (session.isEmpty()) {
-        spec.commandLine().getOut().println("nobody is signed in");
-        return ExitCode.OK;
+        return Answers.succeed(spec, "nobody is signed in");
       }
       Outcome outcome = client.accounts(PATIENCE).signOut(session.get());
       SessionFolder.of(System.getenv(), client::nodes).delete(session.get());
       boolean ended = outcome instanceof Outcome.Done || outcome instanceof Outcome.Rejected;
-      spec.commandLine()
-          .getOut()
-          .println(
-              "signed out "
-                  + session.get().name()
-                  + (ended
-                      ? ""
-                      : " on this machine; the cluster didn't answer, so the session expires there"
-                          + " later"));
-      return ExitCode.OK;
+      String where =
+          ended
+              ? ""
+              : " on this machine; the cluster didn't answer, so the session expires there later";
+      return Answers.succeed(spec, "signed out " + session.get().name() + where);
     }
   }
 }

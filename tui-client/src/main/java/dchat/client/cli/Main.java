@@ -2,7 +2,6 @@ package dchat.client.cli;
 
 import dchat.client.tui.files.PrivateFile;
 import dchat.client.tui.terminal.Shell;
-import dchat.client.unicode.Sanitizer;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;
@@ -109,15 +108,13 @@ public final class Main implements Runnable {
   }
 
   private static int explainUsage(ParameterException e, String[] args) {
-    PrintWriter err = e.getCommandLine().getErr();
-    String name = e.getCommandLine().getCommandSpec().qualifiedName();
+    CommandSpec command = e.getCommandLine().getCommandSpec();
     String unknown =
         e instanceof CommandLine.UnmatchedArgumentException u
             ? "unknown argument '" + String.join(" ", u.getUnmatched()) + "'"
             : e.getMessage();
-    err.println("dchat: " + Sanitizer.line(unknown));
-    err.println("try '" + name + " --help'");
-    err.flush();
+    Answers.complain(command, unknown);
+    Answers.note(command, "try '" + command.qualifiedName() + " --help'");
     return ExitCode.USAGE;
   }
 
@@ -127,9 +124,7 @@ public final class Main implements Runnable {
         e instanceof FileSystemException file
             ? PrivateFile.describe(file)
             : Optional.ofNullable(e.getMessage()).orElse(e.getClass().getSimpleName());
-    command.getErr().println("dchat: " + Sanitizer.line(message));
-    command.getErr().flush();
-    return ExitCode.FAILED;
+    return Answers.fail(command.getCommandSpec(), message, ExitCode.FAILED);
   }
 
   private static PrintWriter writer(FileDescriptor descriptor) {

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import dchat.client.api.Outcome;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.text.Loss;
-import java.io.PrintWriter;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -83,9 +82,7 @@ final class PolicyCommand implements Callable<Integer> {
       }
       int code = api.run(PeopleRequest.changePolicy(changes));
       if (code == ExitCode.OK && !lost.isEmpty()) {
-        PrintWriter notes = spec.commandLine().getErr();
-        notes.println("To undo this within a day: dchat policy set " + Loss.undo(preview));
-        notes.flush();
+        Answers.note(spec, "To undo this within a day: dchat policy set " + Loss.undo(preview));
       }
       return code;
     }

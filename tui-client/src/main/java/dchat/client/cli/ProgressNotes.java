@@ -1,7 +1,6 @@
 package dchat.client.cli;
 
 import dchat.client.api.Progress;
-import dchat.client.unicode.Sanitizer;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -32,8 +31,7 @@ final class ProgressNotes implements Consumer<Progress> {
 
   private void once(String line) {
     if (mentioned.add(line)) {
-      spec.commandLine().getErr().println("dchat: " + Sanitizer.line(line) + " ...");
-      spec.commandLine().getErr().flush();
+      Answers.complain(spec, line + " ...");
     }
   }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -67,17 +68,18 @@ final class SaveCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     try (ClusterClient client = nodes.connectAsUser(name.given(), Optional.empty())) {
-      Found found = find(client, Talk.ofLabel(room));
-      if (found.problem().isPresent()) {
-        return found.problem().get();
+      List<SharedFile> found = new ArrayList<>();
+      int searched = find(client, Talk.ofLabel(room), found);
+      if (searched != ExitCode.OK) {
+        return searched;
       }
       boolean isFolder = Files.isDirectory(to.toAbsolutePath());
-      if (!isFolder && found.files().size() > 1) {
+      if (!isFolder && found.size() > 1) {
         throw new ParameterException(
             spec.commandLine(),
-            "the message has %d files, so --to needs a folder".formatted(found.files().size()));
+            "the message has %d files, so --to needs a folder".formatted(found.size()));
       }
-      for (SharedFile file : found.files()) {
+      for (SharedFile file : found) {
         int code = save(client, file, isFolder);
         if (code != ExitCode.OK) {
           return code;
@@ -87,21 +89,19 @@ final class SaveCommand implements Callable<Integer> {
     }
   }
 
-  private record Found(List<SharedFile> files, Optional<Integer> problem) {}
-
-  private Found find(ClusterClient client, String talk) {
+  /** Adds the wanted files of the latest message that has any, and returns the exit code. */
+  private int find(ClusterClient client, String talk, List<SharedFile> found) {
     Part part = new Part.Newest();
     for (int pages = 0; pages < MOST_PAGES; pages++) {
       PartOutcome outcome = client.library().read(talk, part);
       if (outcome instanceof PartOutcome.Failed(boolean definite, String reason)) {
-        int code = definite ? ExitCode.REJECTED : ExitCode.NO_LEADER;
-        return new Found(List.of(), Optional.of(Answers.fail(spec, reason, code)));
+        return Answers.fail(spec, reason, definite ? ExitCode.REJECTED : ExitCode.NO_LEADER);
       }
       if (outcome instanceof PartOutcome.Page page) {
         for (ChatEvent message : page.lines().reversed()) {
-          List<SharedFile> files = message.details().files().stream().filter(this::fits).toList();
-          if (!files.isEmpty()) {
-            return new Found(files, Optional.empty());
+          message.details().files().stream().filter(this::fits).forEach(found::add);
+          if (!found.isEmpty()) {
+            return ExitCode.OK;
           }
         }
         if (!page.older() || page.lines().isEmpty()) {
@@ -111,10 +111,7 @@ final class SaveCommand implements Callable<Integer> {
       }
     }
     String what = wanted.map(file -> "no file " + file).orElse("no file");
-    return new Found(
-        List.of(),
-        Optional.of(
-            Answers.fail(spec, "there is " + what + " in " + Talk.label(talk), ExitCode.REJECTED)));
+    return Answers.fail(spec, "there is " + what + " in " + Talk.label(talk), ExitCode.REJECTED);
   }
 
   private boolean fits(SharedFile file) {

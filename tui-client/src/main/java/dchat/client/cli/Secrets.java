@@ -3,7 +3,6 @@ package dchat.client.cli;
 import dchat.client.api.Outcome;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.unicode.Sanitizer;
-import java.io.PrintWriter;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
@@ -38,9 +37,7 @@ final class Secrets {
             .orElse("");
     int code = api.print(outcome, answer -> List.of(Sanitizer.line(answer.path(field).asText())));
     if (code == ExitCode.OK) {
-      PrintWriter err = spec.commandLine().getErr();
-      err.println(Sanitizer.line(notes.getOrDefault(field, "")));
-      err.flush();
+      Answers.note(spec, notes.getOrDefault(field, ""));
     }
     return code;
   }

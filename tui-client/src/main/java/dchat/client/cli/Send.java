@@ -1,6 +1,5 @@
 package dchat.client.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Command.Say;
@@ -13,9 +12,7 @@ import dchat.client.tui.files.LocalFile;
 import dchat.client.tui.files.NameFile;
 import dchat.client.tui.text.PipedText;
 import dchat.client.unicode.Sanitizer;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -54,9 +51,6 @@ import picocli.CommandLine.Spec;
 final class Send implements Callable<Integer> {
   /** Far more than a message may have, also if most of it is colours. */
   private static final int LONGEST_INPUT = 1 << 20;
-
-  /** The file for a text that is too long for a message. */
-  private static final String LONG_TEXT = "message.txt";
 
   /** The codes of refusals that end after signing in. */
   private static final Set<String> SIGN_IN_FIRST =
@@ -118,15 +112,12 @@ final class Send implements Callable<Integer> {
       if (!tooLong || client.session().isEmpty()) {
         return tell(outcome, line);
       }
-      Answers.complain(spec, "too long for a message, so it is sent as the file " + LONG_TEXT);
+      Answers.complain(spec, "too long for a message, so it is sent as the file " + LocalFile.TEXT);
       Say withoutText = new Say(line.id(), line.user(), line.talk(), "");
-      return tell(send(client, withoutText, List.of(asFile(text)), patience), line);
+      return tell(
+          send(client, withoutText, List.of(LocalFile.ofText(text, "the message")), patience),
+          line);
     }
-  }
-
-  private static LocalFile asFile(String text) throws IOException {
-    return LocalFile.copy(
-        LONG_TEXT, "the message", new ByteArrayInputStream((text + "\n").getBytes(UTF_8)));
   }
 
   /** Stores the files, and then sends a message with them. */
@@ -181,26 +172,23 @@ final class Send implements Callable<Integer> {
   }
 
   private int tell(Outcome outcome, Say line) {
-    PrintWriter out = spec.commandLine().getOut();
-    PrintWriter err = spec.commandLine().getErr();
     return switch (outcome) {
-      case Outcome.Done done -> {
-        out.println(
-            output.isJson()
-                ? "{\"index\":%d,\"replayed\":%b}".formatted(done.index(), done.replayed())
-                : "committed " + done.index() + (done.replayed() ? " (already)" : ""));
-        yield ExitCode.OK;
-      }
+      case Outcome.Done done ->
+          Answers.succeed(
+              spec,
+              output.isJson()
+                  ? "{\"index\":%d,\"replayed\":%b}".formatted(done.index(), done.replayed())
+                  : "committed " + done.index() + (done.replayed() ? " (already)" : ""));
       case Outcome.Rejected(String code, String detail) -> {
         Answers.complain(spec, "rejected: " + detail + " (" + code + ")");
         if (SIGN_IN_FIRST.contains(code)) {
-          err.println("sign in with 'dchat login " + Sanitizer.line(line.user()) + "'");
+          Answers.note(spec, "sign in with 'dchat login " + line.user() + "'");
         }
         yield ExitCode.REJECTED;
       }
       case Outcome.Unknown(String detail) -> {
         Answers.complain(spec, "outcome unknown: " + detail);
-        err.println("to make sure, send the message again with --id " + quoted(line.id()));
+        Answers.note(spec, "to make sure, send the message again with --id " + quoted(line.id()));
         yield ExitCode.UNKNOWN;
       }
       case Outcome.NoLeader(String detail) ->

@@ -1,6 +1,5 @@
 package dchat.client.tui;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Download;
@@ -14,14 +13,12 @@ import dchat.client.tui.files.TypedPaths;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Msg;
 import dchat.client.unicode.Sanitizer;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -85,11 +82,7 @@ final class FileEffects {
 
   void upload(Cmd.UploadText upload) {
     report(
-        upload.id(),
-        () -> {
-          var text = new ByteArrayInputStream((upload.text() + "\n").getBytes(UTF_8));
-          send(upload.id(), List.of(LocalFile.copy("message.txt", "the text", text)));
-        });
+        upload.id(), () -> send(upload.id(), List.of(LocalFile.ofText(upload.text(), "the text"))));
   }
 
   private interface Work {
@@ -116,8 +109,7 @@ final class FileEffects {
         reason -> post.accept(new Msg.Uploading(id, names, sent[0], size, Sanitizer.line(reason)));
     show.accept("");
     for (LocalFile file : files) {
-      SharedFile shared =
-          file.as(UUID.nameUUIDFromBytes((id + " " + stored.size()).getBytes(UTF_8)).toString());
+      SharedFile shared = file.in(id, stored.size());
       long before = stored.stream().mapToLong(SharedFile::size).sum();
       try (file) {
         Outcome result =

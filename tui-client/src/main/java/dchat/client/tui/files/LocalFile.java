@@ -1,18 +1,21 @@
 package dchat.client.tui.files;
 
 import dchat.client.api.SharedFile;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLConnection;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * A file to send. It stays open until it is sent, so that it may be moved meanwhile, as logs are.
@@ -20,6 +23,9 @@ import java.util.Optional;
  * @param size how much of it to send. A log may grow in the meantime
  */
 public record LocalFile(String name, FileChannel content, long size) implements Closeable {
+  /** The name of a text that is too long for a message. */
+  public static final String TEXT = "message.txt";
+
   /** What comes from a pipe is copied to the disk first, because nodes ask for its size. */
   private static final long LONGEST_PIPE = 256L << 20;
 
@@ -85,6 +91,20 @@ public record LocalFile(String name, FileChannel content, long size) implements 
       content.close();
       throw e;
     }
+  }
+
+  /** Returns a text that is too long for a message as a file. See {@link #copy}. */
+  public static LocalFile ofText(String text, String source) throws IOException {
+    return copy(
+        TEXT, source, new ByteArrayInputStream((text + "\n").getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /**
+   * Returns this file with an id that follows from its message, so that repeating stores it once.
+   */
+  public SharedFile in(String message, int position) {
+    byte[] place = (message + " " + position).getBytes(StandardCharsets.UTF_8);
+    return as(UUID.nameUUIDFromBytes(place).toString());
   }
 
   /** Returns how the cluster shall know this file. */
