@@ -111,7 +111,9 @@ public final class Accounts {
       Session session, String old, String fresh, String key, Consumer<Session> renewed) {
     ObjectNode change = Json.object().put("new", usual(fresh));
     Outcome outcome =
-        proven(old, form -> last(session, "PUT", "/password", change.put("old", form)).key(key));
+        proven(
+            old,
+            form -> endingSession(session, "PUT", "/password", change.put("old", form)).key(key));
     outcome
         .answer()
         .flatMap(body -> Json.optional(body, "token"))
@@ -122,7 +124,8 @@ public final class Accounts {
   /** Deletes the account. Its messages stay and are marked. */
   public Outcome delete(Session session, String password) {
     return proven(
-        password, form -> last(session, "DELETE", "", Json.object().put("password", form)));
+        password,
+        form -> endingSession(session, "DELETE", "", Json.object().put("password", form)));
   }
 
   /** Returns a request that contains a password. */
@@ -131,7 +134,8 @@ public final class Accounts {
   }
 
   /** Returns a request about the user's own account that ends the session. */
-  private static Request last(Session session, String method, String below, ObjectNode body) {
+  private static Request endingSession(
+      Session session, String method, String below, ObjectNode body) {
     return secret(method, "/v1/accounts/me" + below, body)
         .as(Optional.of(session))
         .with(Request.Trait.ENDS_SESSION);
