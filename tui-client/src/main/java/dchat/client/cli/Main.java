@@ -43,35 +43,37 @@ import picocli.CommandLine.Spec;
       "",
       "Environment: DCHAT_NODES (addresses of nodes), DCHAT_CA (their certificates),",
       "DCHAT_NAME (your name), DCHAT_ADMIN_TOKEN or DCHAT_ADMIN_TOKEN_FILE."
-    },
-    subcommands = {
-      Demo.class,
-      ChatCommand.class,
-      Send.class,
-      Tail.class,
-      SaveCommand.class,
-      PinCommand.class,
-      FilesCommand.class,
-      LoginCommand.class,
-      LogoutCommand.class,
-      AccountCommand.class,
-      PolicyCommand.class,
-      InviteCommand.class,
-      HookCommand.class,
-      AuditCommand.class,
-      ClusterCommand.class,
-      BackupCommand.class,
-      ImportCommand.class,
-      Bench.class,
-      NodeCommand.Setup.class,
-      NodeCommand.Node.class,
-      NodeCommand.Inspect.class,
-      NodeCommand.Restore.class,
-      NodeCommand.Recover.class,
-      Main.Help.class,
-      Main.PrintVersion.class
     })
 public final class Main implements Runnable {
+  /** In the order of the help. */
+  private static final List<Class<?>> COMMANDS =
+      List.of(
+          Demo.class,
+          ChatCommand.class,
+          Send.class,
+          Tail.class,
+          SaveCommand.class,
+          PinCommand.class,
+          FilesCommand.class,
+          LoginCommand.class,
+          LogoutCommand.class,
+          AccountCommand.class,
+          PolicyCommand.class,
+          InviteCommand.class,
+          HookCommand.class,
+          AuditCommand.class,
+          ClusterCommand.class,
+          BackupCommand.class,
+          ImportCommand.class,
+          Bench.class,
+          NodeCommand.Setup.class,
+          NodeCommand.Node.class,
+          NodeCommand.Inspect.class,
+          NodeCommand.Restore.class,
+          NodeCommand.Recover.class,
+          Help.class,
+          PrintVersion.class);
+
   @Spec private CommandSpec spec;
 
   private Main() {}
@@ -87,7 +89,7 @@ public final class Main implements Runnable {
   }
 
   static int run(PrintWriter out, PrintWriter err, String... args) {
-    return commandLine()
+    return commandLine(needed(args))
         .setOut(out)
         .setErr(err)
         .setCaseInsensitiveEnumValuesAllowed(true)
@@ -98,8 +100,29 @@ public final class Main implements Runnable {
 
   /** Returns the parser of the whole command line. */
   static CommandLine commandLine() {
+    return commandLine(COMMANDS);
+  }
+
+  private static CommandLine commandLine(List<Class<?>> commands) {
+    CommandLine parser = new CommandLine(new Main());
+    commands.forEach(parser::addSubcommand);
     // Otherwise, "@ann" would be replaced by the content of a file with that name.
-    return new CommandLine(new Main()).setExpandAtFiles(false);
+    return parser.setExpandAtFiles(false);
+  }
+
+  /**
+   * Returns only the command that is called, because preparing all of them takes most of a short
+   * command's time. The help needs all.
+   */
+  private static List<Class<?>> needed(String[] args) {
+    for (Class<?> command : COMMANDS) {
+      if (args.length > 0
+          && command != Help.class
+          && command.getAnnotation(Command.class).name().equals(args[0])) {
+        return List.of(command);
+      }
+    }
+    return COMMANDS;
   }
 
   @Override
