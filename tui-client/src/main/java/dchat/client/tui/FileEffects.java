@@ -1,6 +1,5 @@
 package dchat.client.tui;
 
-
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Download;
 import dchat.client.api.Outcome;

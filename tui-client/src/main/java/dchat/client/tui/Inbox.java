@@ -16,6 +16,9 @@ final class Inbox {
   private final Queue<Msg> others = new ConcurrentLinkedQueue<>();
   private final Semaphore waiting = new Semaphore(0);
 
+  /** Used only by the thread that takes the messages. */
+  private boolean typed;
+
   void addKey(Msg key) {
     keys.add(key);
     waiting.release();
@@ -26,10 +29,20 @@ final class Inbox {
     waiting.release();
   }
 
+  /** Returns whether keys were taken since the last call, and no further one is waiting. */
+  boolean hasTypingPaused() {
+    boolean paused = typed && keys.isEmpty();
+    typed &= !paused;
+    return paused;
+  }
+
   /** Returns the next message, or empty if none arrives within this time. */
   Optional<Msg> next(long nanos) throws InterruptedException {
-    return waiting.tryAcquire(nanos, TimeUnit.NANOSECONDS)
-        ? Optional.ofNullable(keys.poll()).or(() -> Optional.ofNullable(others.poll()))
-        : Optional.empty();
+    if (!waiting.tryAcquire(nanos, TimeUnit.NANOSECONDS)) {
+      return Optional.empty();
+    }
+    Optional<Msg> key = Optional.ofNullable(keys.poll());
+    typed |= key.isPresent();
+    return key.or(() -> Optional.ofNullable(others.poll()));
   }
 }

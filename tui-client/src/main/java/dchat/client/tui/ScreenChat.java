@@ -21,7 +21,8 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The full-screen chat. One thread owns model and screen; all others only post messages to it. The
- * screen is drawn at most thirty times a second, and only if it has changed.
+ * screen is drawn only if it has changed: at once after keys, otherwise at most thirty times a
+ * second.
  */
 public final class ScreenChat {
   private static final long FRAME_NANOS = Duration.ofMillis(33).toNanos();
@@ -104,6 +105,9 @@ public final class ScreenChat {
     apply(new Msg.Tick(Instant.now()), device, effects);
     while (next.isPresent() && !over) {
       apply(next.get(), device, effects);
+      if (messages.hasTypingPaused() && dirty) {
+        draw(device);
+      }
       // Draw in between, because thousands of events may be waiting.
       next = isFrameDue() ? Optional.empty() : messages.next(0);
     }

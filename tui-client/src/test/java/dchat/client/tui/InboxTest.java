@@ -9,6 +9,20 @@ import org.junit.jupiter.api.Test;
 
 class InboxTest {
   @Test
+  void typing_pauses_once_after_the_last_waiting_key() throws InterruptedException {
+    Inbox inbox = new Inbox();
+    inbox.add(new Msg.Told("event", false));
+    inbox.addKey(new Msg.Pressed(Key.ofChar("x")));
+    inbox.addKey(new Msg.Pressed(Key.ofChar("y")));
+    inbox.next(0);
+    assertThat(inbox.hasTypingPaused()).isFalse();
+    inbox.next(0);
+    assertThat(inbox.hasTypingPaused()).isTrue();
+    inbox.next(0);
+    assertThat(inbox.hasTypingPaused()).isFalse();
+  }
+
+  @Test
   void a_key_never_waits_behind_events() throws InterruptedException {
     Inbox inbox = new Inbox();
     Msg event = new Msg.Told("event", false);
