@@ -32,13 +32,24 @@ final class DemoCluster implements AutoCloseable {
   private static final int BLOCK = 10;
   private static final int BLOCKS = 20;
 
-  /** Options for nodes that share one machine. */
+  /**
+   * Options for nodes that share one machine. The last ones keep JDK 25 from compiling everything
+   * that was busy in the training run before the node has started; older JDKs don't know them.
+   */
   private static final List<String> SMALL_AND_QUICK =
-      List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+      List.of(
+          "-Xmx256m",
+          "-XX:+UseSerialGC",
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+IgnoreUnrecognizedVMOptions",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-AOTReplayTraining");
 
   private static final Duration QUESTION_PATIENCE = Duration.ofMillis(500);
   private static final Duration MAJORITY_ALONE_FOR = Duration.ofSeconds(10);
-  private static final long LOOK_EVERY_MILLIS = 100;
+
+  /** The other nodes aren't urgent, and each question takes CPU time from the starting ones. */
+  private static final long LOOK_EVERY_MILLIS = 1_000;
 
   private final List<DemoNode> nodes = new ArrayList<>();
   private final int httpPort;
