@@ -53,11 +53,6 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
    */
   private static final Duration PAUSE_WHEN_BUSY = Duration.ofSeconds(2);
 
-  private static final long BUSY_ENTRIES_PER_SECOND = 100;
-
-  /** The length of the pause after each step on a busy node, relative to the time the step took. */
-  private static final int PAUSES_PER_STEP_WHEN_BUSY = 4;
-
   /**
    * The pause after removing the words of erased messages, relative to the time it took. So it uses
    * a hundredth of a core at most.
@@ -87,8 +82,7 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
   // Used only by the running step.
   private Sweep sweep = new Sweep();
   private boolean building;
-  private long wantedBefore;
-  private long steppedAtNanos = System.nanoTime() - GATHERING.toNanos();
+  private final IndexingPace pace = new IndexingPace(System.nanoTime() - GATHERING.toNanos());
 
   /**
    * @param data with the search database, whose writer nobody else uses
@@ -159,20 +153,9 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
   private void wake() {
     if (!running.getAndSet(true)) {
       // After a quiet moment, index the message at once.
-      Duration sinceStep = Duration.ofNanos(System.nanoTime() - steppedAtNanos);
-      Duration rest = GATHERING.minus(sinceStep);
+      Duration rest = GATHERING.minus(pace.sinceLook(System.nanoTime()));
       later(this::step, rest.compareTo(PAUSE) > 0 ? rest : PAUSE);
     }
-  }
-
-  private boolean isBusy() {
-    long now = System.nanoTime();
-    long entries = wanted - wantedBefore;
-    long millis = Math.max(1, (now - steppedAtNanos) / 1_000_000);
-    boolean first = wantedBefore == 0;
-    wantedBefore = wanted;
-    steppedAtNanos = now;
-    return !first && entries * 1_000 / millis > BUSY_ENTRIES_PER_SECOND;
   }
 
   private void later(Runnable task, Duration pause) {
@@ -188,13 +171,18 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
     if (closed) {
       return;
     }
-    boolean busy = isBusy();
+    long began = System.nanoTime();
+    IndexingPace.Turn turn = pace.look(wanted, began);
+    if (turn == IndexingPace.Turn.REST) {
+      later(this::step, PAUSE_WHEN_BUSY);
+      return;
+    }
+    boolean busy = turn == IndexingPace.Turn.BUSY;
     Duration pause = busy ? PAUSE_WHEN_BUSY : GATHERING;
     try {
       if (damaged) {
         renew();
       }
-      long began = System.nanoTime();
       building |= wanted - indexed > MANY_ENTRIES;
       indexed = indexing.next(indexed, () -> !busy && !closed);
       if (earlier.end() > 0 && earlier.end() <= indexed) {
@@ -205,9 +193,10 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
         indexing.manyAdded();
       }
       sweep.proceed();
-      Duration took = Duration.ofNanos(System.nanoTime() - began);
-      if (wanted - indexed > MANY_ENTRIES || sweep.isUnderWay()) {
-        pause = busy ? longer(pause, took.multipliedBy(PAUSES_PER_STEP_WHEN_BUSY)) : PAUSE;
+      if (busy) {
+        pace.busyStepEnded(System.nanoTime());
+      } else if (wanted - indexed > MANY_ENTRIES || sweep.isUnderWay()) {
+        pause = PAUSE;
       }
     } catch (RuntimeException e) {
       if (closed) {
@@ -227,10 +216,6 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
     if (indexed < wanted) {
       wake();
     }
-  }
-
-  private static Duration longer(Duration one, Duration other) {
-    return one.compareTo(other) > 0 ? one : other;
   }
 
   /**
