@@ -212,9 +212,7 @@
               <jvmFlag>-XX:MinHeapFreeRatio=5</jvmFlag>
               <jvmFlag>-XX:MaxHeapFreeRatio=15</jvmFlag>
               <jvmFlag>-XX:+UseTransparentHugePages</jvmFlag>
-              <jvmFlag>-XX:MaxInlineLevel=5</jvmFlag>
               <jvmFlag>-XX:InlineSmallCode=1000</jvmFlag>
-              <jvmFlag>-XX:FreqInlineSize=100</jvmFlag>
               <jvmFlag>-XX:+ExitOnOutOfMemoryError</jvmFlag>
               <!-- Pods come back under their names with other addresses. -->
               <jvmFlag>-Dsun.net.inetaddr.ttl=2</jvmFlag>
