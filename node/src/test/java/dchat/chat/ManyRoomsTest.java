@@ -3,11 +3,16 @@ package dchat.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.command.ChatCommand;
+import dchat.chat.command.ChatResult;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.ModerationCommand.ChangePolicy;
+import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.history.ConversationHistory;
 import dchat.chat.history.ConversationHistory.PageRequest;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntSupplier;
@@ -16,8 +21,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Reads what a client shows after sign-in in a chat with many rooms, and prints how long it takes.
- * {@code -Ddchat.many.rooms=1000 -Ddchat.many.messages=1000000} sets the size.
+ * Reads what a client shows after sign-in in a chat with many rooms, looks for old messages, and
+ * prints how long each takes. {@code -Ddchat.many.rooms=1000 -Ddchat.many.messages=1000000} sets
+ * the size.
  */
 @Timeout(600)
 class ManyRoomsTest {
@@ -75,7 +81,19 @@ class ManyRoomsTest {
           () -> history.room(OptionalLong.of(other), "room1", newest).orElseThrow().items().size(),
           Math.min(50, MESSAGES / ROOMS));
       assertThat(history.room(OptionalLong.of(other), "room0", newest)).isEqualTo(Optional.empty());
+
+      people.accepted(new ChangePolicy(People.ADMINISTRATOR, Map.of("retention", "30d")));
+      // A new period begins a day later, and only after the clock has been right for a while.
+      for (int hour = 0; hour < 48; hour++) {
+        people.now += Duration.ofHours(1).toMillis();
+        people.apply(new CleanUp());
+      }
+      time("clean-up with nothing to erase", () -> erases(people) ? 1 : 0, 0);
     }
+  }
+
+  private static boolean erases(People people) {
+    return !((ChatResult.Accepted) people.apply(new CleanUp())).replayed();
   }
 
   private static void time(String what, IntSupplier reading, int expected) {
