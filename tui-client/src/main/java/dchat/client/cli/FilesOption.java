@@ -1,6 +1,5 @@
 package dchat.client.cli;
 
-
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
 import dchat.client.api.SharedFile;

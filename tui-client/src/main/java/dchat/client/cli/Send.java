@@ -1,6 +1,5 @@
 package dchat.client.cli;
 
-
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Command.Say;
 import dchat.client.api.Outcome;
