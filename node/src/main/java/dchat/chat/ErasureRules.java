@@ -51,9 +51,6 @@ final class ErasureRules {
   }
 
   ChatResult erase(Actor actor, EraseAccount command, Moment now) throws SQLException {
-    if (!actor.role().includes(Role.OWNER)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     Optional<Account> account = batch.account(command.account());
     if (account.isEmpty() && !isFormer(command)) {
       return new Rejected(Reason.UNKNOWN_ACCOUNT);
@@ -94,11 +91,7 @@ final class ErasureRules {
     return new Accepted(now.index(), false);
   }
 
-  /** Moderators may do this, because they may also delete each of the messages. */
   ChatResult erase(Actor actor, EraseGuest command, Moment now) throws SQLException {
-    if (!actor.role().includes(Role.MODERATOR)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     tables.eraseGuestLater(command.name(), now.index());
     batch.audit(actor, AuditLog.Act.of("erase-guest", "~" + command.name()), now);
     return new Accepted(now.index(), false);

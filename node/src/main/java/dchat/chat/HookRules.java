@@ -30,9 +30,6 @@ final class HookRules {
   ChatResult add(Actor actor, AddHook command, Moment now) throws SQLException {
     Optional<Room> room = batch.visibleRoom(actor, command.room());
     Optional<Hook> earlier = batch.moderation().hook(command.name());
-    if (!actor.role().includes(Role.MODERATOR)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     if (room.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);
     }
@@ -130,9 +127,6 @@ final class HookRules {
 
   /** For others than its members, a private room and its webhooks don't exist. */
   private Optional<Reason> obstacle(Actor actor, String name) {
-    if (!actor.role().includes(Role.MODERATOR)) {
-      return Optional.of(Reason.NOT_ALLOWED);
-    }
     Optional<Hook> hook = batch.moderation().hook(name);
     boolean hidden =
         hook.flatMap(found -> batch.roomMadeAt(found.room()))

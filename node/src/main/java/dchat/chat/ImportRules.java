@@ -11,7 +11,6 @@ import dchat.chat.command.ModerationCommand.ImportMessage;
 import dchat.chat.command.ModerationCommand.ImportRoom;
 import dchat.chat.command.Policy;
 import dchat.chat.command.RequestIds;
-import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -45,9 +44,6 @@ final class ImportRules {
   }
 
   ChatResult begin(Actor actor, ImportRoom command, Moment now) throws SQLException {
-    if (!actor.role().includes(Role.OWNER)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     String id = RequestIds.importedRoom(command.id());
     OptionalLong known = batch.accepted(id);
     if (known.isPresent()) {
@@ -112,9 +108,6 @@ final class ImportRules {
   }
 
   ChatResult add(Actor actor, ImportMessage command, Moment now) throws SQLException {
-    if (!actor.role().includes(Role.OWNER)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     Optional<Room> room =
         batch.room(command.room()).filter(found -> found.createdIndex() == command.created());
     Optional<Account> author = command.account().flatMap(batch::account);
@@ -212,9 +205,6 @@ final class ImportRules {
   }
 
   ChatResult end(Actor actor, EndImport command, Moment now) throws SQLException {
-    if (!actor.role().includes(Role.OWNER)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     Optional<Room> room = imported(batch.accepted(RequestIds.importedRoom(command.id())));
     if (room.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);

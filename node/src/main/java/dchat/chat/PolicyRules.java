@@ -45,9 +45,6 @@ final class PolicyRules {
   }
 
   ChatResult change(Actor actor, ChangePolicy command, Moment now) throws SQLException {
-    if (!actor.role().includes(Role.OWNER)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     Policy before = batch.policy();
     Policy after = before.with(command.values());
     if (after.equals(before)) {
@@ -73,9 +70,6 @@ final class PolicyRules {
 
   ChatResult setRole(Actor actor, SetRole command, Moment now) throws SQLException {
     Optional<Account> account = batch.account(command.account());
-    if (!actor.role().includes(Role.OWNER)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     if (account.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ACCOUNT);
     }

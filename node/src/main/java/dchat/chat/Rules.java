@@ -33,6 +33,7 @@ import dchat.chat.command.ModerationCommand.AddHook;
 import dchat.chat.command.ModerationCommand.AddPrivateRoom;
 import dchat.chat.command.ModerationCommand.AddToRoom;
 import dchat.chat.command.ModerationCommand.AllowReset;
+import dchat.chat.command.ModerationCommand.By;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
 import dchat.chat.command.ModerationCommand.ChangeRoom;
 import dchat.chat.command.ModerationCommand.CleanUp;
@@ -192,72 +193,73 @@ final class Rules {
 
   private ChatResult apply(ModerationCommand command, Moment now) throws SQLException {
     return switch (command) {
+      case By by -> authorized(by, now);
       case FoundPolicy found -> policy.found(found, now);
-      case ChangePolicy change -> by(change.origin(), now, a -> policy.change(a, change, now));
-      case SetRole role -> by(role.origin(), now, a -> policy.setRole(a, role, now));
-      case AddPrivateRoom add -> by(add.origin(), now, a -> rooms.addPrivate(a, add, now));
-      case ChangeRoom change -> by(change.origin(), now, a -> rooms.change(a, change, now));
-      case AddToRoom add -> by(add.origin(), now, a -> roomMembers.add(a, add, now));
-      case RemoveFromRoom remove ->
-          by(remove.origin(), now, a -> roomMembers.remove(a, remove, now));
-      case RestoreRoom restore ->
-          by(
-              restore.origin(),
-              now,
-              a -> rooms.restore(a, OptionalLong.empty(), restore.room(), now));
-      case RestoreRoomAs restore ->
-          by(
-              restore.origin(),
-              now,
-              a -> rooms.restore(a, OptionalLong.of(restore.deleted()), restore.room(), now));
-      case Restrict restrict ->
-          by(restrict.origin(), now, a -> restrictions.restrict(a, restrict, now));
-      case Lift lift -> by(lift.origin(), now, a -> restrictions.lift(a, lift, now));
-      case Report report -> by(report.origin(), now, a -> reports.report(a, report, now));
-      case CloseReport close -> by(close.origin(), now, a -> reports.close(a, close, now));
-      case Invite invite -> by(invite.origin(), now, a -> signIns.invite(a, invite, now));
-      case RevokeInvitation revoke -> by(revoke.origin(), now, a -> signIns.revoke(a, revoke, now));
       case RegisterFrom register -> signIns.register(register, now);
-      case SetDisplayName set -> by(set.origin(), now, a -> signIns.setDisplayName(a, set, now));
-      case AddBot add -> by(add.origin(), now, a -> signIns.addBot(a, add, now));
       case SignIn signIn -> signIns.signIn(signIn, now);
       case SignInFailed failed -> signIns.signInFailed(failed, now);
-      case EndSession end -> by(end.origin(), now, a -> signIns.endSession(a, end, now));
-      case AllowReset allow -> by(allow.origin(), now, a -> signIns.allowReset(a, allow, now));
       case ResetPassword reset -> signIns.resetPassword(reset, now);
-      case EraseAccount erase -> by(erase.origin(), now, a -> erasures.erase(a, erase, now));
-      case EraseGuest erase -> by(erase.origin(), now, a -> erasures.erase(a, erase, now));
-      case AddHook add -> by(add.origin(), now, a -> hooks.add(a, add, now));
-      case RenewHook renew -> by(renew.origin(), now, a -> hooks.renew(a, renew, now));
-      case RemoveHook remove -> by(remove.origin(), now, a -> hooks.remove(a, remove, now));
       case PostByHook post -> hooks.post(post, now);
       case EndHookCall end -> hookCalls.end(end, now);
       case FoundPush found -> pushes.found(found, now);
       case RecordPush sent -> pushes.record(sent, now);
-      case Note note -> by(note.origin(), now, a -> note(a, note, now));
-      case Recover recover -> by(recover.origin(), now, a -> posting.recover(a, recover, now));
-      case RecoverRoom lost -> by(lost.origin(), now, a -> rooms.recover(a, lost.room(), now));
-      case ImportRoom room -> by(room.origin(), now, a -> imports.begin(a, room, now));
-      case ImportMessage message -> by(message.origin(), now, a -> imports.add(a, message, now));
-      case EndImport end -> by(end.origin(), now, a -> imports.end(a, end, now));
-      case CleanUp cleanUp when restrictions.readmitNext(now) -> new Accepted(now.index(), false);
-      case CleanUp cleanUp
-          when hooks.announceNextStopped(now) || signIns.announceNextExposedBot(now) ->
-          new Accepted(now.index(), false);
-      case CleanUp cleanUp -> {
-        roomMembers.handOverAll();
-        yield erasures.cleanUp(now);
-      }
+      case CleanUp cleanUp -> cleanUp(now);
       case Once once -> batch.once(once, now.index(), change -> apply(change, now));
     };
   }
 
-  private interface Rule<Sender> {
-    ChatResult apply(Sender sender) throws SQLException;
+  private ChatResult apply(By command, Actor actor, Moment now) throws SQLException {
+    return switch (command) {
+      case ChangePolicy change -> policy.change(actor, change, now);
+      case SetRole role -> policy.setRole(actor, role, now);
+      case AddPrivateRoom add -> rooms.addPrivate(actor, add, now);
+      case ChangeRoom change -> rooms.change(actor, change, now);
+      case AddToRoom add -> roomMembers.add(actor, add, now);
+      case RemoveFromRoom remove -> roomMembers.remove(actor, remove, now);
+      case RestoreRoom restore -> rooms.restore(actor, OptionalLong.empty(), restore.room(), now);
+      case RestoreRoomAs restore ->
+          rooms.restore(actor, OptionalLong.of(restore.deleted()), restore.room(), now);
+      case Restrict restrict -> restrictions.restrict(actor, restrict, now);
+      case Lift lift -> restrictions.lift(actor, lift, now);
+      case Report report -> reports.report(actor, report, now);
+      case CloseReport close -> reports.close(actor, close, now);
+      case Invite invite -> signIns.invite(actor, invite, now);
+      case RevokeInvitation revoke -> signIns.revoke(actor, revoke, now);
+      case SetDisplayName set -> signIns.setDisplayName(actor, set, now);
+      case AddBot add -> signIns.addBot(actor, add, now);
+      case EndSession end -> signIns.endSession(actor, end, now);
+      case AllowReset allow -> signIns.allowReset(actor, allow, now);
+      case EraseAccount erase -> erasures.erase(actor, erase, now);
+      case EraseGuest erase -> erasures.erase(actor, erase, now);
+      case AddHook add -> hooks.add(actor, add, now);
+      case RenewHook renew -> hooks.renew(actor, renew, now);
+      case RemoveHook remove -> hooks.remove(actor, remove, now);
+      case Note note -> note(actor, note, now);
+      case Recover recover -> posting.recover(actor, recover, now);
+      case RecoverRoom lost -> rooms.recover(actor, lost.room(), now);
+      case ImportRoom room -> imports.begin(actor, room, now);
+      case ImportMessage message -> imports.add(actor, message, now);
+      case EndImport end -> imports.end(actor, end, now);
+    };
+  }
+
+  /** Does the first thing that is due. */
+  private ChatResult cleanUp(Moment now) throws SQLException {
+    if (restrictions.readmitNext(now)
+        || hooks.announceNextStopped(now)
+        || signIns.announceNextExposedBot(now)) {
+      return new Accepted(now.index(), false);
+    }
+    roomMembers.handOverAll();
+    return erasures.cleanUp(now);
+  }
+
+  private interface Rule {
+    ChatResult apply(Account sender) throws SQLException;
   }
 
   /** Runs a rule if the sender's session lasts and the sender has the permission. */
-  private ChatResult by(InSession command, Moment now, Rule<Account> rule) throws SQLException {
+  private ChatResult by(InSession command, Moment now, Rule rule) throws SQLException {
     Optional<Reason> refusal = batch.permissions().refusal(command, now.atMillis());
     Optional<Account> author = accounts.using(command.session(), now.atMillis());
     return author.isEmpty() || refusal.isPresent()
@@ -276,20 +278,25 @@ final class Rules {
         .or(() -> batch.permissions().refusal(command, now.atMillis()));
   }
 
-  /**
-   * Runs a rule on behalf of the command's sender. An administrator with the admin token has the
-   * permissions of an owner.
-   */
-  private ChatResult by(Origin origin, Moment now, Rule<Actor> rule) throws SQLException {
-    if (origin.session().isEmpty()) {
-      return rule.apply(new Actor(Optional.empty(), Role.OWNER, origin.address()));
-    }
-    Optional<Account> account = accounts.using(origin.session().get(), now.atMillis());
-    if (account.isEmpty()) {
+  /** Applies a command if the sender's session lasts and the sender has the role for it. */
+  private ChatResult authorized(By command, Moment now) throws SQLException {
+    Optional<Actor> actor = actor(command.origin(), now);
+    if (actor.isEmpty()) {
       return new Rejected(Reason.SESSION_ENDED);
     }
-    Role role = batch.moderation().role(account.get().id());
-    return rule.apply(new Actor(account, role, origin.address()));
+    return actor.get().role().includes(command.lowestRole())
+        ? apply(command, actor.get(), now)
+        : new Rejected(Reason.NOT_ALLOWED);
+  }
+
+  /** An administrator with the admin token has the permissions of an owner. */
+  private Optional<Actor> actor(Origin origin, Moment now) throws SQLException {
+    if (origin.session().isEmpty()) {
+      return Optional.of(new Actor(Optional.empty(), Role.OWNER, origin.address()));
+    }
+    Optional<Account> account = accounts.using(origin.session().get(), now.atMillis());
+    return account.map(
+        found -> new Actor(account, batch.moderation().role(found.id()), origin.address()));
   }
 
   /**
@@ -297,9 +304,6 @@ final class Rules {
    * administrators.
    */
   private ChatResult note(Actor actor, Note command, Moment now) throws SQLException {
-    if (!actor.role().includes(Role.OWNER)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     batch.audit(actor, AuditLog.Act.of(command.action(), command.target()), now);
     return new Accepted(now.index(), false);
   }

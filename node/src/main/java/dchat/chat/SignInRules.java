@@ -37,9 +37,6 @@ final class SignInRules {
   }
 
   ChatResult invite(Actor actor, Invite command, Moment now) throws SQLException {
-    if (!actor.role().includes(Role.MODERATOR)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     if (batch.followsPresentRules() && batch.policy().isRegistrationClosed()) {
       return new Rejected(Reason.REGISTRATION_CLOSED);
     }
@@ -52,9 +49,6 @@ final class SignInRules {
   }
 
   ChatResult revoke(Actor actor, RevokeInvitation command, Moment now) throws SQLException {
-    if (!actor.role().includes(Role.MODERATOR)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     boolean existed = tables.revokeInvitation(command.code());
     if (existed) {
       batch.audit(actor, AuditLog.Act.of("revoke-invitation", ""), now);
@@ -108,9 +102,6 @@ final class SignInRules {
 
   /** Creates an account for a program. The first account owns the chat, so it can't be this one. */
   ChatResult addBot(Actor actor, AddBot command, Moment now) throws SQLException {
-    if (!actor.role().includes(Role.OWNER)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     if (!accountTables.isAnyRegistered()) {
       return new Rejected(Reason.LAST_OWNER);
     }
@@ -245,9 +236,6 @@ final class SignInRules {
 
   ChatResult allowReset(Actor actor, AllowReset command, Moment now) throws SQLException {
     Optional<Account> account = batch.account(command.account());
-    if (!actor.role().includes(Role.MODERATOR)) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
     if (account.isEmpty() && batch.followsPresentRules()) {
       account = restorable(command.account(), now);
       if (account.isPresent() && !actor.role().includes(Role.OWNER)) {

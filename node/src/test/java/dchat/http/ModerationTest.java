@@ -249,6 +249,22 @@ class ModerationTest extends HttpTest {
   }
 
   @Test
+  void a_refused_change_of_a_person_names_who_may_make_it() {
+    assertThat(detail("mona", "PUT", "/v1/accounts/rita/display-name", "{\"displayName\":\"R\"}"))
+        .isEqualTo("Only owners may change somebody else's display name.");
+    assertThat(detail("bob", "DELETE", "/v1/accounts/rita/display-name", ""))
+        .isEqualTo("Only moderators may remove somebody else's display name.");
+    assertThat(detail("bob", "DELETE", "/v1/accounts/rita/picture", ""))
+        .isEqualTo("Only moderators may remove somebody else's picture.");
+    assertThat(detail("olga", "PUT", "/v1/accounts/rita/picture", "{\"file\":\"f1\"}"))
+        .isEqualTo("Nobody may choose somebody else's picture.");
+    assertProblem(
+        chat.ask("bob", "PUT", "/v1/accounts/Bob/picture", "{\"file\":\"f1\"}"),
+        404,
+        "unknown-file");
+  }
+
+  @Test
   void an_invitation_that_nobody_could_use_is_refused() {
     chat.ask("olga", "PATCH", "/v1/policy", "{\"registration\":\"closed\"}");
 

@@ -26,6 +26,27 @@ public sealed interface ModerationCommand extends LogCommand {
     default Optional<SessionRef> sender() {
       return origin().session();
     }
+
+    /** Returns the role without which the command is refused. Its rule may ask for more. */
+    default Role lowestRole() {
+      return Role.MEMBER;
+    }
+  }
+
+  /** A command of a moderator, an owner or an administrator. */
+  sealed interface ByModerator extends By {
+    @Override
+    default Role lowestRole() {
+      return Role.MODERATOR;
+    }
+  }
+
+  /** A command of an owner or an administrator. */
+  sealed interface ByOwner extends By {
+    @Override
+    default Role lowestRole() {
+      return Role.OWNER;
+    }
   }
 
   /**
@@ -51,7 +72,7 @@ public sealed interface ModerationCommand extends LogCommand {
 
   /** Changes some settings of the policy. */
   @Stored(name = "change_policy", format = 4)
-  record ChangePolicy(Origin origin, Map<String, String> values) implements By {
+  record ChangePolicy(Origin origin, Map<String, String> values) implements ByOwner {
     /**
      * @throws IllegalArgumentException if a value isn't valid
      */
@@ -62,7 +83,7 @@ public sealed interface ModerationCommand extends LogCommand {
 
   /** Gives an account another role. */
   @Stored(name = "set_role", format = 4)
-  record SetRole(Origin origin, long account, Role role) implements By {}
+  record SetRole(Origin origin, long account, Role role) implements ByOwner {}
 
   /**
    * Creates a room that only its creator sees. Nobody else learns its name, which they would if it
@@ -172,11 +193,11 @@ public sealed interface ModerationCommand extends LogCommand {
    * @param uses how many people may register with it
    */
   @Stored(name = "invite", format = 4)
-  record Invite(Origin origin, String code, int uses, long validMillis) implements By {}
+  record Invite(Origin origin, String code, int uses, long validMillis) implements ByModerator {}
 
   /** Makes an invitation invalid. */
   @Stored(name = "revoke_invitation", format = 4)
-  record RevokeInvitation(Origin origin, String code) implements By {}
+  record RevokeInvitation(Origin origin, String code) implements ByModerator {}
 
   /**
    * Creates an account.
@@ -241,7 +262,7 @@ public sealed interface ModerationCommand extends LogCommand {
   @Stored(name = "add_bot", format = 7)
   record AddBot(
       Origin origin, String id, String name, String phc, String tokenHash, long validMillis)
-      implements By {
+      implements ByOwner {
     /**
      * @throws IllegalArgumentException if the name isn't valid
      */
@@ -275,7 +296,8 @@ public sealed interface ModerationCommand extends LogCommand {
    * @param codeHash SHA-256 of a code that is valid once
    */
   @Stored(name = "allow_reset", format = 4)
-  record AllowReset(Origin origin, long account, String codeHash, long validMillis) implements By {}
+  record AllowReset(Origin origin, long account, String codeHash, long validMillis)
+      implements ByModerator {}
 
   /**
    * Sets a new password with the code of {@link AllowReset}. All sessions end.
@@ -292,11 +314,14 @@ public sealed interface ModerationCommand extends LogCommand {
    * @param messages whether the person's messages are erased, too
    */
   @Stored(name = "erase_account", format = 4)
-  record EraseAccount(Origin origin, long account, boolean messages) implements By {}
+  record EraseAccount(Origin origin, long account, boolean messages) implements ByOwner {}
 
-  /** Erases all messages that guests have posted under a name. */
+  /**
+   * Erases all messages that guests have posted under a name. Moderators could also delete each of
+   * them.
+   */
   @Stored(name = "erase_guest", format = 7)
-  record EraseGuest(Origin origin, String name) implements By {}
+  record EraseGuest(Origin origin, String name) implements ByModerator {}
 
   /**
    * Posts a message that only one node's data still contained, with its author and time. Messages
@@ -336,7 +361,7 @@ public sealed interface ModerationCommand extends LogCommand {
    */
   @Stored(name = "import_room", format = 7)
   record ImportRoom(Origin origin, String id, String room, String topic, Optional<String> retention)
-      implements By {
+      implements ByOwner {
     /**
      * @throws IllegalArgumentException if a field isn't valid
      */
@@ -375,7 +400,7 @@ public sealed interface ModerationCommand extends LogCommand {
       boolean pinned,
       Map<String, List<Long>> reactions,
       @JsonInclude(NON_EMPTY) List<String> files)
-      implements By {
+      implements ByOwner {
     /**
      * @throws IllegalArgumentException if a field isn't valid
      */
@@ -418,11 +443,11 @@ public sealed interface ModerationCommand extends LogCommand {
    * @param members the accounts that may see a private room; empty for a public one
    */
   @Stored(name = "end_import", format = 7)
-  record EndImport(Origin origin, String id, Optional<List<Long>> members) implements By {}
+  record EndImport(Origin origin, String id, Optional<List<Long>> members) implements ByOwner {}
 
   /** Adds an action outside of the chat to the audit log, such as a backup. */
   @Stored(name = "note", format = 4)
-  record Note(Origin origin, String action, String target) implements By {}
+  record Note(Origin origin, String action, String target) implements ByOwner {}
 
   /**
    * Creates a webhook, with which a program can post messages in one room.
@@ -440,7 +465,7 @@ public sealed interface ModerationCommand extends LogCommand {
       String room,
       String tokenHash,
       @JsonInclude(NON_EMPTY) Optional<Target> target)
-      implements By {
+      implements ByModerator {
 
     /**
      * A program that gets the messages that begin with a word.
@@ -471,11 +496,11 @@ public sealed interface ModerationCommand extends LogCommand {
 
   /** Replaces the token of a webhook. The old one ends. */
   @Stored(name = "renew_hook", format = 7)
-  record RenewHook(Origin origin, String name, String tokenHash) implements By {}
+  record RenewHook(Origin origin, String name, String tokenHash) implements ByModerator {}
 
   /** Deletes a webhook. Its messages stay. */
   @Stored(name = "remove_hook", format = 7)
-  record RemoveHook(Origin origin, String name) implements By {}
+  record RemoveHook(Origin origin, String name) implements ByModerator {}
 
   /**
    * Posts a message of a program that knows the token of a webhook.

@@ -7,6 +7,7 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.Role;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.service.Refusal;
@@ -126,21 +127,16 @@ public final class Rejections {
     return Problem.of(
         ProblemType.NOT_ALLOWED,
         switch (command) {
-          case ModerationCommand.ChangePolicy policy -> "Only owners may do this.";
-          case ModerationCommand.SetRole role -> "Only owners may do this.";
-          case ModerationCommand.AddBot bot -> "Only owners may do this.";
-          case ModerationCommand.EraseAccount erase -> "Only owners may do this.";
-          case ModerationCommand.ImportRoom room -> "Only owners may do this.";
-          case ModerationCommand.ImportMessage message -> "Only owners may do this.";
-          case ModerationCommand.EndImport end -> "Only owners may do this.";
-          case ModerationCommand.EraseGuest erase -> "Only moderators may do this.";
           case ModerationCommand.AllowReset reset ->
               "Only moderators may do this, and only for accounts with a lower role.";
-          case ModerationCommand.Invite invite -> "Only moderators may do this.";
-          case ModerationCommand.RevokeInvitation revoke -> "Only moderators may do this.";
-          case ModerationCommand.AddHook add -> "Only moderators may do this.";
-          case ModerationCommand.RenewHook renew -> "Only moderators may do this.";
-          case ModerationCommand.RemoveHook remove -> "Only moderators may do this.";
+          case ModerationCommand.By by when by.lowestRole() != Role.MEMBER ->
+              onlyFor(by.lowestRole());
+          case ModerationCommand.SetDisplayName set when set.name().isPresent() ->
+              "Only owners may change somebody else's display name.";
+          case ModerationCommand.SetDisplayName remove ->
+              "Only moderators may remove somebody else's display name.";
+          case MemberCommand.SetPicture picture ->
+              "Only moderators may remove somebody else's picture.";
           case ModerationCommand.RestoreRoom restore ->
               "Only moderators and the room's former owner may do this.";
           case ModerationCommand.RestoreRoomAs restore ->
@@ -160,6 +156,11 @@ public final class Rejections {
                   + " role.";
           default -> "Only moderators and the room's owner may do this.";
         });
+  }
+
+  /** Says that something needs this role. */
+  public static String onlyFor(Role role) {
+    return "Only " + role.code() + "s may do this.";
   }
 
   /** Returns the problem for a message that came too soon after the last one in a slow room. */

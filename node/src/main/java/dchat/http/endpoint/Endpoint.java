@@ -8,6 +8,7 @@ import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.HttpSettings;
 import dchat.http.api.Proposals;
+import dchat.http.api.Rejections;
 import dchat.http.message.Json;
 import dchat.http.message.ProblemType;
 import dchat.service.Consensus;
@@ -52,7 +53,7 @@ abstract class Endpoint {
    */
   final void require(Role role, Authority by) {
     if (!by.role(services.moderation()).includes(role)) {
-      throw ProblemType.NOT_ALLOWED.exception("Only " + role.code() + "s may do this.");
+      throw ProblemType.NOT_ALLOWED.exception(Rejections.onlyFor(role));
     }
   }
 

@@ -16,7 +16,6 @@ import dchat.chat.command.SharedFile;
 import dchat.chat.history.FileHistory;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
-import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.ProblemType;
@@ -97,8 +96,8 @@ public final class PortraitEndpoints extends Endpoint {
   }
 
   private CompletionStage<HttpResponse> choose(Request request, Caller member, String name) {
-    if (!name.equals("me") && !name.equals(member.name())) {
-      throw Rejections.of(Reason.NOT_ALLOWED, name).asException();
+    if (!name.equals("me") && !Account.key(name).equals(Account.key(member.name()))) {
+      throw ProblemType.NOT_ALLOWED.exception("Nobody may choose somebody else's picture.");
     }
     return request
         .fields("file")
