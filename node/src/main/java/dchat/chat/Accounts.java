@@ -172,6 +172,11 @@ public final class Accounts {
       return changed == null ? Accounts.this.withId(id) : changed;
     }
 
+    /** Searches all accounts, so it is only for rare commands. */
+    Optional<Account> withToken(String tokenHash) {
+      return all().filter(account -> tokens(account).contains(tokenHash)).findAny();
+    }
+
     Stream<Account> all() {
       return Stream.concat(
           byId.values().stream().filter(account -> !changes.containsKey(account.id())),
@@ -261,7 +266,10 @@ public final class Accounts {
       byKey.remove(former.key(), former);
     }
     Set<String> kept = successor.map(Accounts::tokens).orElse(Set.of());
-    tokens(former).stream().filter(token -> !kept.contains(token)).forEach(byToken::remove);
+    // Clients choose the tokens of bots, so one may already belong to another account.
+    tokens(former).stream()
+        .filter(token -> !kept.contains(token))
+        .forEach(token -> byToken.remove(token, former));
   }
 
   private static Set<String> tokens(Account account) {

@@ -11,7 +11,6 @@ import dchat.chat.command.ModerationCommand.RemoveHook;
 import dchat.chat.command.ModerationCommand.RenewHook;
 import dchat.chat.command.Role;
 import java.sql.SQLException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,6 +31,9 @@ final class HookRules {
     Optional<Hook> earlier = batch.moderation().hook(command.name());
     if (room.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);
+    }
+    if (isOfAnother(command.tokenHash(), command.name())) {
+      return new Rejected(Reason.TOKEN_TAKEN);
     }
     if (earlier.filter(hook -> isRepeated(command, hook, room.get())).isPresent()) {
       save(earlier.get().withToken(command.tokenHash(), command.id()));
@@ -62,6 +64,17 @@ final class HookRules {
     return new Accepted(now.index(), false);
   }
 
+  /** Clients choose tokens, and a message names its webhook only by the token. */
+  private boolean isOfAnother(String tokenHash, String name) {
+    return withToken(tokenHash).filter(hook -> !hook.key().equals(Account.key(name))).isPresent();
+  }
+
+  private Optional<Hook> withToken(String tokenHash) {
+    return batch.moderation().hooks().values().stream()
+        .filter(hook -> hook.tokenHash().equals(tokenHash))
+        .findAny();
+  }
+
   private static long accountOf(Actor actor) {
     return actor.account().map(Account::id).orElse(0L);
   }
@@ -78,6 +91,9 @@ final class HookRules {
     Hook hook = batch.moderation().hook(command.name()).orElseThrow();
     if (hook.tokenHash().equals(command.tokenHash())) {
       return new Accepted(now.index(), true);
+    }
+    if (isOfAnother(command.tokenHash(), command.name())) {
+      return new Rejected(Reason.TOKEN_TAKEN);
     }
     // Whoever starts a webhook again answers for its program, too.
     Hook renewed = hook.isStopped() ? hook.takenOverBy(accountOf(actor)) : hook;
@@ -147,11 +163,7 @@ final class HookRules {
   }
 
   ChatResult post(PostByHook command, Moment now) throws SQLException {
-    Optional<Hook> found =
-        batch.moderation().hooks().values().stream()
-            .filter(hook -> !hook.isStopped() && hook.tokenHash().equals(command.tokenHash()))
-            // Clients choose tokens, so two may be equal. All replicas must take the same webhook.
-            .min(Comparator.comparingLong(Hook::madeAtMillis).thenComparing(Hook::key));
+    Optional<Hook> found = withToken(command.tokenHash()).filter(hook -> !hook.isStopped());
     if (found.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_HOOK);
     }

@@ -120,6 +120,13 @@ final class SignInRules {
     if (earlier.isEmpty() && batch.permissions().isReserved(command.name(), now.atMillis())) {
       return new Rejected(Reason.NAME_RESERVED);
     }
+    if (batch
+        .accounts()
+        .withToken(command.tokenHash())
+        .filter(holder -> !holder.key().equals(Account.key(command.name())))
+        .isPresent()) {
+      return new Rejected(Reason.TOKEN_TAKEN);
+    }
     Account bot =
         earlier
             .orElseGet(() -> Account.registered(now.index(), command.name(), now.atMillis()))

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatResult;
+import dchat.chat.command.ModerationCommand.AddBot;
 import dchat.chat.command.ModerationCommand.AddHook;
+import dchat.chat.command.ModerationCommand.EraseAccount;
 import dchat.chat.command.ModerationCommand.PostByHook;
 import dchat.chat.command.ModerationCommand.RemoveHook;
 import dchat.chat.command.ModerationCommand.RenewHook;
@@ -21,7 +23,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Webhooks: who may make them, where they post, and which messages are repetitions. */
+/**
+ * Webhooks: who may make them, where they post, and which messages are repetitions. Their tokens,
+ * and those of bots.
+ */
 class HookRulesTest {
   private static final long MINUTE = 60_000;
 
@@ -171,17 +176,43 @@ class HookRulesTest {
     assertThat(texts()).endsWith("alerts: the room is back");
   }
 
-  /** Clients choose tokens. The order of a map differs between processes, so it mustn't decide. */
+  /** Clients choose tokens. One program would otherwise post as the other. */
   @Test
-  void of_webhooks_with_the_same_token_every_replica_chooses_the_oldest() throws Exception {
-    for (int i = 0; i < 20; i++) {
-      people.accepted(add("mona", "older" + i, "token" + i));
-      people.now += 1_000;
-      people.accepted(add("mona", "later" + i, "token" + i));
-      // The name belongs to an account, so the message has that of the webhook.
-      people.accepted(post("token" + i, "bob", "hi", "", ""));
+  void two_webhooks_cannot_have_the_same_token() throws Exception {
+    assertThat(people.answer(add("mona", "builds", "token"))).isEqualTo("token-taken");
+    people.accepted(add("mona", "builds", "other"));
+    assertThat(people.answer(new RenewHook(people.by("mona"), "builds", "token")))
+        .isEqualTo("token-taken");
+    people.accepted(new RenewHook(people.by("mona"), "ALERTS", "token"));
+    people.accepted(new RemoveHook(people.by("mona"), "alerts"));
+    people.accepted(new RenewHook(people.by("mona"), "builds", "token"));
+  }
+
+  @Test
+  void two_bots_cannot_have_the_same_token_even_in_one_batch() {
+    assertThat(node.commit(bot("backup"), bot("weather")).getLast())
+        .isEqualTo(new ChatResult.Rejected(ChatResult.Reason.TOKEN_TAKEN));
+    assertThat(holder().name()).isEqualTo("backup");
+  }
+
+  /** Repeated, because the changes of a batch have no order in memory. */
+  @Test
+  void a_bot_can_get_the_token_of_one_that_is_erased_in_the_same_batch() {
+    people.accepted(bot("first"));
+    for (char letter = 'a'; letter <= 'z'; letter++) {
+      node.commit(
+          new EraseAccount(People.ADMINISTRATOR, holder().id(), true),
+          bot("bot-" + letter + letter));
+      assertThat(holder().name()).isEqualTo("bot-" + letter + letter);
     }
-    assertThat(texts()).hasSize(20).allMatch(text -> text.startsWith("older"));
+  }
+
+  private AddBot bot(String name) {
+    return new AddBot(People.ADMINISTRATOR, people.id(), name, "phc", "shared", MINUTE);
+  }
+
+  private Account holder() {
+    return node.chat.accounts().withToken("shared").orElseThrow();
   }
 
   @Test

@@ -36,6 +36,8 @@ public sealed interface ChatResult {
     UNKNOWN_FILE("unknown-file"),
     /** There is no such webhook, or its token was renewed. */
     UNKNOWN_HOOK("unknown-hook"),
+    /** Another bot or webhook has the token that the client has chosen. */
+    TOKEN_TAKEN("token-taken"),
     /** The message belongs to someone else. */
     NOT_YOURS("not-yours"),
     /** The message already has the maximum number of different emoji. */

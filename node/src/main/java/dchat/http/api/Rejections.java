@@ -88,6 +88,11 @@ public final class Rejections {
               ProblemType.UNKNOWN_HOOK,
               "There is no webhook with this name or address. It may have been removed or"
                   + " stopped, or have a new address.");
+      case TOKEN_TAKEN ->
+          Problem.ofField(
+              ProblemType.WRONG_FIELD_TYPE,
+              "token",
+              "This token is already in use. Choose a new one for each bot and webhook.");
       case NOT_YOURS ->
           Problem.ofField(ProblemType.NOT_YOURS, "id", "You can only change your own messages.");
       case TOO_MANY_REACTIONS ->

@@ -41,17 +41,9 @@ public final class BotEndpoint extends Endpoint {
         .thenCompose(
             fields -> {
               String name = Valid.accountName("name", fields.name("name"));
-              String token = ChosenToken.in(fields, tokens, hash -> isOfAnother(hash, name));
+              String token = ChosenToken.in(fields, tokens);
               return proposals.orRedirect(request, () -> add(request, by, id, name, token));
             });
-  }
-
-  private boolean isOfAnother(String tokenHash, String name) {
-    return services
-        .accounts()
-        .withToken(tokenHash)
-        .filter(account -> !account.name().equalsIgnoreCase(name))
-        .isPresent();
   }
 
   private CompletionStage<HttpResponse> add(

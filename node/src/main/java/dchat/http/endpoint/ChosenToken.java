@@ -3,7 +3,6 @@ package dchat.http.endpoint;
 import dchat.http.message.JsonFields;
 import dchat.http.message.ProblemType;
 import dchat.service.Tokens;
-import java.util.function.Predicate;
 
 /**
  * The token of a new bot or webhook. Clients choose it themselves, so that it is the same if they
@@ -15,20 +14,12 @@ final class ChosenToken {
 
   private ChosenToken() {}
 
-  /**
-   * Returns a random token if the client has chosen none.
-   *
-   * @param isTaken whether another bot or webhook has the token with this hash
-   */
-  static String in(JsonFields fields, Tokens tokens, Predicate<String> isTaken) {
+  /** Returns a random token if the client has chosen none. */
+  static String in(JsonFields fields, Tokens tokens) {
     String token = fields.optional(FIELD).orElseGet(tokens::next);
     if (!token.matches("[A-Za-z0-9_-]{32,128}")) {
       throw ProblemType.WRONG_FIELD_TYPE.exception(
           FIELD, "token must be 32 to 128 random characters of A-Z a-z 0-9 _ -.");
-    }
-    if (isTaken.test(Tokens.hash(token))) {
-      throw ProblemType.WRONG_FIELD_TYPE.exception(
-          FIELD, "This token is already in use. Choose a new one for each bot and webhook.");
     }
     return token;
   }

@@ -23,7 +23,6 @@ import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.hook.ProgramMessage;
 import dchat.http.message.Json;
-import dchat.http.message.JsonFields;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
@@ -114,7 +113,7 @@ public final class HookEndpoints extends Endpoint {
             fields -> {
               String name = Valid.accountName("name", fields.name("name"));
               String room = fields.name("room");
-              String token = token(fields, name);
+              String token = ChosenToken.in(fields, tokens);
               if (fields.has("to")) {
                 // Others mustn't find out which programs are allowed.
                 require(Role.MODERATOR, by);
@@ -146,23 +145,13 @@ public final class HookEndpoints extends Endpoint {
         .optionalFields(ChosenToken.FIELD)
         .thenCompose(
             fields -> {
-              String token = token(fields, name);
+              String token = ChosenToken.in(fields, tokens);
               return proposals.submit(
                   request,
                   new RenewHook(by.origin(), Valid.name("name", name), Tokens.hash(token)),
                   name,
                   accepted -> secret(request, name, token, hasTarget(name)));
             });
-  }
-
-  private String token(JsonFields fields, String name) {
-    return ChosenToken.in(
-        fields,
-        tokens,
-        hash ->
-            services.moderation().hooks().values().stream()
-                .anyMatch(
-                    hook -> hook.tokenHash().equals(hash) && !hook.name().equalsIgnoreCase(name)));
   }
 
   private boolean hasTarget(String name) {
