@@ -1,5 +1,7 @@
 package dchat.node;
 
+import java.util.function.Supplier;
+
 /**
  * Why a node can't start, in one line for the user. When it is thrown, nothing has been changed.
  */
@@ -20,6 +22,15 @@ sealed class StartException extends RuntimeException {
 
     BadSettings(String line, Throwable cause) {
       super(line, cause);
+    }
+
+    /** Returns a value, or says why the setting with this key isn't one. */
+    static <T> T named(String key, Supplier<T> value) {
+      try {
+        return value.get();
+      } catch (IllegalArgumentException e) {
+        throw new BadSettings(key + ": " + e.getMessage(), e);
+      }
     }
   }
 
