@@ -60,7 +60,6 @@ final class Moderation {
       case "/invite" -> invite(model, argument);
       case "/private" -> makePrivate(model);
       case "/slow" -> slow(model, argument);
-      case "/pins" -> pinning(model, argument);
       case "/restore" -> restore(model, argument);
       case "/report" -> report(model, argument);
       case "/reports" ->
@@ -178,17 +177,6 @@ final class Moderation {
     return seconds >= 0 && seconds <= LONGEST_SLOW_MODE
         ? ask(model, PeopleRequest.slowMode(model.chat().current(), seconds))
         : error(model, "/slow 10 allows each person one message in 10 s; /slow off ends it");
-  }
-
-  private static Step pinning(Model model, String who) {
-    if (!isRoom(model)) {
-      return error(model, "only rooms can restrict pinning");
-    }
-    return PeopleRequest.pinning(model.chat().current(), who)
-        .map(request -> ask(model, request))
-        .orElseGet(
-            () ->
-                error(model, "/pins moderators restricts pinning; /pins members allows it again"));
   }
 
   /** Reports the last message of a person in this room. */

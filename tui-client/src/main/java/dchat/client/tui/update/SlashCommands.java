@@ -156,10 +156,7 @@ final class SlashCommands {
       case "/search" -> search(model, argument);
       case "/upload" -> Attachments.upload(model, newId.get(), argument);
       case "/save" -> Attachments.save(model, argument);
-      case "/pins" ->
-          argument.isEmpty()
-              ? Step.of(model, new Cmd.GetPart(model.chat().current(), new Part.Flagged("pinned")))
-              : moderation.run(model, parts[0], argument);
+      case "/pins" -> pins(model, argument);
       case "/cluster" -> Step.of(model.mode(new Mode.ClusterView()), new Cmd.Poll());
       case "/node" -> node(model, argument);
       case "/reconnect" -> Step.of(model, new Cmd.Reconnect(Optional.empty()));
@@ -244,6 +241,27 @@ final class SlashCommands {
     }
     return Outgoing.add(
         model, Command.Change.topic(newId.get(), model.me().orElse(""), room, topic));
+  }
+
+  /** Lists the pinned messages, or decides who may pin. */
+  private static Step pins(Model model, String who) {
+    String talk = model.chat().current();
+    if (who.isEmpty()) {
+      return Step.of(model, new Cmd.GetPart(talk, new Part.Flagged("pinned")));
+    }
+    if (!(model.identity() instanceof Identity.Member)) {
+      return Step.of(model.error("sign in first: /login or /register"));
+    }
+    if (Talk.isDirect(talk)) {
+      return Step.of(model.error("only rooms can restrict pinning"));
+    }
+    return PeopleRequest.pinning(talk, who)
+        .map(request -> Step.of(model, new Cmd.Ask(request)))
+        .orElseGet(
+            () ->
+                Step.of(
+                    model.error(
+                        "/pins moderators restricts pinning; /pins members allows it again")));
   }
 
   /** Sends an action as text, which is also readable in clients without this convention. */
