@@ -2,6 +2,7 @@ package dchat.client.api;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,12 @@ final class Backup {
 
   private Backup() {}
 
-  /** Receives the backup and checks it. The last bytes are the checksum of the earlier ones. */
+  /**
+   * Receives the backup and checks it. The last bytes are the checksum of the earlier ones.
+   *
+   * @throws IOException if the connection is lost
+   * @throws UncheckedIOException if the file can't be written
+   */
   static Download receive(URI node, InputStream body, FileChannel file, LongConsumer progress)
       throws IOException {
     MessageDigest digest = Bytes.sha256();
@@ -41,7 +47,7 @@ final class Backup {
       }
       int ready = Math.max(0, held - SHA_256_BYTES);
       digest.update(buffer, 0, ready);
-      Bytes.write(file, buffer, ready);
+      store(file, buffer, ready, false);
       System.arraycopy(buffer, ready, buffer, 0, held - ready);
       held -= ready;
       progress.accept(total);
@@ -50,8 +56,18 @@ final class Backup {
         || !MessageDigest.isEqual(digest.digest(), Arrays.copyOf(buffer, held))) {
       return new Download.Broken(Failures.show(node) + " sent an incomplete backup");
     }
-    Bytes.write(file, buffer, held);
-    file.force(true);
+    store(file, buffer, held, true);
     return new Download.Whole(total);
+  }
+
+  private static void store(FileChannel file, byte[] bytes, int length, boolean isLast) {
+    try {
+      Bytes.write(file, bytes, length);
+      if (isLast) {
+        file.force(true);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -3,6 +3,7 @@ package dchat.client.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -32,7 +33,9 @@ public final class Downloads {
   /** The same while a node sends the history. */
   private static final Duration LONGEST_PAUSE_IN_HISTORY = Duration.ofSeconds(15);
 
-  /** Takes the body of a successful answer. */
+  /**
+   * Takes the body of a successful answer. Errors of the disk are an {@link UncheckedIOException}.
+   */
   interface Reader {
     Download read(LongAnswer answer) throws IOException;
   }
@@ -66,6 +69,7 @@ public final class Downloads {
    *
    * @param fresh whether it has to contain everything acknowledged before, which needs a majority
    * @param progress receives the number of bytes so far
+   * @throws IOException if {@code file} can't be written
    */
   public Download backup(boolean fresh, FileChannel file, LongConsumer progress)
       throws IOException, InterruptedException {
@@ -136,8 +140,13 @@ public final class Downloads {
     return new Download.NotThere(String.join(", ", reasons));
   }
 
-  /** Asks one node, as administrator or with the session. */
-  Download fetch(URI node, Request request, Reader reader) throws InterruptedException {
+  /**
+   * Asks one node, as administrator or with the session.
+   *
+   * @throws IOException if the reader can't store what it gets. Another node wouldn't help
+   */
+  Download fetch(URI node, Request request, Reader reader)
+      throws IOException, InterruptedException {
     Optional<Session> user = cluster.isAdministrator() ? Optional.empty() : cluster.session();
     try {
       // First something small, so that a failure of the download means that it had begun.
@@ -148,7 +157,11 @@ public final class Downloads {
     if (user.filter(session -> !cluster.chats().isHome(session, node)).isPresent()) {
       return new Download.NotThere(Failures.show(node) + " serves another chat");
     }
-    return read(node, request.as(user), reader);
+    try {
+      return read(node, request.as(user), reader);
+    } catch (UncheckedIOException e) {
+      throw e.getCause();
+    }
   }
 
   private Download read(URI node, Request request, Reader reader) throws InterruptedException {

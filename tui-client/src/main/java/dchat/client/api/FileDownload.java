@@ -69,11 +69,7 @@ final class FileDownload {
     if (from > 0) {
       request.header("Range", "bytes=" + from + "-");
     }
-    try {
-      return downloads.fetch(node, request, answer -> receive(node, answer, from));
-    } catch (UncheckedIOException e) {
-      throw e.getCause();
-    }
+    return downloads.fetch(node, request, answer -> receive(node, answer, from));
   }
 
   private Download receive(URI node, LongAnswer answer, long from) {

@@ -77,13 +77,22 @@ final class BackupCommand implements Callable<Integer> {
         ClusterClient client =
             new ClusterClient(
                 ClientSettings.of(nodes, Optional.empty(), trust.context(), adminToken.token()))) {
-      Download outcome = client.downloads().backup(!local, out, progress());
+      Download outcome = fetch(client, out, half);
       if (outcome instanceof Download.Whole) {
         Files.move(half, file, StandardCopyOption.ATOMIC_MOVE);
       }
       return tell(outcome);
     } finally {
       Files.deleteIfExists(half);
+    }
+  }
+
+  private Download fetch(ClusterClient client, FileChannel out, Path half)
+      throws IOException, InterruptedException {
+    try {
+      return client.downloads().backup(!local, out, progress());
+    } catch (IOException e) {
+      throw new IOException("can't write to " + half + ": " + e.getMessage(), e);
     }
   }
 

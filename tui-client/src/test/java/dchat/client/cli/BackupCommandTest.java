@@ -1,8 +1,11 @@
 package dchat.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dchat.client.api.ClientSettings;
+import dchat.client.api.ClusterClient;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
 import dchat.client.fake.FakeNode.Behavior;
@@ -11,9 +14,11 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.MessageDigest;
 import java.util.Arrays;
@@ -95,6 +100,17 @@ class BackupCommandTest {
     assertThat(err.toString())
         .contains("sent an incomplete backup")
         .contains("didn't send a backup");
+  }
+
+  @Test
+  void a_full_disk_is_not_blamed_on_the_nodes() throws Exception {
+    Path full = Path.of("/dev/full");
+    assumeTrue(Files.isWritable(full), "there is no device that is always full");
+    cluster.setBackup(backupOfSize(200_000));
+    try (var client = new ClusterClient(ClientSettings.of(cluster.urls()));
+        FileChannel file = FileChannel.open(full, StandardOpenOption.WRITE)) {
+      assertThatIOException().isThrownBy(() -> client.downloads().backup(true, file, bytes -> {}));
+    }
   }
 
   @Test
