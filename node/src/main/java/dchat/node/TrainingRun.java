@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 
 /**
  * Runs a whole cluster in one JVM, serves clients for a moment and exits. With {@code
- * -XX:AOTCacheOutput=FILE} (JDK 25, JEP 514 and 515), the JVM writes a cache that halves the start
- * time of nodes. Not needed otherwise.
+ * -XX:AOTCacheOutput=FILE} (JDK 25, JEP 514), the JVM writes a cache that halves the start time of
+ * nodes. Not needed otherwise.
  */
 final class TrainingRun {
   private static final int NODES = 3;
 
-  /** Enough for the JVM to identify the busy methods without taking too long. */
-  private static final int ROUNDS = 150;
+  /** The cache holds the classes that were used, however often. So a few rounds are enough. */
+  private static final int ROUNDS = 10;
 
   private static final int AT_ONCE = 8;
   private static final int OK = 200;
@@ -128,7 +128,7 @@ final class TrainingRun {
     }
   }
 
-  /** Each stream takes a connection with it, so the JVM also sees how nodes accept new ones. */
+  /** Opens an event stream, which the caller has to close. */
   private InputStream eventStream(URI node) {
     HttpRequest request =
         HttpRequest.newBuilder(node.resolve("/v1/events")).timeout(PATIENCE).build();

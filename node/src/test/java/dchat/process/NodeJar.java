@@ -68,6 +68,7 @@ final class NodeJar {
           new ProcessBuilder(
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                   "--enable-native-access=ALL-UNNAMED",
+                  "@" + Path.of("training.options").toAbsolutePath(),
                   "-XX:AOTCacheOutput=" + CACHE,
                   "-cp",
                   JAR.toString(),

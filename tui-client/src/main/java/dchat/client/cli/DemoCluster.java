@@ -32,18 +32,9 @@ final class DemoCluster implements AutoCloseable {
   private static final int BLOCK = 10;
   private static final int BLOCKS = 20;
 
-  /**
-   * Options for nodes that share one machine. The last ones keep JDK 25 from compiling everything
-   * that was busy in the training run before the node has started; older JDKs don't know them.
-   */
+  /** Options for nodes that share one machine. */
   private static final List<String> SMALL_AND_QUICK =
-      List.of(
-          "-Xmx256m",
-          "-XX:+UseSerialGC",
-          "-XX:TieredStopAtLevel=1",
-          "-XX:+IgnoreUnrecognizedVMOptions",
-          "-XX:+UnlockDiagnosticVMOptions",
-          "-XX:-AOTReplayTraining");
+      List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
   private static final Duration QUESTION_PATIENCE = Duration.ofMillis(500);
   private static final Duration MAJORITY_ALONE_FOR = Duration.ofSeconds(10);
