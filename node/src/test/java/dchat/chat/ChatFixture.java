@@ -4,6 +4,7 @@ import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
+import dchat.chat.history.EventFeed;
 import dchat.chat.history.PublicHistory;
 import dchat.raft.log.LogEntry;
 import dchat.storage.DataFolder;
@@ -27,6 +28,10 @@ import java.util.Optional;
 /** One replica's chat and its database. */
 final class ChatFixture implements AutoCloseable {
   static final long T0 = 1_700_000_000_000L;
+
+  /** Lets a feed do everything in the calling thread. */
+  static final EventFeed.Threads AT_ONCE =
+      new EventFeed.Threads(Runnable::run, Runnable::run, Runnable::run);
 
   private final NodeData data;
   private final Optional<DataFolder> own;

@@ -459,7 +459,7 @@ class ErasureRulesTest {
     var feed =
         new EventFeed<String>(
             node.queries,
-            EventFeed.Threads.of(Runnable::run),
+            ChatFixture.AT_ONCE,
             EventFeed.Limits.DEFAULT,
             event -> event instanceof ChatEvent line ? line.text().orElse("") : "");
     node.open(feed);

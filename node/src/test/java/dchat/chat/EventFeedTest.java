@@ -113,7 +113,7 @@ class EventFeedTest {
     var feed =
         new EventFeed<Long>(
             node.queries,
-            EventFeed.Threads.of(Runnable::run),
+            ChatFixture.AT_ONCE,
             SMALL,
             event -> {
               if (event.index() % 3 == 1) {
@@ -204,7 +204,7 @@ class EventFeedTest {
     var feed =
         new EventFeed<Long>(
             node.queries,
-            EventFeed.Threads.of(Runnable::run),
+            ChatFixture.AT_ONCE,
             SMALL,
             event -> {
               rendered.incrementAndGet();
@@ -235,7 +235,8 @@ class EventFeedTest {
   void readers_of_every_speed_see_each_event_once_and_in_order_while_batches_are_applied()
       throws Exception {
     var feed =
-        new EventFeed<Long>(node.queries, EventFeed.Threads.of(threads), SMALL, Event::index);
+        new EventFeed<Long>(
+            node.queries, new EventFeed.Threads(threads, threads, threads), SMALL, Event::index);
     node.open(feed);
     int last = 600;
     var results = new ConcurrentHashMap<Integer, List<Long>>();
@@ -276,9 +277,7 @@ class EventFeedTest {
   }
 
   private EventFeed<Long> feed(Limits limits) {
-    var feed =
-        new EventFeed<Long>(
-            node.queries, EventFeed.Threads.of(Runnable::run), limits, Event::index);
+    var feed = new EventFeed<Long>(node.queries, ChatFixture.AT_ONCE, limits, Event::index);
     node.open(feed);
     return feed;
   }

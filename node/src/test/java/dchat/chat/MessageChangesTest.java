@@ -362,10 +362,7 @@ class MessageChangesTest {
   void memory_and_tables_give_resuming_readers_the_same_events() {
     var feed =
         new EventFeed<Event>(
-            node.queries,
-            EventFeed.Threads.of(Runnable::run),
-            EventFeed.Limits.DEFAULT,
-            event -> event);
+            node.queries, ChatFixture.AT_ONCE, EventFeed.Limits.DEFAULT, event -> event);
     node.open(feed);
     long start = node.chat.lastAppliedIndex();
     accepted(post(ann, "m2", "secret"));

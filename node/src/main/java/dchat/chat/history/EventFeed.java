@@ -42,12 +42,7 @@ public final class EventFeed<F> implements ChatListener {
    * @param afterReaders same as {@code blocking}, but once the woken readers have had their turn
    * @param later same as {@code blocking}, but with a short delay in which more events may arrive
    */
-  public record Threads(Executor blocking, Executor afterReaders, Executor later) {
-    /** Uses one executor for everything, without delays. */
-    public static Threads of(Executor executor) {
-      return new Threads(executor, executor, executor);
-    }
-  }
+  public record Threads(Executor blocking, Executor afterReaders, Executor later) {}
 
   /**
    * Limits of the shared memory.

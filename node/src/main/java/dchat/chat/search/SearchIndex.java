@@ -171,8 +171,7 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
     if (closed) {
       return;
     }
-    long began = System.nanoTime();
-    IndexingPace.Turn turn = pace.look(wanted, began);
+    IndexingPace.Turn turn = pace.look(wanted, System.nanoTime());
     if (turn == IndexingPace.Turn.REST) {
       later(this::step, PAUSE_WHEN_BUSY);
       return;

@@ -3,6 +3,7 @@ package dchat.http.endpoint;
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
+import com.fasterxml.jackson.databind.node.POJONode;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Conversation;
 import dchat.chat.history.ConversationHistory;
@@ -51,7 +52,7 @@ public final class DirectMessageEndpoints extends Endpoint {
   }
 
   private CompletionStage<HttpResponse> unread(Request request, Caller member) {
-    return counts(request, member).thenApply(Json::response);
+    return counts(request, member).thenApply(unread -> Json.response(new POJONode(unread)));
   }
 
   private CompletionStage<HttpResponse> list(Request request, Caller member) {

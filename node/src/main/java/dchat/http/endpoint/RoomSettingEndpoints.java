@@ -164,7 +164,6 @@ public final class RoomSettingEndpoints extends Endpoint {
    */
   private CompletionStage<Account> memberOf(String name, String account) {
     String room = Valid.name("room", name);
-
     return consensus
         .find(() -> services.room(room).filter(Room::isPrivate), Runnable::run)
         .thenCompose(

@@ -119,7 +119,7 @@ public final class Json {
     return MAPPER.createObjectNode();
   }
 
-  public static byte[] bytes(Object value) {
+  public static byte[] bytes(JsonNode value) {
     try {
       return MAPPER.writeValueAsBytes(value);
     } catch (JsonProcessingException e) {
@@ -379,10 +379,7 @@ public final class Json {
     json.writeEndObject();
   }
 
-  /**
-   * @param body a tree, or unread counts
-   */
-  public static HttpResponse response(Object body) {
+  public static HttpResponse response(JsonNode body) {
     return HttpResponse.create().withEntity(ContentTypes.APPLICATION_JSON, bytes(body));
   }
 }

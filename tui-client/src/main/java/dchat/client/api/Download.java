@@ -1,6 +1,6 @@
 package dchat.client.api;
 
-/** The result of fetching something long . */
+/** The result of fetching something long. */
 public sealed interface Download {
   /** All of it has arrived. */
   record Whole(long bytes) implements Download {}

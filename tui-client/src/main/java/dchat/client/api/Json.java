@@ -163,7 +163,6 @@ final class Json {
   }
 
   static ActivePeople people(JsonNode node) {
-
     Map<String, Instant> spoke = new HashMap<>();
     Set<String> guests = new HashSet<>();
     for (JsonNode speaker : node.path("spoke")) {
@@ -191,7 +190,6 @@ final class Json {
     node.path("rooms")
         .forEach(
             r -> rooms.add(new Room(text(r, "name"), instant(r, "createdAt"), text(r, "topic"))));
-
     return new StreamEvent.Snapshot(
         node.path("cursor").asLong(),
         rooms,
