@@ -33,16 +33,24 @@ final class IndexingPace {
 
   /** Judges the load by the entries that were applied since the last look. */
   Turn look(long appliedIndex, long now) {
-    long millis = Math.max(1, sinceLook(now).toMillis());
-    boolean busy =
-        appliedBefore > 0
-            && (appliedIndex - appliedBefore) * 1_000 / millis > BUSY_ENTRIES_PER_SECOND;
+    boolean busy = isBusy(appliedIndex, now);
     appliedBefore = appliedIndex;
     lookedAt = now;
     if (!busy) {
       return Turn.CALM;
     }
     return now - restsUntil < 0 ? Turn.REST : Turn.BUSY;
+  }
+
+  /** Returns whether load has arrived during a step. A few entries in a short step aren't load. */
+  boolean hasBecomeBusy(long appliedIndex, long now) {
+    return appliedIndex - appliedBefore > BUSY_ENTRIES_PER_SECOND && isBusy(appliedIndex, now);
+  }
+
+  private boolean isBusy(long appliedIndex, long now) {
+    long millis = Math.max(1, sinceLook(now).toMillis());
+    return appliedBefore > 0
+        && (appliedIndex - appliedBefore) * 1_000 / millis > BUSY_ENTRIES_PER_SECOND;
   }
 
   /** Records the end of the step that began with the last look. */

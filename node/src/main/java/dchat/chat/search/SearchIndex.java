@@ -22,6 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
@@ -176,14 +177,15 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
       later(this::step, PAUSE_WHEN_BUSY);
       return;
     }
-    boolean busy = turn == IndexingPace.Turn.BUSY;
-    Duration pause = busy ? PAUSE_WHEN_BUSY : GATHERING;
+    BooleanSupplier busy =
+        () -> turn == IndexingPace.Turn.BUSY || pace.hasBecomeBusy(wanted, System.nanoTime());
+    Duration pause = GATHERING;
     try {
       if (damaged) {
         renew();
       }
       building |= wanted - indexed > MANY_ENTRIES;
-      indexed = indexing.next(indexed, () -> !busy && !closed);
+      indexed = indexing.next(indexed, () -> !busy.getAsBoolean() && !closed);
       if (earlier.end() > 0 && earlier.end() <= indexed) {
         indexing.delete(earlier);
       }
@@ -192,8 +194,9 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
         indexing.manyAdded();
       }
       sweep.proceed();
-      if (busy) {
+      if (busy.getAsBoolean()) {
         pace.busyStepEnded(System.nanoTime());
+        pause = PAUSE_WHEN_BUSY;
       } else if (wanted - indexed > MANY_ENTRIES || sweep.isUnderWay()) {
         pause = PAUSE;
       }

@@ -29,6 +29,14 @@ class IndexingPaceTest {
     assertThat(pace.look(2_010, 6 * SECOND)).isEqualTo(Turn.CALM);
   }
 
+  @Test
+  void load_is_noticed_during_a_calm_step() {
+    assertThat(pace.look(1_000, 0)).isEqualTo(Turn.CALM);
+    assertThat(pace.hasBecomeBusy(1_003, SECOND / 1_000)).isFalse();
+    assertThat(pace.hasBecomeBusy(1_500, SECOND / 10)).isTrue();
+    assertThat(pace.hasBecomeBusy(1_500, 10 * SECOND)).isFalse();
+  }
+
   private void takeBusyStepOfOneSecond() {
     pace.look(1, 0);
     assertThat(pace.look(1_000, SECOND)).isEqualTo(Turn.BUSY);
