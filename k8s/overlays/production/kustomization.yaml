@@ -12,7 +12,7 @@ resources:
 images:
   - name: dchat-node
     newName: registry.example.com/dchat-node
-    newTag: 0.3.0
+    newTag: 0.4.0
 
 patches:
   # Two of three nodes on one machine would fail together, and with them the majority.

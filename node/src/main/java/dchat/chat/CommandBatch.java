@@ -99,6 +99,11 @@ final class CommandBatch {
     return highestFormat >= LogCommand.PRESENT_RULES;
   }
 
+  /** Returns whether the rules of 0.4.0 apply, see {@link LogCommand#VERIFIED_REPLICAS}. */
+  boolean hasVerifiedReplicas() {
+    return highestFormat >= LogCommand.VERIFIED_REPLICAS;
+  }
+
   // --- repeated commands
 
   /** The effect of a command that is neither repeated nor rejected. */

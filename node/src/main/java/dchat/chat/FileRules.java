@@ -57,6 +57,10 @@ final class FileRules {
         now.index(), !tables.addPart(found.get(), command.number(), command.bytes()));
   }
 
+  ChatResult addChecksums(Moment now) throws SQLException {
+    return new Accepted(now.index(), true);
+  }
+
   ChatResult setPicture(SetPicture command, Account author, Moment now) throws SQLException {
     Permissions permissions = batch.permissions();
     if (command.account() != author.id()

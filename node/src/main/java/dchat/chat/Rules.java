@@ -204,6 +204,9 @@ final class Rules {
       case FoundPush found -> pushes.found(found, now);
       case RecordPush sent -> pushes.record(sent, now);
       case CleanUp cleanUp -> cleanUp(now);
+      case ModerationCommand.Verify verify -> new Accepted(now.index(), false);
+      case ModerationCommand.ReportHashes report -> new Accepted(now.index(), false);
+      case ModerationCommand.ChecksumFiles checksums -> files.addChecksums(now);
       case Once once -> batch.once(once, now.index(), change -> apply(change, now));
     };
   }

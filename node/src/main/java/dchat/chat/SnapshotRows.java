@@ -53,6 +53,7 @@ final class SnapshotRows {
           "chat_erased_guest",
           "chat_shortened_retention",
           "chat_file",
+          "chat_file_checksum",
           "chat_file_part",
           "chat_mark",
           "chat_hook",

@@ -46,7 +46,10 @@ public sealed interface LogCommand
           ModerationCommand.EndHookCall,
           ModerationCommand.FoundPush,
           ModerationCommand.RecordPush,
-          ModerationCommand.CleanUp {
+          ModerationCommand.CleanUp,
+          ModerationCommand.Verify,
+          ModerationCommand.ReportHashes,
+          ModerationCommand.ChecksumFiles {
     @Override
     default Optional<SessionRef> sender() {
       return Optional.empty();
@@ -136,7 +139,10 @@ public sealed interface LogCommand
   }
 
   /** The highest format that this version can read, and the format of new commands. */
-  int LATEST_FORMAT = 7;
+  int LATEST_FORMAT = 8;
+
+  /** The format of 0.4.0. Rules and tables that 0.3.0 lacks apply from its first command on. */
+  int VERIFIED_REPLICAS = 8;
 
   /**
    * The format that brings the present rules. While nodes of earlier versions may apply the same

@@ -5,11 +5,14 @@ import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Commands for moderation: policy, roles, rooms, restrictions and accounts. The stored format
@@ -599,6 +602,44 @@ public sealed interface ModerationCommand extends LogCommand {
       this(LogCommand.LATEST_FORMAT);
     }
   }
+
+  /** Makes every replica hash its tables as they are after this entry. Changes nothing. */
+  @Stored(name = "verify", format = 8)
+  record Verify() implements ModerationCommand, ByNode {}
+
+  /**
+   * Tells all replicas what one of them has found. Changes nothing.
+   *
+   * @param index of the {@link Verify} entry
+   * @param unverifiedCopy whether the node has its state from a snapshot, and no verification has
+   *     confirmed it since
+   * @param hashes by table
+   */
+  @Stored(name = "report_hashes", format = 8)
+  record ReportHashes(long index, String node, boolean unverifiedCopy, Map<String, String> hashes)
+      implements ModerationCommand, ByNode {
+    private static final int MAX_TABLES = 256;
+    private static final Pattern WORD = Pattern.compile("[a-z0-9_]{1,64}");
+
+    /**
+     * @throws IllegalArgumentException if a name or a hash isn't valid, or there are too many
+     */
+    public ReportHashes {
+      hashes = Collections.unmodifiableMap(new TreeMap<>(hashes));
+      if (hashes.size() > MAX_TABLES
+          || !hashes.keySet().stream().allMatch(WORD.asMatchPredicate())
+          || !hashes.values().stream().allMatch(WORD.asMatchPredicate())) {
+        throw new IllegalArgumentException("hashes aren't valid");
+      }
+    }
+  }
+
+  /**
+   * Stores the checksums of some parts of files that were uploaded before 0.4.0. If there are none,
+   * the result is the same as for a repetition.
+   */
+  @Stored(name = "checksum_files", format = 8)
+  record ChecksumFiles() implements ModerationCommand, ByNode {}
 
   /**
    * A change that takes effect once, however late a repetition arrives. Otherwise a late copy of an
