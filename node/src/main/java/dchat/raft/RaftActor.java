@@ -173,8 +173,15 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
    * The cluster as this node sees it.
    *
    * @param peers what the leader knows about each other member; empty on other nodes
+   * @param warnings whole sentences for administrators, about what needs their attention
    */
-  public record ClusterView(RaftStatus status, List<PeerProgress> peers) {}
+  public record ClusterView(RaftStatus status, List<PeerProgress> peers, List<String> warnings) {
+
+    /** A view without warnings. */
+    public ClusterView(RaftStatus status, List<PeerProgress> peers) {
+      this(status, peers, List.of());
+    }
+  }
 
   /**
    * How far a peer has replicated the log, as far as its leader knows.

@@ -49,7 +49,7 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
   /** The pause before the next attempt. Long enough for the database to shorten its log. */
   static final Duration REST = Duration.ofSeconds(5);
 
-  /** Stops at once if others have to get their snapshots first. */
+  /** Stops at once if no snapshot can be opened yet. */
   static Behavior<Command> create(Replicator.Setup setup) {
     return Behaviors.setup(
         context -> {

@@ -18,16 +18,19 @@ final class SnapshotSource {
     this.stateMachine = stateMachine;
   }
 
-  /** Returns a snapshot, or empty if others have to be closed first. */
+  /** Returns a snapshot, or empty if others have to be closed first or the state isn't ready. */
   Optional<StateMachine.SnapshotReader> open() {
     if (!free.tryAcquire()) {
       return Optional.empty();
     }
+    Optional<StateMachine.SnapshotReader> opened = Optional.empty();
     try {
-      return Optional.of(new Counted(stateMachine.openSnapshot(), free));
-    } catch (RuntimeException e) {
-      free.release();
-      throw e;
+      opened = stateMachine.openSnapshotForPeer();
+      return opened.map(reader -> new Counted(reader, free));
+    } finally {
+      if (opened.isEmpty()) {
+        free.release();
+      }
     }
   }
 

@@ -54,6 +54,16 @@ public interface StateMachine {
   SnapshotReader openSnapshot();
 
   /**
+   * Opens a snapshot that another replica will install. Called on a thread that may block, at any
+   * time.
+   *
+   * @return empty if the state may not be sent yet; the leader asks again at its next heartbeat
+   */
+  default Optional<SnapshotReader> openSnapshotForPeer() {
+    return Optional.of(openSnapshot());
+  }
+
+  /**
    * Returns the format of a command. Later versions add formats, and a replica can't continue after
    * a command that it can't read. So a leader proposes a command only when every member can apply
    * it. May be called on any thread, like the next two.
