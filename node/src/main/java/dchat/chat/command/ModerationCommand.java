@@ -603,20 +603,26 @@ public sealed interface ModerationCommand extends LogCommand {
     }
   }
 
-  /** Makes every replica hash its tables as they are after this entry. Changes nothing. */
+  /**
+   * Makes every replica hash its tables as they are after this entry. Changes nothing.
+   *
+   * @param indexes whether each replica also checks that its indexes match its tables
+   */
   @Stored(name = "verify", format = 8)
-  record Verify() implements ModerationCommand, ByNode {}
+  record Verify(boolean indexes) implements ModerationCommand, ByNode {}
 
   /**
    * Tells all replicas what one of them has found. Changes nothing.
    *
    * @param index of the {@link Verify} entry
+   * @param schema version of the node's tables; hashes of different versions can't be compared
    * @param unverifiedCopy whether the node has its state from a snapshot, and no verification has
    *     confirmed it since
    * @param hashes by table
    */
   @Stored(name = "report_hashes", format = 8)
-  record ReportHashes(long index, String node, boolean unverifiedCopy, Map<String, String> hashes)
+  record ReportHashes(
+      long index, String node, String schema, boolean unverifiedCopy, Map<String, String> hashes)
       implements ModerationCommand, ByNode {
     private static final int MAX_TABLES = 256;
     private static final Pattern WORD = Pattern.compile("[a-z0-9_]{1,64}");

@@ -291,8 +291,9 @@ class CommandCodecTest {
         new EndHookCall("deploy", 255, "m2", "deployed", false),
         new SetPush(ANN, List.of("#ops", "@bob"), "https://push.example.org/a1", "BCVx", "BTBZ"),
         new FoundPush("BP4z", "yfWP"),
-        new ModerationCommand.Verify(),
-        new ModerationCommand.ReportHashes(70_000, "node1", true, Map.of("chat_room", "00ff")),
+        new ModerationCommand.Verify(true),
+        new ModerationCommand.ReportHashes(
+            70_000, "node1", "26", true, Map.of("chat_room", "00ff")),
         new ModerationCommand.ChecksumFiles(),
         new RecordPush(255, List.of("https://push.example.org/a1")));
   }
