@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,7 @@ import java.util.zip.ZipInputStream;
  */
 public final class OldData {
   /** The commits whose folders every later version can open. */
-  public static final List<String> VERSIONS = List.of("592d0f0", "4f279f9");
+  public static final List<String> VERSIONS = List.of("592d0f0", "4f279f9", "3020de5");
 
   public static final List<String> NODES = List.of("node0", "node1", "node2");
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -45,6 +46,19 @@ public final class OldData {
     }
   }
 
+  /**
+   * A request that the older version has refused.
+   *
+   * @param token of the reader's session; empty for a guest
+   */
+  public record Refused(Optional<String> token, String path, int status) {}
+
+  /** Returns a time shortly after the version has written its folders. */
+  public static Instant writtenAt(String version) {
+    return Instant.parse(
+        version.equals("3020de5") ? "2026-12-26T02:42:00Z" : "2026-12-22T08:35:00Z");
+  }
+
   /** Writes the folders of all nodes into {@code folder}, and returns what readers saw. */
   public static List<Seen> unpack(String version, Path folder) throws IOException {
     try (InputStream file = OldData.class.getResourceAsStream("/compat/" + version + ".zip");
@@ -55,7 +69,7 @@ public final class OldData {
         Files.copy(zip, target);
       }
     }
-    JsonNode all = JSON.readTree(folder.resolve("seen.json").toFile());
+    JsonNode all = notes(folder);
     List<Seen> seen = new ArrayList<>();
     for (Map.Entry<String, JsonNode> request : all.path("seen").properties()) {
       if (request.getValue() instanceof ObjectNode answer) {
@@ -63,13 +77,34 @@ public final class OldData {
         answer.remove(List.of("cursor", "indexedUpTo"));
       }
       String[] readerAndPath = request.getKey().split(" ", 2);
-      seen.add(
-          new Seen(
-              Optional.ofNullable(all.path("token").get(readerAndPath[0])).map(JsonNode::asText),
-              readerAndPath[1],
-              request.getValue()));
+      seen.add(new Seen(token(all, readerAndPath[0]), readerAndPath[1], request.getValue()));
     }
     return seen;
+  }
+
+  /** Returns what the version that was unpacked into {@code folder} has refused. */
+  public static List<Refused> refused(Path folder) throws IOException {
+    JsonNode all = notes(folder);
+    List<Refused> refused = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> request : all.path("refused").properties()) {
+      String[] readerAndPath = request.getKey().split(" ", 2);
+      refused.add(
+          new Refused(token(all, readerAndPath[0]), readerAndPath[1], request.getValue().asInt()));
+    }
+    return refused;
+  }
+
+  /** Returns the path of a webhook of the version that was unpacked into {@code folder}. */
+  public static String webhook(Path folder) throws IOException {
+    return notes(folder).required("hook").asText();
+  }
+
+  private static JsonNode notes(Path folder) throws IOException {
+    return JSON.readTree(folder.resolve("seen.json").toFile());
+  }
+
+  private static Optional<String> token(JsonNode notes, String reader) {
+    return Optional.ofNullable(notes.path("token").get(reader)).map(JsonNode::asText);
   }
 
   private static void removeNewFields(JsonNode now, JsonNode then) {

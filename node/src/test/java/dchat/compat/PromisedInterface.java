@@ -5,17 +5,18 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What programs, scripts and configurations of version 0.2.0 rely on: names of commands, settings,
- * routes, fields, events and metrics. Later versions may add to them but not remove any.
+ * What programs, scripts and configurations of versions 0.2.0 and 0.3.0 rely on: names of commands,
+ * settings, routes, fields, events and metrics. Later versions may add to them but not remove any.
  */
 public final class PromisedInterface {
-  private static final JsonNode ALL = read();
+  private static final List<JsonNode> RELEASES = List.of(read("4f279f9"), read("3020de5"));
 
   private PromisedInterface() {}
 
@@ -23,7 +24,9 @@ public final class PromisedInterface {
    * @param kind settings, calls, codes, events or metrics
    */
   public static Set<String> names(String kind) {
-    return strings(ALL.required(kind));
+    Set<String> names = new TreeSet<>();
+    RELEASES.forEach(release -> names.addAll(strings(release.required(kind))));
+    return names;
   }
 
   /**
@@ -31,7 +34,13 @@ public final class PromisedInterface {
    */
   public static Map<String, Set<String>> groups(String kind) {
     Map<String, Set<String>> groups = new TreeMap<>();
-    ALL.required(kind).properties().forEach(e -> groups.put(e.getKey(), strings(e.getValue())));
+    for (JsonNode release : RELEASES) {
+      for (Map.Entry<String, JsonNode> group : release.required(kind).properties()) {
+        groups
+            .computeIfAbsent(group.getKey(), name -> new TreeSet<>())
+            .addAll(strings(group.getValue()));
+      }
+    }
     return groups;
   }
 
@@ -41,9 +50,9 @@ public final class PromisedInterface {
     return strings;
   }
 
-  private static JsonNode read() {
+  private static JsonNode read(String commit) {
     try (InputStream file =
-        PromisedInterface.class.getResourceAsStream("/compat/4f279f9.interface.json")) {
+        PromisedInterface.class.getResourceAsStream("/compat/" + commit + ".interface.json")) {
       return new ObjectMapper().readTree(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -7,19 +7,17 @@ import dchat.http.HttpFixture.Reply;
 import dchat.storage.DataFolder;
 import dchat.storage.Identity;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Data folders of older versions open whole: readers see what they saw then. */
+/** Data folders of older versions open whole: readers see what they saw then, and no more. */
 class OldDataTest {
-  /** Sessions and invitations expire, so the node's clock must show the time of the data. */
-  private static final Instant WRITTEN_AT = Instant.parse("2026-12-22T08:35:00Z");
-
   @TempDir Path folder;
 
   static Stream<Arguments> folders() {
@@ -31,20 +29,44 @@ class OldDataTest {
   @MethodSource("folders")
   void readers_see_what_they_saw_before_the_upgrade(String version, String id) throws Exception {
     List<OldData.Seen> seen = OldData.unpack(version, folder);
-    DataFolder data = DataFolder.open(folder.resolve(id), new Identity(id, "dchat"));
-    try (HttpFixture node = new HttpFixture(HttpTest.KIT, data, folder)) {
-      node.nowMillis = WRITTEN_AT.toEpochMilli();
+    try (HttpFixture node = open(version, id)) {
       node.awaitIndexed();
       for (OldData.Seen request : seen) {
-        Reply reply =
-            request
-                .token()
-                .map(token -> node.get(request.path(), "Authorization", "Bearer " + token))
-                .orElseGet(() -> node.get(request.path()));
-        if (!request.isIn(reply.json())) {
+        Reply reply = get(node, request.token(), request.path());
+        if (request.answer().isTextual()) {
+          assertThat(reply.body()).as(request.path()).isEqualTo(request.answer().asText());
+        } else if (!request.isIn(reply.json())) {
           assertThat(reply.body()).as(request.path()).isEqualTo(request.answer().toString());
         }
       }
     }
+  }
+
+  @ParameterizedTest
+  @FieldSource("dchat.compat.OldData#NODES")
+  void what_was_refused_before_the_upgrade_stays_refused(String id) throws Exception {
+    OldData.unpack("3020de5", folder);
+    try (HttpFixture node = open("3020de5", id)) {
+      assertThat(OldData.refused(folder))
+          .isNotEmpty()
+          .allSatisfy(
+              request ->
+                  assertThat(get(node, request.token(), request.path()).status())
+                      .isEqualTo(request.status()));
+    }
+  }
+
+  private HttpFixture open(String version, String id) throws Exception {
+    DataFolder data = DataFolder.open(folder.resolve(id), new Identity(id, "dchat"));
+    HttpFixture node = new HttpFixture(HttpTest.KIT, data, folder);
+    // Sessions and invitations expire, so the node's clock must show the time of the data.
+    node.nowMillis = OldData.writtenAt(version).toEpochMilli();
+    return node;
+  }
+
+  private static Reply get(HttpFixture node, Optional<String> token, String path) {
+    return token
+        .map(session -> node.get(path, "Authorization", "Bearer " + session))
+        .orElseGet(() -> node.get(path));
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Programs made for version 0.2.0 still find every route, field, error code and event. {@link
+ * Programs made for earlier releases still find every route, field, error code and event. {@link
  * OpenApiTest} checks that the description is true.
  */
 class PromisedApiTest {

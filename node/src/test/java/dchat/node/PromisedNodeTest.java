@@ -20,16 +20,22 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
-/** Scripts, configurations and dashboards made for version 0.2.0 still work. */
+/** Scripts, configurations and dashboards made for earlier releases still work. */
 class PromisedNodeTest {
   @Test
   void every_option_of_the_node_still_exists() {
     Map<String, CommandLine> commands =
         Map.of(
-            "node", Main.commandLine(System.err),
-            "setup", new CommandLine(new SetupCommand(System.out, InstantSource.system())),
-            "inspect", new CommandLine(new InspectCommand(System.out)),
-            "restore", new CommandLine(new RestoreCommand(System.out)));
+            "node",
+            Main.commandLine(System.err),
+            "setup",
+            new CommandLine(new SetupCommand(System.out, InstantSource.system())),
+            "inspect",
+            new CommandLine(new InspectCommand(System.out)),
+            "restore",
+            new CommandLine(new RestoreCommand(System.out)),
+            "recover",
+            new CommandLine(new RecoverCommand(System.out)));
     Map<String, Set<String>> promised = PromisedInterface.groups("commands");
     commands.forEach(
         (name, command) ->

@@ -42,5 +42,9 @@ class OldDataClusterTest {
     List<Message> after = ProcessCluster.awaitSameMessages(cluster.nodes());
     assertThat(after.subList(0, before.size())).isEqualTo(before);
     assertThat(after).extracting(Message::id).endsWith("today");
+    if (version.equals("3020de5")) {
+      String webhook = OldData.webhook(first.data().getParent());
+      assertThat(cluster.awaitLeader().send("POST", webhook, "{\"text\":\"x\"}")).contains(200);
+    }
   }
 }

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades a cluster from an older version to this one under load, node by node. Needs the packaged
- * node of the older version: {@code mvn -pl node verify -Dtest=RollingUpgradeTest
+ * Upgrades a cluster from the last release, 0.3.0, to this version under load, node by node. Needs
+ * the packaged node of that release: {@code mvn -pl node verify -Dtest=RollingUpgradeTest
  * -Ddchat.old.jar=FILE}.
  */
 @Tag("processes")

@@ -9,20 +9,23 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
-/** Scripts made for version 0.2.0 still find every command and option. */
+/** Scripts made for earlier releases still find every command and option. */
 class PromisedCommandsTest {
-  private static final Path PROMISED =
-      Path.of("../node/src/test/resources/compat/4f279f9.interface.json");
+  private static final Path PROMISED = Path.of("../node/src/test/resources/compat");
 
   /** The launcher runs these with the node's program, whose tests check them. */
-  private static final Set<String> OF_THE_NODE = Set.of("setup", "node", "inspect", "restore");
+  private static final Set<String> OF_THE_NODE =
+      Set.of("setup", "node", "inspect", "restore", "recover");
 
-  @Test
-  void every_command_and_option_still_exists() throws IOException {
-    JsonNode commands = new ObjectMapper().readTree(PROMISED.toFile()).required("commands");
+  @ParameterizedTest
+  @ValueSource(strings = {"4f279f9", "3020de5"})
+  void every_command_and_option_still_exists(String commit) throws IOException {
+    Path release = PROMISED.resolve(commit + ".interface.json");
+    JsonNode commands = new ObjectMapper().readTree(release.toFile()).required("commands");
     for (Map.Entry<String, JsonNode> promised : commands.properties()) {
       if (OF_THE_NODE.contains(promised.getKey())) {
         continue;
