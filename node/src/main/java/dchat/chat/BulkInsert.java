@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import dchat.storage.Statements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -21,25 +22,32 @@ final class BulkInsert {
   private final String row;
   private final String otherwise;
   private final int columns;
+  private final Statements.Guard guard;
+  private final String oneRow;
   private final PreparedStatement[] inserts = new PreparedStatement[SIZES.length];
   private final List<Object[]> waiting = new ArrayList<>();
 
   /**
    * @param into the table and its columns: {@code table (a, b)}
    * @param otherwise an {@code ON CONFLICT} clause; empty to fail on conflicts
+   * @param guard sees each row when it is added
    */
-  BulkInsert(Connection connection, String into, int columns, String otherwise) {
+  BulkInsert(
+      Connection connection, String into, int columns, String otherwise, Statements.Guard guard) {
+    this.guard = guard;
     this.connection = connection;
     this.into = into;
     this.columns = columns;
     this.otherwise = otherwise;
     row = "(" + String.join(", ", Collections.nCopies(columns, "?")) + ")";
+    oneRow = statement(1);
   }
 
   /**
    * @param cells one per column; null for no value
    */
-  void add(Object... cells) {
+  void add(Object... cells) throws SQLException {
+    guard.before(oneRow, cells);
     waiting.add(cells);
   }
 
@@ -58,7 +66,13 @@ final class BulkInsert {
     int next = 0;
     for (int size = 0; size < SIZES.length; size++) {
       while (waiting.size() - next >= SIZES[size]) {
-        inserted += insert(prepared(size), waiting.subList(next, next + SIZES[size]));
+        try {
+          inserted += insert(prepared(size), waiting.subList(next, next + SIZES[size]));
+        } catch (SQLException e) {
+          // SQLite's driver closes a statement after most failures.
+          forget(size);
+          throw e;
+        }
         next += SIZES[size];
       }
     }
@@ -68,11 +82,25 @@ final class BulkInsert {
 
   private PreparedStatement prepared(int size) throws SQLException {
     if (inserts[size] == null) {
-      String rows = String.join(", ", Collections.nCopies(SIZES[size], row));
-      inserts[size] =
-          connection.prepareStatement("INSERT INTO " + into + " VALUES " + rows + otherwise);
+      inserts[size] = connection.prepareStatement(statement(SIZES[size]));
     }
     return inserts[size];
+  }
+
+  private void forget(int size) {
+    try {
+      if (inserts[size] != null) {
+        inserts[size].close();
+      }
+    } catch (SQLException repeated) {
+      // SQLite reports the statement's last failure again.
+    }
+    inserts[size] = null;
+  }
+
+  private String statement(int rows) {
+    String all = String.join(", ", Collections.nCopies(rows, row));
+    return "INSERT INTO " + into + " VALUES " + all + otherwise;
   }
 
   private int insert(PreparedStatement insert, List<Object[]> rows) throws SQLException {

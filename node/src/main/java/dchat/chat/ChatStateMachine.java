@@ -126,29 +126,37 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   private List<byte[]> store(ChatTables open, List<LogEntry> entries) throws SQLException {
     requireConsecutive(entries, view.appliedIndex() + 1);
     Set<Long> failing = new HashSet<>();
+    try {
+      return storeAll(open, entries, failing);
+    } catch (ChatTables.RepeatedException | RuleException e) {
+      // Rare: usually a client has repeated a command because it didn't receive the answer. No
+      // entry is blamed yet, because the cause may be a waiting row of an earlier one.
+    } catch (SQLException e) {
+      if (!StorableValues.wereRefused(e)) {
+        throw e;
+      }
+    }
     while (true) {
+      open.beginOneByOne();
       try {
         return storeAll(open, entries, failing);
-      } catch (ChatTables.RepeatedException e) {
-        // Rare: a client has repeated a command because it didn't receive the answer.
-        open.beginForRepetitions();
       } catch (RuleException e) {
         LOG.error("{}, so it has no effect. Please report this", e.getMessage(), e.getCause());
         failing.add(e.index);
-        open.beginForRepetitions();
       }
     }
   }
 
   /**
-   * A rule has failed because of a mistake in the program. It fails on every replica, so each of
-   * them has to continue without the entry, or the whole chat would stop.
+   * A rule has failed because of a mistake in the program, or the database refuses its values. It
+   * fails on every replica, so each of them has to continue without the entry, or the whole chat
+   * would stop.
    */
   private static final class RuleException extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private final long index;
 
-    RuleException(long index, RuntimeException cause) {
+    RuleException(long index, Exception cause) {
       super("entry " + index + " can't be applied", cause);
       this.index = index;
     }
@@ -218,7 +226,14 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
       return MALFORMED;
     }
     try {
-      return CommandCodec.encode(rules.apply(command, now));
+      byte[] result = CommandCodec.encode(rules.apply(command, now));
+      batch.tables().endEntry();
+      return result;
+    } catch (SQLException e) {
+      if (StorableValues.wereRefused(e)) {
+        throw new RuleException(entry.index(), e);
+      }
+      throw e;
     } catch (ChatStorageException e) {
       throw e;
     } catch (RuntimeException e) {

@@ -13,8 +13,8 @@ import javax.sql.DataSource;
  * Writes the chat's tables. Every message waits for this, so one connection stays open with
  * prepared statements. Nothing is stored permanently before {@link #commit}.
  *
- * <p>Rows that most commands add are collected and inserted together, before any statement that
- * could read them.
+ * <p>Rows that most commands add are collected and inserted together. Every statement inserts them
+ * first, so no rule can tell where a batch began.
  */
 final class ChatTables implements AutoCloseable {
 
@@ -27,6 +27,9 @@ final class ChatTables implements AutoCloseable {
     }
   }
 
+  private static final String SELECT_ACCEPTED =
+      "SELECT log_index, digest FROM chat_accepted WHERE id = ?";
+
   private final Connection connection;
   private final Statements sql;
   private final SqlDialect dialect;
@@ -37,24 +40,32 @@ final class ChatTables implements AutoCloseable {
   private final BulkInsert events;
   private final BulkInsert marks;
   private final PreparedStatement updateApplied;
-  private boolean repetitionsExpected;
+  private boolean oneByOne;
+  private boolean checksValues;
   private boolean inTransaction;
 
   private ChatTables(Connection connection) throws SQLException {
     this.connection = connection;
-    sql = new Statements(connection);
+    sql = new Statements(connection, this::beforeStatement);
     dialect = SqlDialect.of(connection);
     begin = connection.prepareStatement(dialect.begin());
     commit = connection.prepareStatement("COMMIT");
     accepted =
         new BulkInsert(
-            connection, "chat_accepted (id, log_index, digest)", 3, " ON CONFLICT (id) DO NOTHING");
-    selectAccepted =
-        connection.prepareStatement("SELECT log_index, digest FROM chat_accepted WHERE id = ?");
+            connection,
+            "chat_accepted (id, log_index, digest)",
+            3,
+            " ON CONFLICT (id) DO NOTHING",
+            this::check);
+    selectAccepted = connection.prepareStatement(SELECT_ACCEPTED);
     events =
         new BulkInsert(
-            connection, "chat_event (log_index, type, id, author, room, text, at, account)", 8, "");
-    marks = new BulkInsert(connection, "chat_mark (name, target, log_index)", 3, "");
+            connection,
+            "chat_event (log_index, type, id, author, room, text, at, account)",
+            8,
+            "",
+            this::check);
+    marks = new BulkInsert(connection, "chat_mark (name, target, log_index)", 3, "", this::check);
     updateApplied =
         connection.prepareStatement(
             "UPDATE chat_applied SET log_index = ?, term = ?, applied_at = ?");
@@ -93,16 +104,38 @@ final class ChatTables implements AutoCloseable {
   /**
    * Records a command as accepted.
    *
-   * @return false, without any effect, if the id is already recorded. If no repetition is expected,
-   *     a later {@link RepeatedException} reports that instead
+   * @return false, without any effect, if the id is already recorded. Unless entries are applied
+   *     one by one, a later {@link RepeatedException} reports that instead
    */
   boolean remember(String id, long index, byte[] digest) throws SQLException {
     accepted.add(id, index, digest);
-    return !repetitionsExpected || accepted.insertAll();
+    return !oneByOne || accepted.insertAll();
   }
 
-  /** Inserts the collected rows. Must be called before they are read, changed or committed. */
-  void insertWaiting() throws SQLException {
+  /** Decides whether values are refused that only one kind of database stores as they are. */
+  void checkValues(boolean checks) {
+    checksValues = checks;
+  }
+
+  private void check(String statement, Object[] values) throws SQLException {
+    if (checksValues) {
+      StorableValues.check(statement, values);
+    }
+  }
+
+  private void beforeStatement(String statement, Object... values) throws SQLException {
+    insertWaiting();
+    check(statement, values);
+  }
+
+  /** Ends the changes of one entry. */
+  void endEntry() throws SQLException {
+    if (oneByOne) {
+      insertWaiting();
+    }
+  }
+
+  private void insertWaiting() throws SQLException {
     if (!accepted.insertAll()) {
       throw new RepeatedException();
     }
@@ -111,7 +144,7 @@ final class ChatTables implements AutoCloseable {
   }
 
   Optional<AcceptedCommand> findAccepted(String id) throws SQLException {
-    insertWaiting();
+    beforeStatement(SELECT_ACCEPTED, id);
     selectAccepted.setString(1, id);
     try (ResultSet row = selectAccepted.executeQuery()) {
       return row.next()
@@ -120,7 +153,7 @@ final class ChatTables implements AutoCloseable {
     }
   }
 
-  void insert(ChatEvent event, Optional<SessionRef> session) {
+  void insert(ChatEvent event, Optional<SessionRef> session) throws SQLException {
     events.add(
         event.index(),
         event.type().wireName(),
@@ -134,7 +167,7 @@ final class ChatTables implements AutoCloseable {
   }
 
   /** Marks a new message. */
-  void mark(long message, String name) {
+  void mark(long message, String name) throws SQLException {
     marks.add(name, message, message);
   }
 
@@ -191,7 +224,7 @@ final class ChatTables implements AutoCloseable {
   void begin() throws SQLException {
     begin.execute();
     inTransaction = true;
-    repetitionsExpected = false;
+    oneByOne = false;
   }
 
   void commit() throws SQLException {
@@ -200,17 +233,20 @@ final class ChatTables implements AutoCloseable {
     inTransaction = false;
   }
 
-  /** Rolls back the transaction and begins one that expects repeated commands. */
-  void beginForRepetitions() throws SQLException {
-    accepted.clear();
-    events.clear();
-    marks.clear();
+  /**
+   * Rolls back the transaction and begins a slower one, in which no row waits beyond its entry. So
+   * repeated commands and refused rows are noticed at the entry that they belong to.
+   */
+  void beginOneByOne() throws SQLException {
     rollback();
     begin();
-    repetitionsExpected = true;
+    oneByOne = true;
   }
 
   private void rollback() throws SQLException {
+    accepted.clear();
+    events.clear();
+    marks.clear();
     sql.execute("ROLLBACK");
     inTransaction = false;
   }

@@ -45,7 +45,7 @@ final class CommandBatch {
    */
   CommandBatch(ChatTables tables, ChatView view, Accounts.Draft accounts, int highestFormat) {
     this.tables = tables;
-    this.highestFormat = highestFormat;
+    reaches(highestFormat);
     this.rooms = view.rooms();
     this.accounts = accounts;
     permissions =
@@ -88,6 +88,7 @@ final class CommandBatch {
   /** Records the format of the next command. */
   void reaches(int format) {
     highestFormat = Math.max(highestFormat, format);
+    tables.checkValues(hasVerifiedReplicas());
   }
 
   int highestFormat() {
@@ -179,11 +180,6 @@ final class CommandBatch {
   /** Returns the events so far. */
   List<Event> events() {
     return List.copyOf(events);
-  }
-
-  /** Writes the events so far to the tables, so that later commands of this batch can read them. */
-  void storeEvents() throws SQLException {
-    tables.insertWaiting();
   }
 
   /** Records a public event. */

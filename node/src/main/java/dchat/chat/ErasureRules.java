@@ -111,7 +111,6 @@ final class ErasureRules {
    * old messages, then what has ended.
    */
   ChatResult cleanUp(Moment now) throws SQLException {
-    batch.storeEvents();
     boolean erased =
         batch.followsPresentRules()
             ? eraseMessages(now) || eraseWhatIsDue(now)
@@ -257,7 +256,6 @@ final class ErasureRules {
 
   /** Nothing may lie in the future after the log's time was corrected. */
   void timeWentBack(Moment now) throws SQLException {
-    batch.storeEvents();
     time.correct(now.atMillis());
     batch.tables().accounts().load().forEach(batch.accounts()::put);
     batch.change(batch.tables().moderation().load());

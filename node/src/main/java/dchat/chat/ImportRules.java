@@ -50,7 +50,6 @@ final class ImportRules {
       keepAll(known.getAsLong(), command.retention());
       return new Accepted(now.index(), true);
     }
-    batch.storeEvents();
     // Everyone who moves to a new chat wants to find the old messages in general.
     boolean isGeneral = command.room().equals(Room.GENERAL) && !imports.hasMessages(Room.GENERAL);
     Optional<Reason> obstacle =
@@ -209,7 +208,6 @@ final class ImportRules {
     if (room.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);
     }
-    batch.storeEvents();
     boolean isHidden = room.get().settings().members().filter(Set::isEmpty).isPresent();
     Optional<Set<Long>> members = command.members().map(this::existing);
     if (isHidden) {

@@ -94,7 +94,6 @@ final class PostingRules {
     if (pauseMillis == 0) {
       return false;
     }
-    batch.storeEvents();
     return batch.tables().rooms().hasPosted(message.room(), message.user(), atMillis - pauseMillis);
   }
 

@@ -30,7 +30,6 @@ final class RoomMemberRules {
   Set<Long> ofHidden(Actor actor, Room room, Moment now) throws SQLException {
     Set<Long> members = new HashSet<>();
     if (batch.followsPresentRules()) {
-      batch.storeEvents();
       for (long participant : tables.participants(room)) {
         batch
             .account(participant)

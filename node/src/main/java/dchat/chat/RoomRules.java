@@ -156,7 +156,6 @@ final class RoomRules {
         () -> {
           Room changed = batch.room(command.room()).orElseThrow().about(command.topic());
           if (batch.followsPresentRules()) {
-            batch.storeEvents();
             tables.forgetTopics(changed);
             batch.historyChanged(now);
           }
@@ -199,7 +198,6 @@ final class RoomRules {
     if (batch.room(name).isPresent()) {
       return new Accepted(now.index(), true);
     }
-    batch.storeEvents();
     Optional<Reason> obstacle =
         tables.wasDeleted(name)
             ? Optional.of(Reason.UNKNOWN_ROOM)
@@ -313,11 +311,7 @@ final class RoomRules {
    * private again, its new members could read them.
    */
   private boolean hasSecrets(Room room) throws SQLException {
-    if (!batch.followsPresentRules()) {
-      return false;
-    }
-    batch.storeEvents();
-    return tables.hasSecrets(room);
+    return batch.followsPresentRules() && tables.hasSecrets(room);
   }
 
   /** Only owners of the chat may decide that other people's messages are erased earlier. */
@@ -327,7 +321,6 @@ final class RoomRules {
         || !Retention.isShortened(before, after, batch.policy())) {
       return false;
     }
-    batch.storeEvents();
     return tables.hasMessagesOfOthers(before, actor.person().id().orElseThrow());
   }
 

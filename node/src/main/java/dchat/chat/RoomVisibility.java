@@ -70,7 +70,6 @@ final class RoomVisibility {
    * @param forMembers the event that members get
    */
   void reveal(Actor actor, Room room, ChatEvent.Type forMembers, Moment now) throws SQLException {
-    batch.storeEvents();
     publish(actor, tables.hasPrivateTopic(room) ? tables.forgetTopic(room) : room, forMembers, now);
   }
 
@@ -95,7 +94,6 @@ final class RoomVisibility {
         revealable(actor, name)
             .filter(room -> id.isEmpty() || id.getAsLong() == room.createdIndex());
     if (hidden.isPresent()) {
-      batch.storeEvents();
       reveal(actor, hidden.get(), ChatEvent.Type.ROOM_CHANGE, now);
       batch.audit(actor, AuditLog.Act.of("room-restore", name), now);
       return new Accepted(now.index(), false);
@@ -126,7 +124,6 @@ final class RoomVisibility {
 
   private void restore(Actor actor, RoomTables.Deleted deleted, String name, Moment now)
       throws SQLException {
-    batch.storeEvents();
     Room restored = tables.restore(deleted, name);
     if (restored.isPrivate() && !tables.wasMember(deleted, actor.person().id())) {
       reveal(actor, restored, ChatEvent.Type.ROOM_ADD, now);

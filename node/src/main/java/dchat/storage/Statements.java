@@ -14,7 +14,16 @@ import javax.sql.DataSource;
  * Runs statements on one connection, in its transaction if there is one. Each statement is prepared
  * again, so the tables that every message passes keep their own statements.
  */
-public record Statements(Connection connection) implements AutoCloseable {
+public record Statements(Connection connection, Guard guard) implements AutoCloseable {
+
+  /** Runs before each statement, and prevents it by throwing. */
+  public interface Guard {
+    void before(String sql, Object[] values) throws SQLException;
+  }
+
+  public Statements(Connection connection) {
+    this(connection, (sql, values) -> {});
+  }
 
   /** Reads one row. */
   public interface Row<T> {
@@ -37,6 +46,7 @@ public record Statements(Connection connection) implements AutoCloseable {
 
   /** Runs a statement of any kind that has no parameters. */
   public void execute(String sql) throws SQLException {
+    guard.before(sql, new Object[0]);
     try (Statement statement = connection.createStatement()) {
       statement.execute(sql);
     }
@@ -70,6 +80,7 @@ public record Statements(Connection connection) implements AutoCloseable {
   }
 
   private PreparedStatement prepared(String sql, Object... values) throws SQLException {
+    guard.before(sql, values);
     PreparedStatement statement = connection.prepareStatement(sql);
     for (int i = 0; i < values.length; i++) {
       statement.setObject(i + 1, values[i]);

@@ -239,12 +239,7 @@ class AccountRulesTest {
 
   @Test
   void a_batch_that_cannot_be_stored_registers_nobody() throws Exception {
-    node.apply(
-        List.of(
-            ChatFixture.entry(
-                node.chat.lastAppliedIndex() + 1,
-                new ChatCommand.Chat("0", "cat", "x", "general").encoded())));
-    node.sql("CREATE UNIQUE INDEX in_the_way ON chat_event (text)");
+    node.sql("ALTER TABLE chat_event RENAME TO out_of_reach");
     long index = node.chat.lastAppliedIndex();
     List<LogEntry> batch =
         List.of(
@@ -253,7 +248,7 @@ class AccountRulesTest {
                 index + 2, new ChatCommand.Chat("1", "cat", "x", "general").encoded()));
     assertThatThrownBy(() -> node.apply(batch)).isInstanceOf(ChatStorageException.class);
     assertThat(node.chat.accounts().named("bob")).isEmpty();
-    node.sql("DROP INDEX in_the_way");
+    node.sql("ALTER TABLE out_of_reach RENAME TO chat_event");
     assertThat(node.apply(batch)).allMatch(Accepted.class::isInstance);
     assertThat(node.chat.accounts().named("bob")).isPresent();
   }

@@ -10,15 +10,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dchat.chat.command.ChatCommand;
+import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
+import dchat.chat.command.ModerationCommand.Invite;
+import dchat.chat.command.ModerationCommand.Note;
 import dchat.chat.command.ModerationCommand.Once;
+import dchat.chat.command.ModerationCommand.RestoreRoom;
+import dchat.chat.command.ModerationCommand.RevokeInvitation;
 import dchat.raft.log.LogEntry;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -206,23 +213,101 @@ class ChatStateMachineTest {
   void a_batch_that_cannot_be_stored_leaves_no_trace_and_can_be_applied_again() throws Exception {
     node.commit(say("0", "general", "before"));
     String before = node.stateHash();
-    node.sql("CREATE UNIQUE INDEX in_the_way ON chat_event (text)");
+    node.sql("ALTER TABLE chat_room RENAME TO out_of_reach");
     ChatCommand[] batch = {
       say("1", "general", "first"), add("2", "ops"), say("3", "general", "before")
     };
     assertThatThrownBy(() -> node.commit(batch))
         .isInstanceOf(ChatStorageException.class)
-        .hasMessageMatching("(?is).*unique constraint.*");
+        .hasMessageMatching("(?is).*chat_room.*");
+    node.sql("ALTER TABLE out_of_reach RENAME TO chat_room");
     assertThat(node.stateHash()).isEqualTo(before);
     assertThat(node.chat.lastAppliedIndex()).isEqualTo(1);
     assertThat(node.chat.view().rooms()).containsOnlyKeys("general");
     assertThat(node.chatEvents).hasSize(1);
 
-    node.sql("DROP INDEX in_the_way");
     assertThat(node.commit(batch))
         .containsExactly(new Accepted(2, false), new Accepted(3, false), new Accepted(4, false));
     assertThat(node.chatEvents).hasSize(4);
     assertThat(node.resets).isEmpty();
+  }
+
+  @Test
+  void a_rule_reads_what_earlier_entries_of_its_batch_have_written() {
+    var people = new People(node);
+    people.join("olga");
+    people.join("bob");
+
+    assertThat(
+            node.commit(
+                people.create("bob", "ops"),
+                people.delete("bob", "ops"),
+                new RestoreRoom(people.by("bob"), "ops"),
+                people.post("bob", "ops", "back again")))
+        .hasOnlyElementsOfType(Accepted.class);
+  }
+
+  @Test
+  void only_the_entry_whose_row_the_database_refuses_is_rejected() throws Exception {
+    node.commit(say("0", "general", "before"));
+    ChatCommand[] batch = new ChatCommand[40];
+    Arrays.setAll(batch, i -> say("m" + i, "general", i == 17 ? "before" : "text " + i));
+
+    node.sql("CREATE UNIQUE INDEX in_the_way ON chat_event (text)");
+    List<ChatResult> results;
+    try {
+      results = node.commit(batch);
+    } finally {
+      node.sql("DROP INDEX in_the_way");
+    }
+
+    assertThat(results.get(17)).isEqualTo(new Rejected(Reason.MALFORMED));
+    assertThat(results).filteredOn(Accepted.class::isInstance).hasSize(39);
+    assertThat(node.rows("chat_event")).hasSize(40);
+    assertThat(node.chatEvents).hasSize(40);
+    assertThat(node.commit(batch[17])).containsExactly(new Accepted(42, false));
+  }
+
+  @Test
+  void values_that_only_one_kind_of_database_can_store_are_rejected_on_both() {
+    node.commit(new FoundPolicy(Map.of()));
+    String longest = "ü".repeat(StorableValues.MAX_KEY_BYTES / 2);
+
+    assertThat(
+            node.commit(
+                new Note(People.ADMINISTRATOR, "backup", "Bad\0Line"),
+                new RevokeInvitation(People.ADMINISTRATOR, "only\0read"),
+                new Invite(People.ADMINISTRATOR, longest + "x", 1, 1000),
+                new Invite(People.ADMINISTRATOR, longest, 1, 1000),
+                new Note(People.ADMINISTRATOR, "backup", longest.repeat(9) + "🎉"),
+                say("1", "general", "after")))
+        .containsExactly(
+            new Rejected(Reason.MALFORMED),
+            new Rejected(Reason.MALFORMED),
+            new Rejected(Reason.MALFORMED),
+            new Accepted(5, false),
+            new Accepted(6, false),
+            new Accepted(7, false));
+  }
+
+  /** Nodes of 0.3.0 store the entry on SQLite, and never get past it on PostgreSQL. */
+  @Test
+  void before_format_8_the_database_decides_what_it_stores() throws Exception {
+    node.commit(new FoundPolicy(Map.of(), 7));
+    boolean onSqlite;
+    try (Connection connection = node.data().chat().reader().getConnection()) {
+      onSqlite = SqlDialect.of(connection) == SqlDialect.SQLITE;
+    }
+
+    assertThat(
+            node.commit(
+                say("1", "general", "before"),
+                new Note(People.ADMINISTRATOR, "backup", "Bad\0Line"),
+                say("2", "general", "after")))
+        .containsExactly(
+            new Accepted(2, false),
+            onSqlite ? new Accepted(3, false) : new Rejected(Reason.MALFORMED),
+            new Accepted(4, false));
   }
 
   @Test

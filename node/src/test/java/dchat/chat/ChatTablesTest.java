@@ -19,7 +19,7 @@ class ChatTablesTest {
       tables.begin();
       assertThat(tables.remember("m1", 1, new byte[16])).isTrue();
 
-      tables.beginForRepetitions();
+      tables.beginOneByOne();
 
       assertThat(tables.remember("m1", 1, new byte[16])).isTrue();
       assertThat(tables.remember("m1", 2, new byte[16])).isFalse();
