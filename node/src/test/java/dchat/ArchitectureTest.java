@@ -31,6 +31,7 @@ class ArchitectureTest {
           "dchat.http.message",
           "dchat.service",
           "dchat.presence",
+          "dchat.chat.files",
           "dchat.chat.search",
           "dchat.chat.history",
           "dchat.chat",

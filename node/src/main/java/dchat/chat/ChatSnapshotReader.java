@@ -6,7 +6,6 @@ import java.io.ByteArrayOutputStream;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.Iterator;
 import java.util.Optional;
 import javax.sql.DataSource;
@@ -18,19 +17,21 @@ final class ChatSnapshotReader implements StateMachine.SnapshotReader {
   private final Connection connection;
   private final StateMachine.Position position;
   private final Iterator<String> tablesLeft = SnapshotRows.TABLES.iterator();
-  private String table;
+  private final SnapshotParts parts;
+  private String table = "";
   private Optional<ResultSet> rows = Optional.empty();
   private Optional<byte[]> carried = Optional.empty();
 
   /**
    * @throws ChatStorageException if the tables can't be read
    */
-  ChatSnapshotReader(DataSource reader) {
+  ChatSnapshotReader(DataSource reader, PartRecovery recovery) {
     try {
       connection = reader.getConnection();
     } catch (SQLException e) {
       throw failed(e);
     }
+    parts = new SnapshotParts(new StoredParts(new Statements(connection)), recovery);
     try {
       connection.setAutoCommit(false);
       keepFiles();
@@ -76,6 +77,10 @@ final class ChatSnapshotReader implements StateMachine.SnapshotReader {
           return Optional.of(chunk.toByteArray());
         }
         chunk.writeBytes(row.get());
+        if (parts.askedPeers()) {
+          // Thousands of parts without bytes fit into a chunk, and its receiver would time out.
+          break;
+        }
       }
     } catch (SQLException e) {
       throw failed(e);
@@ -89,23 +94,29 @@ final class ChatSnapshotReader implements StateMachine.SnapshotReader {
       carried = Optional.empty();
       return row;
     }
-    while (rows.isEmpty() || !rows.get().next()) {
-      if (rows.isPresent()) {
-        rows.get().getStatement().close();
-        rows = Optional.empty();
-      }
-      if (!tablesLeft.hasNext()) {
-        return Optional.empty();
-      }
+    Optional<byte[]> row = nextRowOfTable();
+    while (row.isEmpty() && tablesLeft.hasNext()) {
       table = tablesLeft.next();
-      Statement statement = connection.createStatement();
-      if (table.equals("chat_file_part")) {
-        // PostgreSQL's driver keeps this many rows in memory, and these are large.
-        statement.setFetchSize(10);
+      if (!table.equals(SnapshotParts.TABLE)) {
+        rows = Optional.of(connection.createStatement().executeQuery("SELECT * FROM " + table));
       }
-      rows = Optional.of(statement.executeQuery("SELECT * FROM " + table));
+      row = nextRowOfTable();
     }
-    return Optional.of(SnapshotRows.encode(table, rows.get()));
+    return row;
+  }
+
+  private Optional<byte[]> nextRowOfTable() throws SQLException {
+    if (table.equals(SnapshotParts.TABLE)) {
+      return parts.nextRow();
+    }
+    if (rows.isPresent()) {
+      if (rows.get().next()) {
+        return Optional.of(SnapshotRows.encode(table, rows.get()));
+      }
+      rows.get().getStatement().close();
+      rows = Optional.empty();
+    }
+    return Optional.empty();
   }
 
   @Override

@@ -30,6 +30,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   private final DataSource dataSource;
   private final DataSource reader;
   private final ChatListener listener;
+  private final PartRecovery recovery;
 
   /** Empty after a failure, until the next batch opens the tables again. */
   private Optional<ChatTables> tables = Optional.empty();
@@ -41,15 +42,23 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   /** The chat's time at the last applied entry. */
   private long appliedAtMillis;
 
+  /** Opens the stored state of a replica without peers. */
+  public ChatStateMachine(DataSource dataSource, DataSource reader, ChatListener listener) {
+    this(dataSource, reader, listener, PartRecovery.NONE);
+  }
+
   /**
    * Opens the stored state.
    *
    * @param dataSource a migrated chat database; one connection is kept for writing
    * @param reader connections to the same database for snapshots
    * @param listener notified of every batch after its commit
+   * @param recovery supplies snapshots with the parts of files that are damaged here
    * @throws ChatStorageException if the tables can't be read
    */
-  public ChatStateMachine(DataSource dataSource, DataSource reader, ChatListener listener) {
+  public ChatStateMachine(
+      DataSource dataSource, DataSource reader, ChatListener listener, PartRecovery recovery) {
+    this.recovery = recovery;
     this.dataSource = dataSource;
     this.reader = reader;
     this.listener = listener;
@@ -268,7 +277,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
 
   @Override
   public SnapshotReader openSnapshot() {
-    return new ChatSnapshotReader(reader);
+    return new ChatSnapshotReader(reader, recovery);
   }
 
   @Override

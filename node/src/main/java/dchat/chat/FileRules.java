@@ -53,12 +53,19 @@ final class FileRules {
         || command.bytes().length != found.get().file().bytesIn(command.number())) {
       return new Rejected(Reason.UNKNOWN_FILE);
     }
-    return new Accepted(
-        now.index(), !tables.addPart(found.get(), command.number(), command.bytes()));
+    var part = new PartKey(found.get().index(), command.number());
+    if (tables.hasPart(part)) {
+      return new Accepted(now.index(), true);
+    }
+    tables.addPart(part, command.bytes());
+    if (batch.hasVerifiedReplicas()) {
+      tables.addChecksum(part, command.bytes());
+    }
+    return new Accepted(now.index(), false);
   }
 
   ChatResult addChecksums(Moment now) throws SQLException {
-    return new Accepted(now.index(), true);
+    return new Accepted(now.index(), !new ChecksumBackfill(tables.sql()).proceed());
   }
 
   ChatResult setPicture(SetPicture command, Account author, Moment now) throws SQLException {

@@ -70,23 +70,35 @@ record FileTables(Statements sql) {
         file.height());
   }
 
-  /**
-   * @return false if the part is already there
-   */
-  boolean addPart(Stored file, long number, byte[] bytes) throws SQLException {
-    return sql.update(
-            "INSERT INTO chat_file_part (file, number, bytes) VALUES (?, ?, ?)"
-                + " ON CONFLICT (file, number) DO NOTHING",
-            file.index(),
-            number,
-            bytes)
-        == 1;
+  boolean hasPart(PartKey part) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM " + StoredParts.numbersOf("?") + " WHERE number = ?",
+        part.file(),
+        part.file(),
+        part.number());
+  }
+
+  void addPart(PartKey part, byte[] bytes) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_file_part (file, number, bytes) VALUES (?, ?, ?)",
+        part.file(),
+        part.number(),
+        bytes);
+  }
+
+  void addChecksum(PartKey part, byte[] bytes) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_file_checksum (file, number, checksum) VALUES (?, ?, ?)",
+        part.file(),
+        part.number(),
+        StoredPart.checksumOf(bytes));
   }
 
   boolean isComplete(Stored file) throws SQLException {
     return sql.first(
-            "SELECT count(*) FROM chat_file_part WHERE file = ?",
+            "SELECT count(*) FROM " + StoredParts.numbersOf("?"),
             row -> row.getLong(1) == file.file().parts(),
+            file.index(),
             file.index())
         .orElseThrow();
   }
@@ -174,15 +186,23 @@ record FileTables(Statements sql) {
             ERASED);
     if (erased.isPresent()) {
       long file = erased.get();
-      int parts =
-          sql.update(
-              "DELETE FROM chat_file_part WHERE file = ? AND number IN (SELECT number FROM"
-                  + " chat_file_part WHERE file = ? ORDER BY number LIMIT "
-                  + PARTS_AT_A_TIME
-                  + ")",
+      List<Long> parts =
+          sql.list(
+              "SELECT number FROM "
+                  + StoredParts.numbersOf("?")
+                  + " ORDER BY number LIMIT "
+                  + PARTS_AT_A_TIME,
+              row -> row.getLong(1),
               file,
               file);
-      if (parts < PARTS_AT_A_TIME) {
+      if (!parts.isEmpty()) {
+        // The checksums go first, because a repair that is under way holds a lock on one.
+        for (String table : List.of("chat_file_checksum", "chat_file_part")) {
+          sql.update(
+              "DELETE FROM " + table + " WHERE file = ? AND number <= ?", file, parts.getLast());
+        }
+      }
+      if (parts.size() < PARTS_AT_A_TIME) {
         sql.update("DELETE FROM chat_file WHERE log_index = ?", file);
       }
     }

@@ -53,6 +53,7 @@ final class SnapshotRows {
           "chat_erased_guest",
           "chat_shortened_retention",
           "chat_file",
+          "chat_file_backfill",
           "chat_file_checksum",
           "chat_file_part",
           "chat_mark",
@@ -77,13 +78,21 @@ final class SnapshotRows {
 
   /** Encodes the current row of {@code at}. */
   static byte[] encode(String table, ResultSet at) throws SQLException {
+    int columns = at.getMetaData().getColumnCount();
+    List<Object> cells = new ArrayList<>(columns);
+    for (int column = 1; column <= columns; column++) {
+      cells.add(at.getObject(column));
+    }
+    return encode(table, cells);
+  }
+
+  static byte[] encode(String table, List<Object> cells) {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (CBORGenerator cbor = CBOR.createGenerator(bytes)) {
       cbor.writeStartArray();
       cbor.writeString(table);
-      int columns = at.getMetaData().getColumnCount();
-      for (int column = 1; column <= columns; column++) {
-        write(cbor, at.getObject(column));
+      for (Object cell : cells) {
+        write(cbor, cell);
       }
       cbor.writeEndArray();
     } catch (IOException e) {

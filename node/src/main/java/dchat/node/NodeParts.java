@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import dchat.chat.Backup;
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
+import dchat.chat.files.CheckedFiles;
 import dchat.chat.history.EventFeed;
 import dchat.chat.history.PublicHistory;
 import dchat.chat.search.SearchIndex;
@@ -26,6 +27,7 @@ import dchat.service.Authenticator;
 import dchat.service.Consensus;
 import dchat.service.Housekeeping;
 import dchat.service.Services;
+import dchat.storage.Damage;
 import dchat.storage.NodeData;
 import java.net.URI;
 import java.sql.SQLException;
@@ -189,6 +191,7 @@ final class NodeParts {
       EventFeed<ByteString> feed,
       ActiveUsers activeUsers,
       SearchIndex search,
+      CheckedFiles files,
       ChatStateMachine stateMachine) {}
 
   private Chat openChat(StatusWatch status) {
@@ -198,12 +201,30 @@ final class NodeParts {
     SearchIndex search = new SearchIndex(data, history, blocking());
     shutdownTasks.finishIndexing(search);
     AuditLines auditLines = new AuditLines(() -> status.get().isLeader());
+    PartExchange exchange =
+        new PartExchange(
+            settings.clusterName(),
+            status,
+            (address, message) -> connections.send(address, PartExchange.NAME, message),
+            PartExchange.TIMEOUT);
+    CheckedFiles files = new CheckedFiles(data.chat(), exchange, this::onDatabaseDamaged);
     ChatStateMachine stateMachine =
         new ChatStateMachine(
             data.chat().writer(),
             data.chat().snapshots(),
-            ChatListener.all(feed, activeUsers, search, auditLines));
-    return new Chat(history, feed, activeUsers, search, stateMachine);
+            ChatListener.all(feed, activeUsers, search, auditLines, files),
+            files);
+    context.spawn(
+        exchange.serve(stateMachine::historyId, files::ownCopy),
+        PartExchange.NAME,
+        DispatcherSelector.blocking());
+    system.getWhenTerminated().thenRun(files::close);
+    files.start();
+    return new Chat(history, feed, activeUsers, search, files, stateMachine);
+  }
+
+  private void onDatabaseDamaged(String reason) {
+    system.log().error("the chat's database is damaged ({}): {}", reason, Damage.REPLACE_NODE);
   }
 
   private ActorRef<RaftActor.Command> spawnRaft(
@@ -274,6 +295,7 @@ final class NodeParts {
         stateMachine::view,
         stateMachine.accounts(),
         chat.history(),
+        chat.files(),
         chat.search(),
         presence,
         chat.activeUsers(),

@@ -8,6 +8,7 @@ import dchat.chat.Room;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Policy;
+import dchat.chat.files.CheckedFiles;
 import dchat.chat.history.PublicHistory;
 import dchat.chat.search.SearchIndex;
 import dchat.presence.ActiveUsers;
@@ -30,6 +31,7 @@ import java.util.function.Supplier;
  * @param chat the state in memory after the last applied batch; cheap
  * @param accounts accounts and their sessions; cheap
  * @param history the messages, read from the database; may block
+ * @param files the bytes of files, and what their checks have found
  * @param backup creates a backup of the whole chat; the receiver closes it
  * @param clock the chat's time
  */
@@ -44,6 +46,7 @@ public record Services(
     Supplier<ChatView> chat,
     Accounts accounts,
     PublicHistory history,
+    CheckedFiles files,
     SearchIndex search,
     Presence presence,
     ActiveUsers activeUsers,

@@ -17,6 +17,7 @@ import dchat.chat.command.ModerationCommand.RestoreRoom;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.SharedFile;
+import dchat.chat.files.CheckedFiles;
 import dchat.chat.history.FileHistory;
 import dchat.chat.history.FileUsage;
 import dchat.raft.StateMachine;
@@ -293,8 +294,10 @@ class FileRulesTest {
       restored.chat.restore(BackupFile.check(file));
       var files = new FileHistory(restored.queries);
       FileHistory.Found found = files.find("f1", OptionalLong.empty()).orElseThrow();
-      assertThat(files.part(found, 0)).contains(bytes(PART));
-      assertThat(files.part(found, 1)).contains(bytes(9));
+      try (var checked = new CheckedFiles(restored.data().chat(), PartRecovery.NONE, why -> {})) {
+        assertThat(checked.read(found.part(0))).contains(bytes(PART));
+        assertThat(checked.read(found.part(1))).contains(bytes(9));
+      }
     }
   }
 }

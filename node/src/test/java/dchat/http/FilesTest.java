@@ -1,16 +1,19 @@
 package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.command.SharedFile;
 import dchat.http.HttpFixture.Reply;
+import dchat.storage.Statements;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.security.MessageDigest;
+import java.sql.DriverManager;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -342,5 +345,28 @@ class FilesTest extends HttpTest {
     assertThat(ann.get("/v1/files/f1").code()).isEqualTo("unknown-file");
     assertThat(ann.get("/v1/rooms/general/messages").json().at("/messages/0").has("files"))
         .isFalse();
+  }
+
+  @Test
+  void a_damaged_file_is_refused_instead_of_being_sent() throws Exception {
+    byte[] content = bytes(2 * PART + 7);
+    upload("f1", "a.bin", bytes(10));
+    upload("f2", "b.bin", content);
+    try (var sql =
+        new Statements(DriverManager.getConnection("jdbc:sqlite:" + folder + "/chat.db"))) {
+      sql.execute(
+          "UPDATE chat_file_part SET bytes = zeroblob(length(bytes)) WHERE length(bytes) < 99");
+    }
+
+    Reply small = ann.get("/v1/files/f1");
+    assertThat(small.status()).isEqualTo(503);
+    assertThat(small.body()).contains("The file is damaged");
+    assertThat(download(ann, "f1", "Range", "bytes=2-5").statusCode()).isEqualTo(503);
+    assertThat(download(ann, "f1", "Want-Repr-Digest", "sha-256=1").statusCode()).isEqualTo(503);
+    assertThat(send(ann, "PUT", "/v1/files/f1?name=a.bin", bytes(10)).body())
+        .contains("The file is damaged");
+
+    assertThatThrownBy(() -> download(ann, "f2")).isInstanceOf(IOException.class);
+    assertThat(ann.get("/v1/files/f2").body()).as("known by now").contains("The file is damaged");
   }
 }

@@ -7,8 +7,10 @@ import com.typesafe.config.ConfigFactory;
 import dchat.chat.Backup;
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
+import dchat.chat.PartRecovery;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.CommandCodec;
+import dchat.chat.files.CheckedFiles;
 import dchat.chat.history.EventFeed;
 import dchat.chat.history.PublicHistory;
 import dchat.chat.search.SearchIndex;
@@ -169,6 +171,7 @@ final class HttpFixture implements AutoCloseable {
             chat::view,
             chat.accounts(),
             queries,
+            new CheckedFiles(data.chat(), PartRecovery.NONE, reason -> {}),
             search,
             presence,
             activeUsers,

@@ -1,11 +1,16 @@
 package dchat.chat.history;
 
+import dchat.chat.PartKey;
+import dchat.chat.StoredParts;
 import dchat.chat.command.SharedFile;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Reads files. All methods block on the disk and may be called from any thread. */
+/**
+ * Finds files, without their bytes. All methods block on the disk and may be called from any
+ * thread.
+ */
 public final class FileHistory {
   private static final String IS_VISIBLE =
       "(message = 0 AND account = :me OR message = -2 OR message > 0 AND (EXISTS (SELECT 1 FROM"
@@ -30,6 +35,10 @@ public final class FileHistory {
   public record Found(long index, SharedFile file, long parts) {
     public boolean isComplete() {
       return parts == file.parts();
+    }
+
+    public PartKey part(long number) {
+      return new PartKey(index, number);
     }
   }
 
@@ -56,8 +65,9 @@ public final class FileHistory {
             handle
                 .createQuery(
                     "SELECT log_index, name, type, size, width, height,"
-                        + " (SELECT count(*) FROM chat_file_part p WHERE p.file = f.log_index)"
-                        + " FROM chat_file f WHERE id = :id AND "
+                        + " (SELECT count(*) FROM "
+                        + StoredParts.numbersOf("f.log_index")
+                        + ") FROM chat_file f WHERE id = :id AND "
                         + condition)
                 .bind("id", id)
                 .bind("me", me)
@@ -131,19 +141,6 @@ public final class FileHistory {
                 .list());
   }
 
-  /** Returns a part of a file, if it is there. */
-  public Optional<byte[]> part(Found file, long number) {
-    return reading.withHandle(
-        handle ->
-            handle
-                .createQuery(
-                    "SELECT bytes FROM chat_file_part WHERE file = :file AND number = :number")
-                .bind("file", file.index())
-                .bind("number", number)
-                .mapTo(byte[].class)
-                .findOne());
-  }
-
   /** Returns how many bytes are there without a gap from the beginning. */
   public long received(Found file) {
     List<Long> numbers =
@@ -151,7 +148,7 @@ public final class FileHistory {
             handle ->
                 handle
                     .createQuery(
-                        "SELECT number FROM chat_file_part WHERE file = :file ORDER BY number")
+                        "SELECT number FROM " + StoredParts.numbersOf(":file") + " ORDER BY number")
                     .bind("file", file.index())
                     .mapTo(Long.class)
                     .list());

@@ -11,6 +11,7 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.MemberCommand.AddFile;
 import dchat.chat.command.Sha256;
 import dchat.chat.command.SharedFile;
+import dchat.chat.files.DamagedFileException;
 import dchat.chat.history.FileHistory;
 import dchat.chat.history.FileHistory.Found;
 import dchat.http.api.Authority;
@@ -30,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -215,7 +217,7 @@ public final class FileEndpoints extends Endpoint {
   }
 
   private Upload upload(Caller member) {
-    return new Upload(consensus, history, blocking, member);
+    return new Upload(consensus, history, services.files(), blocking, member);
   }
 
   private CompletionStage<HttpResponse> store(
@@ -252,13 +254,44 @@ public final class FileEndpoints extends Endpoint {
             () -> administrator ? history.find(id) : history.find(id, account),
             Reason.UNKNOWN_FILE,
             id)
-        .thenApplyAsync(found -> content(request, found), blocking);
+        .thenApplyAsync(found -> unlessDamaged(() -> content(request, found)), blocking);
+  }
+
+  static <T> T unlessDamaged(Supplier<T> read) {
+    try {
+      return read.get();
+    } catch (DamagedFileException e) {
+      throw ProblemType.UNAVAILABLE.exception(
+          "The file is damaged on this server, and no other server has supplied a good copy. Try"
+              + " again later, and tell an administrator if that doesn't help.");
+    }
+  }
+
+  private byte[] part(Found found, long number) {
+    return services.files().read(found.part(number)).orElseThrow(FileEndpoints::unknown);
+  }
+
+  /**
+   * Damage that is found after the headers were sent can only break off the download. So the first
+   * part is read before, and so are the parts that broke off an earlier download.
+   */
+  private Source<ByteString, NotUsed> bytes(Found found) {
+    services.files().requireRecoverable(found.index());
+    byte[] first = part(found, 0);
+    return Source.range(0, (int) found.file().parts() - 1)
+        .mapAsync(
+            1,
+            number ->
+                number == 0
+                    ? CompletableFuture.completedFuture(first)
+                    : CompletableFuture.supplyAsync(() -> part(found, number), blocking))
+        .map(ByteString::fromArrayUnsafe);
   }
 
   private String digest(Found found) {
     MessageDigest digest = Sha256.newDigest();
     for (long number = 0; number < found.file().parts(); number++) {
-      digest.update(history.part(found, number).orElseThrow(FileEndpoints::unknown));
+      digest.update(part(found, number));
     }
     return Base64.getEncoder().encodeToString(digest.digest());
   }
@@ -300,13 +333,6 @@ public final class FileEndpoints extends Endpoint {
                 ? MediaTypes.customBinary("image", file.type().substring(6), false).toContentType()
                 : ContentTypes.APPLICATION_OCTET_STREAM,
             file.size(),
-            Source.range(0, (int) file.parts() - 1)
-                .mapAsync(
-                    1,
-                    number ->
-                        CompletableFuture.supplyAsync(
-                            () -> history.part(found, number).orElseThrow(FileEndpoints::unknown),
-                            blocking))
-                .map(ByteString::fromArrayUnsafe)));
+            bytes(found)));
   }
 }

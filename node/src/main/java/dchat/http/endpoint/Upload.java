@@ -5,6 +5,7 @@ import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand.AddFile;
 import dchat.chat.command.MemberCommand.AddFilePart;
 import dchat.chat.command.SharedFile;
+import dchat.chat.files.CheckedFiles;
 import dchat.chat.history.FileHistory;
 import dchat.chat.history.FileHistory.Found;
 import dchat.http.api.Proposals;
@@ -46,15 +47,22 @@ final class Upload {
 
   private final Consensus consensus;
   private final FileHistory history;
+  private final CheckedFiles files;
   private final Executor blocking;
   private final Caller member;
 
   /** Set by the first part, before the others arrive. */
   private CompletionStage<Found> announced = CompletableFuture.failedFuture(new AssertionError());
 
-  Upload(Consensus consensus, FileHistory history, Executor blocking, Caller member) {
+  Upload(
+      Consensus consensus,
+      FileHistory history,
+      CheckedFiles files,
+      Executor blocking,
+      Caller member) {
     this.consensus = consensus;
     this.history = history;
+    this.files = files;
     this.blocking = blocking;
     this.member = member;
   }
@@ -158,7 +166,10 @@ final class Upload {
 
   /** Repetitions needn't go through the log again. */
   private boolean isThere(Found file, long number, byte[] bytes) {
-    Optional<byte[]> stored = file.parts() == 0 ? Optional.empty() : history.part(file, number);
+    Optional<byte[]> stored =
+        file.parts() == 0
+            ? Optional.empty()
+            : FileEndpoints.unlessDamaged(() -> files.read(file.part(number)));
     if (stored.isPresent() && !Arrays.equals(stored.get(), bytes)) {
       throw Rejections.of(ChatResult.Reason.ID_REUSED, "").asException();
     }

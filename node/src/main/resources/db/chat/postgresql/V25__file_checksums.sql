@@ -1,4 +1,4 @@
--- Checksums of the parts of files. This table stays empty until every node has it, so nodes of earlier versions can
+-- Checksums of the parts of files. These tables stay empty until every node has them, so nodes of earlier versions can
 -- still read a snapshot.
 
 CREATE TABLE chat_file_checksum (
@@ -6,4 +6,11 @@ CREATE TABLE chat_file_checksum (
   number   BIGINT NOT NULL,
   checksum BIGINT NOT NULL,
   PRIMARY KEY (file, number)
+);
+
+-- The last part that was stored without a checksum and has been given one since. No row before the first such part.
+CREATE TABLE chat_file_backfill (
+  only_row BIGINT PRIMARY KEY CHECK (only_row = 1),
+  file     BIGINT NOT NULL,
+  number   BIGINT NOT NULL
 );

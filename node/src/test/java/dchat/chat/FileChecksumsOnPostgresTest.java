@@ -1,0 +1,28 @@
+package dchat.chat;
+
+import dchat.storage.DiskDamage;
+import dchat.storage.Postgres;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** Runs {@link FileChecksumsTest} on PostgreSQL. */
+@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
+class FileChecksumsOnPostgresTest extends FileChecksumsTest {
+  @RegisterExtension static final Postgres POSTGRES = new Postgres();
+
+  @Override
+  ChatFixture fixture() {
+    return new ChatFixture(POSTGRES.emptyDatabase("checksums"));
+  }
+
+  @Override
+  void makeUnreadable() {
+    DiskDamage.loseChunks(POSTGRES.server(), "checksums");
+  }
+
+  @Override
+  boolean replacesUnreadableRows() {
+    return true;
+  }
+}
