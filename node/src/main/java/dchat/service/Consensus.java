@@ -29,6 +29,9 @@ import org.apache.pekko.actor.typed.javadsl.AskPattern;
  * Gives front ends access to consensus: commits commands, waits until reads are fresh, and changes
  * the cluster. No other class sends messages to {@link RaftActor}, except those that start and stop
  * it.
+ *
+ * <p>Every command passes {@link CommandCheck}. If that refuses one, nothing is proposed, and the
+ * future fails with a {@link Refusal}.
  */
 public final class Consensus {
   private static final CompletionStage<Done> NOW =
@@ -86,7 +89,12 @@ public final class Consensus {
   }
 
   private CompletionStage<Outcome> propose(LogCommand command, boolean forward) {
-    byte[] encoded = command.encoded();
+    byte[] encoded;
+    try {
+      encoded = CommandCheck.encoded(command);
+    } catch (Refusal refusal) {
+      return CompletableFuture.failedFuture(refusal);
+    }
     return this.<RaftActor.ProposeReply, Outcome>ask(
         replyTo -> new RaftActor.Propose(encoded, forward, replyTo),
         proposeTimeout,
@@ -101,7 +109,12 @@ public final class Consensus {
    */
   public CompletionStage<List<Outcome>> submitAll(
       List<? extends LogCommand> commands, boolean forward) {
-    List<byte[]> encoded = commands.stream().map(LogCommand::encoded).toList();
+    List<byte[]> encoded;
+    try {
+      encoded = commands.stream().map(CommandCheck::encoded).toList();
+    } catch (Refusal refusal) {
+      return CompletableFuture.failedFuture(refusal);
+    }
     return this.<RaftActor.ProposeAllReply, List<Outcome>>ask(
         replyTo -> new RaftActor.ProposeAll(encoded, forward, replyTo),
         proposeTimeout,
@@ -316,6 +329,7 @@ public final class Consensus {
    *
    * @param observer whether it never votes; others become voters when they have caught up
    * @param withoutData whether the node itself reports that its journal is empty
+   * @throws Refusal if an address is too long for the log
    */
   public CompletionStage<RaftActor.AdminReply> addMember(
       NodeId id,
@@ -323,6 +337,8 @@ public final class Consensus {
       Optional<String> clientUrl,
       boolean observer,
       boolean withoutData) {
+    CommandCheck.string("raft", raftAddress);
+    clientUrl.ifPresent(url -> CommandCheck.string("http", url));
     return change(
         replyTo ->
             new RaftActor.AddMember(id, raftAddress, clientUrl, observer, withoutData, replyTo));

@@ -22,6 +22,12 @@ public final class Refusal extends RuntimeException {
     TOO_MANY_ATTEMPTS,
     PASSWORD_LENGTH,
     COMMON_PASSWORD,
+    /** A string has a character that a database can't store. */
+    FORBIDDEN_CHARACTER,
+    /** A string is too long to be stored. */
+    TOO_LONG,
+    /** A command is too large to be sent to other nodes. */
+    TOO_LARGE,
     OVERLOADED,
     /** No leader with a majority could confirm that a read is fresh. */
     NO_QUORUM,
@@ -31,6 +37,7 @@ public final class Refusal extends RuntimeException {
 
   private final Reason reason;
   private final transient Optional<Duration> retryAfter;
+  private final transient Optional<String> field;
 
   Refusal(Reason reason, String detail) {
     this(reason, detail, Optional.empty());
@@ -41,9 +48,24 @@ public final class Refusal extends RuntimeException {
    * @param retryAfter how long to wait before the same request may succeed
    */
   Refusal(Reason reason, String detail, Optional<Duration> retryAfter) {
+    this(reason, detail, retryAfter, Optional.empty());
+  }
+
+  private Refusal(
+      Reason reason, String detail, Optional<Duration> retryAfter, Optional<String> field) {
     super(detail, null, false, false);
+    this.field = field;
     this.reason = reason;
     this.retryAfter = retryAfter;
+  }
+
+  static Refusal ofField(Reason reason, String field, String detail) {
+    return new Refusal(reason, detail, Optional.empty(), Optional.of(field));
+  }
+
+  /** Returns the field that is wrong, if the refusal is about one. */
+  public Optional<String> field() {
+    return field;
   }
 
   public Reason reason() {

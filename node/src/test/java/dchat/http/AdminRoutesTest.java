@@ -81,6 +81,21 @@ class AdminRoutesTest extends HttpTest {
             });
   }
 
+  /** All members are in one log entry, which has to fit into a message between nodes. */
+  @Test
+  void an_endless_address_of_a_member_is_refused() throws Exception {
+    start();
+    String host = "a.".repeat(20_000) + "invalid";
+    assertProblem(
+        send("PUT", MEMBER, "{\"raft\":\"" + host + ":1\"}"), 413, "text-too-long", "raft");
+    assertProblem(
+        send("PUT", MEMBER, BODY.replace("}", ",\"http\":\"http://" + host + "\"}")),
+        413,
+        "text-too-long",
+        "http");
+    assertThat(node.administration()).isEmpty();
+  }
+
   @Test
   void a_member_can_have_an_ipv6_address() throws Exception {
     start();

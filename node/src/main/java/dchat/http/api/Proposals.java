@@ -13,6 +13,7 @@ import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.raft.cluster.Member;
+import dchat.service.CommandCheck;
 import dchat.service.Consensus;
 import dchat.service.Outcome;
 import dchat.service.PersonLimits;
@@ -143,7 +144,7 @@ public final class Proposals {
     if (!request.isVersioned()) {
       return consensus.submit(command, forward);
     }
-    LogCommand once = command.once(request.chosenKey());
+    LogCommand once = CommandCheck.once(command, request.chosenKey());
     return forward ? consensus.submitAnywhere(once) : consensus.submit(once, false);
   }
 

@@ -184,7 +184,7 @@ public final class Rejections {
   /** Turns a refusal into a problem. Its text is already written for people. */
   public static Problem of(Refusal refusal) {
     String detail = refusal.getMessage();
-    Problem problem =
+    Problem general =
         switch (refusal.reason()) {
           case SIGN_IN_REQUIRED -> signInRequired();
           case BANNED -> Problem.of(ProblemType.BANNED, detail);
@@ -195,10 +195,14 @@ public final class Rejections {
           case TOO_MANY_ATTEMPTS -> Problem.of(ProblemType.TOO_MANY_ATTEMPTS, detail);
           case PASSWORD_LENGTH -> Problem.of(ProblemType.PASSWORD_LENGTH, detail);
           case COMMON_PASSWORD -> Problem.of(ProblemType.COMMON_PASSWORD, detail);
+          case FORBIDDEN_CHARACTER -> Problem.of(ProblemType.FORBIDDEN_CHARACTER, detail);
+          case TOO_LONG -> Problem.of(ProblemType.TEXT_TOO_LONG, detail);
+          case TOO_LARGE -> Problem.of(ProblemType.BODY_TOO_LARGE, detail);
           case OVERLOADED -> Problem.of(ProblemType.OVERLOADED, detail);
           case NO_QUORUM -> Problem.of(ProblemType.NO_QUORUM, detail);
           case BEHIND -> Problem.of(ProblemType.BEHIND, detail);
         };
+    Problem problem = refusal.field().map(general::about).orElse(general);
     return refusal
         .retryAfter()
         .map(

@@ -41,6 +41,9 @@ public final class QueryParameters {
           if (given.size() > 1) {
             throw invalid(name, name + " occurs twice.");
           }
+          if (given.getFirst().indexOf('\0') >= 0) {
+            throw invalid(name, name + " contains the character U+0000. Remove it.");
+          }
         });
     return new QueryParameters(values);
   }

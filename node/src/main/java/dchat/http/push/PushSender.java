@@ -20,7 +20,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -59,6 +58,9 @@ public final class PushSender {
 
   /** The part of the log that is read at once. */
   private static final int PART = 500;
+
+  /** Any number of subscriptions may end at once, but a command has a maximum size. */
+  private static final int MAX_ENDED_CHARACTERS = 50_000;
 
   private final Services services;
   private final PushHistory history;
@@ -308,9 +310,14 @@ public final class PushSender {
 
   private void record() {
     recordedAtNanos = System.nanoTime();
-    hasSent = false;
     List<String> gone = new ArrayList<>();
-    Stream.generate(ended::poll).takeWhile(Objects::nonNull).forEach(gone::add);
+    int characters = 0;
+    while (characters < MAX_ENDED_CHARACTERS && !ended.isEmpty()) {
+      gone.add(ended.remove());
+      characters += gone.getLast().length();
+    }
+    // The rest follows in the next command.
+    hasSent = !ended.isEmpty();
     services
         .consensus()
         .submit(new RecordPush(notices.sentUpTo(position), gone), false)
