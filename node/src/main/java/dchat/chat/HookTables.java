@@ -16,6 +16,7 @@ record HookTables(Statements sql) {
   private static final long REPEATED_WITHIN_MILLIS = 5 * 60_000;
 
   Map<String, Hook> load() throws SQLException {
+    convertSubjects();
     Map<String, Hook.Target> targets = loadTargets();
     return sql
         .list(
@@ -32,6 +33,25 @@ record HookTables(Statements sql) {
                     Optional.ofNullable(targets.get(Account.key(row.getString(1))))))
         .stream()
         .collect(Collectors.toMap(Hook::key, Function.identity()));
+  }
+
+  /**
+   * 0.3.0 stored subjects as they came. Its rows arrive with an upgrade or in a snapshot, which a
+   * migration would miss, and have to equal those of a replica that applies the same entries now.
+   */
+  private void convertSubjects() throws SQLException {
+    for (Map.Entry<Long, String> delivery :
+        sql.list(
+            "SELECT log_index, subject FROM chat_hook_delivery",
+            row -> Map.entry(row.getLong(1), row.getString(2)))) {
+      String stored = HookSubjects.stored(delivery.getValue());
+      if (!stored.equals(delivery.getValue())) {
+        sql.update(
+            "UPDATE chat_hook_delivery SET subject = ? WHERE log_index = ?",
+            stored,
+            delivery.getKey());
+      }
+    }
   }
 
   private Map<String, Hook.Target> loadTargets() throws SQLException {
@@ -165,7 +185,7 @@ record HookTables(Statements sql) {
         hook.key(),
         now.atMillis(),
         delivery.content(),
-        delivery.subject(),
+        HookSubjects.stored(delivery.subject()),
         delivery.state());
   }
 }

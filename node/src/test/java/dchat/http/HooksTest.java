@@ -133,6 +133,33 @@ class HooksTest extends HttpTest {
     assertThat(messages("ops")).hasSize(2);
   }
 
+  @Test
+  void a_key_lasts_as_long_as_other_ids_and_belongs_to_one_webhook() {
+    String path = add("alerts");
+    String other = add("builds");
+    post(path, "hello", "Idempotency-Key", "a1");
+    node.logMillis += 10 * 60_000;
+    assertThat(post(path, "hello", "Idempotency-Key", "a1").header("Idempotency-Replayed"))
+        .hasValue("true");
+    assertProblem(
+        post(path, "something else", "Idempotency-Key", "a1"), 422, "id-reused", "Idempotency-Key");
+    post(other, "hello", "Idempotency-Key", "a1");
+    assertThat(messages("ops")).containsExactly("alerts: hello", "builds: hello");
+  }
+
+  @Test
+  void an_alert_with_any_title_arrives_and_can_fire_again() {
+    String path = add("alerts");
+    String alert = "{\"attachments\":[{\"title\":\"[%s] %s\",\"color\":\"%s\"}]}";
+    for (String title : List.of("Bad\\u0000Line", "Half\\ud83d", "long".repeat(75_000))) {
+      post(path, alert.formatted("FIRING:1", title, "danger"));
+      post(path, alert.formatted("RESOLVED", title, "good"));
+      assertThat(post(path, alert.formatted("FIRING:1", title, "danger")).body()).isEqualTo("ok");
+    }
+    assertThat(messages("ops")).hasSize(9);
+    assertThat(node.proposed).allMatch(propose -> propose.command().length < 2_000);
+  }
+
   /** Many programs send a message only once. */
   @Test
   void a_follower_tries_until_the_message_is_stored() {

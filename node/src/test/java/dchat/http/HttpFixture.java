@@ -78,6 +78,9 @@ final class HttpFixture implements AutoCloseable {
   /** The node's clock, which decides when sessions expire. */
   volatile long nowMillis = T0;
 
+  /** Entries carry this time, plus their index. */
+  volatile long logMillis = T0;
+
   volatile List<RaftActor.PeerProgress> progress = List.of();
 
   final AtomicReference<Optional<String>> exclusion = new AtomicReference<>(Optional.empty());
@@ -309,7 +312,8 @@ final class HttpFixture implements AutoCloseable {
     byte[] result =
         chat.apply(
                 List.of(
-                    new LogEntry(index, before.term(), T0 + index, LogEntry.Kind.COMMAND, command)))
+                    new LogEntry(
+                        index, before.term(), logMillis + index, LogEntry.Kind.COMMAND, command)))
             .getFirst();
     status.set(
         new RaftStatus(

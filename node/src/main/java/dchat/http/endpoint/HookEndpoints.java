@@ -8,6 +8,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Account;
 import dchat.chat.Hook;
+import dchat.chat.HookSubjects;
 import dchat.chat.Room;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Reason;
@@ -205,27 +206,50 @@ public final class HookEndpoints extends Endpoint {
             .user()
             .map(wanted -> wanted.strip().replaceAll("\\s+", "-"))
             .filter(wanted -> ChatSyntax.isName(wanted) && !ChatSyntax.isReserved(wanted));
+    Optional<String> keyHeader = keyHeader(request);
+    Optional<String> key = keyHeader.flatMap(request::header);
     var delivery =
-        deliveryId(request)
+        key
             // The same id is always a repetition, whatever has happened since.
-            .map(id -> new PostByHook.Delivery(Tokens.hash("id " + id), "id " + id, ""))
+            .map(
+                id ->
+                    new PostByHook.Delivery(
+                        Tokens.hash("id " + id), HookSubjects.proposed("id " + id), ""))
             .orElseGet(
                 () ->
                     new PostByHook.Delivery(
                         Tokens.hash(String.join("\0", user.orElse(""), message.event(), text)),
-                        message.subject(),
+                        HookSubjects.proposed(message.subject()),
                         message.state().name()));
+    String id = key.map(given -> messageId(hook, given)).orElseGet(Request::newId);
     return proposals.submitPatiently(
         request,
-        new PostByHook(hook.tokenHash(), Request.newId(), user, text, delivery),
+        new PostByHook(hook.tokenHash(), id, user, text, delivery),
         HookEndpoints::ok,
-        reason -> Rejections.of(reason, "for this webhook any more").response());
+        reason -> rejection(reason, keyHeader).response());
   }
 
-  /** Returns the id that some programs give to a message and its repetitions. */
-  private static Optional<String> deliveryId(Request request) {
+  /**
+   * The chat forgets a delivery after five minutes, but not the id of its message. The token is
+   * part of the hash, so that nobody else can take the id first.
+   */
+  private static String messageId(Hook hook, String key) {
+    return Tokens.hash(hook.tokenHash() + " " + key).substring(0, 32);
+  }
+
+  private static Problem rejection(Reason reason, Optional<String> keyHeader) {
+    return reason == Reason.ID_REUSED && keyHeader.isPresent()
+        ? Problem.ofField(
+            ProblemType.ID_REUSED,
+            keyHeader.get(),
+            "This key was already used for a different message. Give each message a new one.")
+        : Rejections.of(reason, "for this webhook any more");
+  }
+
+  /** Returns the header in which some programs identify a message and its repetitions. */
+  private static Optional<String> keyHeader(Request request) {
     return Stream.of("Idempotency-Key", "X-GitHub-Delivery", "X-Gitlab-Event-UUID")
-        .flatMap(name -> request.header(name).stream())
+        .filter(name -> request.header(name).isPresent())
         .findFirst();
   }
 

@@ -38,6 +38,11 @@ public record ProgramMessage(
 
   private static final Pattern FORM = Pattern.compile("[\\w.%-]+=");
 
+  /** Cleans the text here, too, so that no format can forget one of its parts. */
+  public ProgramMessage {
+    text = Lines.clean(text);
+  }
+
   /**
    * Reads a body: JSON, a form with JSON in its field {@code payload}, or plain text.
    *

@@ -43,6 +43,13 @@ class ProgramMessageTest {
     }
   }
 
+  @Test
+  void the_link_to_alertmanager_is_cleaned_like_the_alerts() {
+    String body =
+        "{\"alerts\":[{\"labels\":{\"alertname\":\"Down\"}}],\"externalURL\":\"http://a\0b\"}";
+    assertThat(of(body).text()).endsWith("Down\nhttp://ab");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
