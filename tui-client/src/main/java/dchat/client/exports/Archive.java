@@ -1,5 +1,6 @@
 package dchat.client.exports;
 
+import java.io.EOFException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,7 +72,7 @@ final class Archive implements AutoCloseable {
     try {
       // Names are decoded below, because many programs don't say how they have encoded them.
       zip = new ZipFile(path.toFile(), StandardCharsets.ISO_8859_1);
-    } catch (ZipException e) {
+    } catch (ZipException | EOFException e) {
       throw damaged(name, e);
     }
     try {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.client.unicode.Sanitizer;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -64,6 +65,8 @@ final class SlackExport {
   private static final Pattern UPLOAD =
       Pattern.compile("(?:__uploads/|/attachments/)(F[A-Z0-9]+)[-/][^/]+$");
 
+  private static final BigDecimal MAX_SECONDS = BigDecimal.valueOf(Long.MAX_VALUE / 1_000_000);
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Archive archive;
@@ -120,7 +123,8 @@ final class SlackExport {
           reader.read(JSON.readTree(json));
         }
         spool.omit(Omitted.DAMAGED, isList ? 0 : 1);
-      } catch (JacksonException e) {
+      } catch (JacksonException | CharConversionException e) {
+        // Jackson takes a file that begins with zeros for UTF-32.
         spool.omit(Omitted.DAMAGED, 1);
       }
       // At the end of a file, the archive finds out whether it is damaged.
@@ -278,8 +282,12 @@ final class SlackExport {
   /** Slack's times are also the ids of messages: seconds with six digits, as text. */
   private static OptionalLong micros(JsonNode time) {
     try {
-      long micros = new BigDecimal(time.asText("")).movePointRight(6).longValue();
-      return micros > 0 ? OptionalLong.of(micros) : OptionalLong.empty();
+      var seconds = new BigDecimal(time.asText(""));
+      // Writing out a number such as 1e99999999 takes minutes.
+      if (seconds.compareTo(BigDecimal.valueOf(1, 6)) < 0 || seconds.compareTo(MAX_SECONDS) > 0) {
+        return OptionalLong.empty();
+      }
+      return OptionalLong.of(seconds.movePointRight(6).longValue());
     } catch (NumberFormatException e) {
       return OptionalLong.empty();
     }

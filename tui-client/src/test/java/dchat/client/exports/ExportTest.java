@@ -109,6 +109,34 @@ class ExportTest {
   }
 
   @Test
+  void a_zip_file_that_ends_before_its_comment_is_damaged() throws IOException {
+    byte[] zip = zip(slack(""), StandardCharsets.UTF_8);
+    zip[zip.length - 1] = 1;
+    assertThatExceptionOfType(UnusableExportException.class)
+        .isThrownBy(() -> read(file(zip)))
+        .withMessageContaining("damaged or incomplete");
+  }
+
+  @Test
+  void a_day_that_begins_with_zeros_counts_as_damaged() throws IOException {
+    Map<String, String> files = slack("");
+    files.put("ops/2012-12-15.json", "\0\0\0\0\"C1\",\"text\":\"hi\"}]");
+    read(file(zip(files, StandardCharsets.UTF_8)));
+    assertThat(spool.omitted()).containsEntry(Omitted.DAMAGED, 1L);
+    assertThat(messages(0)).hasSize(4);
+  }
+
+  @Test
+  void a_time_of_any_size_is_no_time() throws IOException {
+    Map<String, String> files = slack("");
+    files.put(
+        "ops/2012-12-14.json",
+        "[{\"text\":\"a\",\"ts\":\"1e999999999\"},{\"text\":\"b\",\"ts\":\"1e-999999999\"}]");
+    read(file(zip(files, StandardCharsets.UTF_8)));
+    assertThat(spool.omitted()).containsEntry(Omitted.EMPTY, 2L);
+  }
+
+  @Test
   void messages_of_slack_become_plain_text() throws IOException {
     assertThat(read(file(zip(slack(""), StandardCharsets.UTF_8)))).isEqualTo("Slack");
 
