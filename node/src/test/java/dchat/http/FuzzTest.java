@@ -7,6 +7,7 @@ import dchat.http.HttpFixture.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,6 +95,15 @@ class FuzzTest extends HttpTest {
                 "{\"name\":" + quoted(name) + ",\"password\":" + quoted(text) + "}");
         assertThat(registered.status()).as(sent).isIn(201, 400, 409, 422);
       }
+    }
+  }
+
+  /** Jackson takes such a body for UTF-32. */
+  @Test
+  void a_body_that_begins_with_zeros_is_malformed() throws Exception {
+    start();
+    for (String path : List.of("/chat", "/v1/accounts")) {
+      assertProblem(Person.ask(node, "POST", path, "\0\0\0{\"name\":1}"), 400, "malformed-json");
     }
   }
 

@@ -1,5 +1,6 @@
 package dchat.http.endpoint;
 
+import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.ModerationCommand.AddHook.Target;
 import dchat.http.api.AllowedTargets;
 import dchat.http.message.JsonFields;
@@ -28,6 +29,10 @@ final class HookTarget {
 
   /** Checks the URL of a program to which nodes send something. */
   static String url(String field, String text, AllowedTargets allowed) {
+    // Java takes a lone surrogate in a URL, and fails later when it encodes it.
+    if (ChatSyntax.forbiddenCharacter(text).isPresent()) {
+      throw invalid(field, field + " isn't a URL.");
+    }
     URI url;
     try {
       url = URI.create(text);

@@ -99,7 +99,8 @@ public final class Json {
     } catch (JacksonException e) {
       throw malformed(e);
     } catch (IOException e) {
-      throw new UncheckedIOException("can't happen in memory", e);
+      // Jackson takes a body that begins with zeros for UTF-32.
+      throw ProblemType.MALFORMED_JSON.exception("Not valid JSON. Send it in UTF-8.");
     }
     throw ProblemType.MALFORMED_JSON.exception("The body must be a JSON object.");
   }
