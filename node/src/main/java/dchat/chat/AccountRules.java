@@ -150,7 +150,7 @@ final class AccountRules {
                 in.idleMillis(),
                 in.totalMillis(),
                 device),
-            many ? isSurplus(account, in.id(), device, now.atMillis()) : all -> true));
+            many ? isSurplus(account, in.id(), device, now) : all -> true));
     if (batch.followsPresentRules()) {
       batch.remember(RequestIds.signIn(account.id(), in.id()), now.index());
     }
@@ -173,8 +173,11 @@ final class AccountRules {
    * same name, so that a script only ends its own sessions, or otherwise of all.
    */
   private Predicate<Session> isSurplus(
-      Account account, String requestId, Optional<Session.Device> device, long atMillis) {
-    Predicate<Session> over = s -> s.requestId().equals(requestId) || !s.livesAt(atMillis);
+      Account account, String requestId, Optional<Session.Device> device, Moment now) {
+    // A session that has expired only by the clock works again if the clock is set right.
+    long countedAt = batch.countedAtMillis(now);
+    Predicate<Session> over = s -> s.requestId().equals(requestId) || !s.livesAt(countedAt);
+    Comparator<Session> livingFirst = Comparator.comparing(s -> !s.livesAt(now.atMillis()));
     Comparator<Session> sameDevice =
         Comparator.comparing(
             s -> batch.followsPresentRules() && name(device).equals(name(s.device())));
@@ -182,10 +185,12 @@ final class AccountRules {
         account.sessions().stream()
             .filter(over.negate())
             .sorted(
-                sameDevice.thenComparing(
-                    Comparator.comparingLong(Session::usedAtMillis)
-                        .thenComparingLong(Session::index)
-                        .reversed()))
+                livingFirst
+                    .thenComparing(sameDevice)
+                    .thenComparing(
+                        Comparator.comparingLong(Session::usedAtMillis)
+                            .thenComparingLong(Session::index)
+                            .reversed()))
             .limit(Account.MAX_SESSIONS - 1)
             .map(Session::index)
             .collect(Collectors.toSet());

@@ -205,7 +205,9 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
     accounts.accept(draft);
     formatInUse = batch.highestFormat();
     appliedAtMillis = atMillis;
-    view = new ChatView(last.index(), last.term(), batch.rooms(), batch.moderation());
+    view =
+        new ChatView(
+            last.index(), last.term(), batch.rooms(), batch.moderation(), batch.countedTime());
     listener.onApplied(last.index(), batch.events());
     return results;
   }

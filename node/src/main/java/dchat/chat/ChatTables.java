@@ -86,7 +86,12 @@ final class ChatTables implements AutoCloseable {
     return sql.first(
             dialect.selectApplied(),
             row ->
-                new ChatView(row.getLong(1), row.getLong(2), rooms().load(), moderation().load()))
+                new ChatView(
+                    row.getLong(1),
+                    row.getLong(2),
+                    rooms().load(),
+                    moderation().load(),
+                    new LogTime(sql).counted()))
         .orElseThrow(
             () ->
                 new SQLException(

@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -10,9 +11,28 @@ import java.util.OptionalLong;
  * @param appliedIndex index of the last applied entry, or 0 for an empty state
  * @param appliedTerm term of that entry
  * @param rooms every existing room by name, including private ones; unmodifiable
+ * @param countedTime empty until every node runs 0.4.0 or later
  */
 public record ChatView(
-    long appliedIndex, long appliedTerm, Map<String, Room> rooms, Moderation moderation) {
+    long appliedIndex,
+    long appliedTerm,
+    Map<String, Room> rooms,
+    Moderation moderation,
+    Optional<CountedTime> countedTime) {
+
+  /** Creates the view of a chat that doesn't count time yet. */
+  public ChatView(
+      long appliedIndex, long appliedTerm, Map<String, Room> rooms, Moderation moderation) {
+    this(appliedIndex, appliedTerm, rooms, moderation, Optional.empty());
+  }
+
+  /**
+   * Returns by how much erasure lags behind the clock, if an owner has to confirm the time before
+   * it catches up.
+   */
+  public Optional<Duration> unconfirmedGap() {
+    return countedTime.flatMap(CountedTime::unconfirmedGap);
+  }
 
   /**
    * Returns a room with its settings, which queries leave out. If the reader may no longer see the

@@ -39,6 +39,7 @@ final class CommandBatch {
   private final Permissions permissions;
   private final Retention retention;
   private int highestFormat;
+  private Optional<CountedTime> countedTime;
 
   /**
    * @param highestFormat of the commands before this batch
@@ -48,6 +49,7 @@ final class CommandBatch {
     reaches(highestFormat);
     this.rooms = view.rooms();
     this.accounts = accounts;
+    countedTime = view.countedTime();
     permissions =
         new Permissions(accounts, () -> rooms, view.moderation(), this::followsPresentRules);
     retention = new Retention(tables.sql(), this::followsPresentRules);
@@ -83,6 +85,21 @@ final class CommandBatch {
 
   void change(Moderation moderation) {
     permissions.change(moderation);
+  }
+
+  Optional<CountedTime> countedTime() {
+    return countedTime;
+  }
+
+  void change(CountedTime time) throws SQLException {
+    new LogTime(tables.sql()).save(time);
+    countedTime = Optional.of(time);
+  }
+
+  /** Returns the time up to which anything may be erased because it has expired. */
+  long countedAtMillis(Moment now) {
+    return Math.min(
+        now.atMillis(), countedTime.map(CountedTime::countedAtMillis).orElse(Long.MAX_VALUE));
   }
 
   /** Records the format of the next command. */

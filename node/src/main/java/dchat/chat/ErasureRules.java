@@ -4,10 +4,12 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.ModerationCommand.ConfirmTime;
 import dchat.chat.command.ModerationCommand.EraseAccount;
 import dchat.chat.command.ModerationCommand.EraseGuest;
 import dchat.chat.command.Role;
 import java.sql.SQLException;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -106,6 +108,32 @@ final class ErasureRules {
     batch.change(batch.moderation().without(r -> r.subject().account() == account));
   }
 
+  /** Records that time has really passed. */
+  void count(long passedMillis, Moment now) throws SQLException {
+    if (batch.hasVerifiedReplicas()) {
+      batch.change(countedTime(now).after(passedMillis, now.atMillis()));
+    }
+  }
+
+  /** Counting begins at the time that the previous version has trusted. */
+  private CountedTime countedTime(Moment now) throws SQLException {
+    return batch.countedTime().isPresent()
+        ? batch.countedTime().get()
+        : CountedTime.from(time.trustedAt(now.atMillis()));
+  }
+
+  ChatResult confirm(Actor actor, ConfirmTime command, Moment now) throws SQLException {
+    CountedTime before = countedTime(now);
+    CountedTime after = before.confirmed(command.atMillis(), now.atMillis());
+    batch.change(after);
+    boolean advanced = after.countedAtMillis() > before.countedAtMillis();
+    if (advanced) {
+      String confirmed = Instant.ofEpochMilli(after.countedAtMillis()).toString();
+      batch.audit(actor, AuditLog.Act.of("confirm-time", confirmed), now);
+    }
+    return new Accepted(now.index(), !advanced);
+  }
+
   /**
    * Erases a part of the data that is due: messages of erased accounts, then deleted rooms, then
    * old messages, then what has ended.
@@ -119,7 +147,7 @@ final class ErasureRules {
   }
 
   private boolean eraseWhatIsDue(Moment now) throws SQLException {
-    OptionalLong confirmed = time.confirmed(now.atMillis());
+    OptionalLong confirmed = time.confirmed(batch.countedAtMillis(now));
     if (confirmed.isEmpty()) {
       // The first clean-up of this version.
       timeWentBack(now);
@@ -256,6 +284,8 @@ final class ErasureRules {
 
   /** Nothing may lie in the future after the log's time was corrected. */
   void timeWentBack(Moment now) throws SQLException {
+    count(0, now);
+    time.confirmed(batch.countedAtMillis(now));
     time.correct(now.atMillis());
     batch.tables().accounts().load().forEach(batch.accounts()::put);
     batch.change(batch.tables().moderation().load());

@@ -41,6 +41,28 @@ record LogTime(Statements sql) {
         row -> new Clock(row.getLong(1), row.getLong(2)));
   }
 
+  /** Returns the latest time that has lasted, or this one if the chat has had no clean-up yet. */
+  long trustedAt(long otherwiseMillis) throws SQLException {
+    return clock().map(Clock::trustedAt).orElse(otherwiseMillis);
+  }
+
+  Optional<CountedTime> counted() throws SQLException {
+    return sql.first(
+        "SELECT counted_at, clock_at, gap_ms, gap_lasted_ms FROM chat_counted_time",
+        row -> new CountedTime(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)));
+  }
+
+  void save(CountedTime time) throws SQLException {
+    sql.update("DELETE FROM chat_counted_time");
+    sql.update(
+        "INSERT INTO chat_counted_time (only_row, counted_at, clock_at, gap_ms, gap_lasted_ms)"
+            + " VALUES (1, ?, ?, ?, ?)",
+        time.countedAtMillis(),
+        time.clockAtMillis(),
+        time.gapMillis(),
+        time.gapLastedMillis());
+  }
+
   /**
    * Decides whether the chat follows a jump back. Otherwise its time stands still.
    *
@@ -49,7 +71,7 @@ record LogTime(Statements sql) {
    * one is followed only when it has lasted as long as the part of the history that it contradicts.
    */
   boolean followsBack(long fromMillis, long toMillis) throws SQLException {
-    long trustedAt = clock().map(Clock::trustedAt).orElse(toMillis);
+    long trustedAt = trustedAt(toMillis);
     if (toMillis >= trustedAt) {
       return true;
     }
@@ -94,6 +116,8 @@ record LogTime(Statements sql) {
   /**
    * Returns a time that the log has reached at least an hour ago, without going back behind it
    * since. Called at each clean-up; the first time, returns nothing.
+   *
+   * @param atMillis the {@link CountedTime}, or the log's time if none is counted yet
    */
   OptionalLong confirmed(long atMillis) throws SQLException {
     Optional<Clock> found = clock();
@@ -125,7 +149,6 @@ record LogTime(Statements sql) {
    * wrong.
    */
   void correct(long atMillis) throws SQLException {
-    confirmed(atMillis);
     // The end first, because it depends on the beginning.
     sql.update(
         "UPDATE chat_restriction SET until_at = until_at + ?"

@@ -38,6 +38,7 @@ import dchat.chat.command.ModerationCommand.ChangePolicy;
 import dchat.chat.command.ModerationCommand.ChangeRoom;
 import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.CloseReport;
+import dchat.chat.command.ModerationCommand.ConfirmTime;
 import dchat.chat.command.ModerationCommand.EndHookCall;
 import dchat.chat.command.ModerationCommand.EndImport;
 import dchat.chat.command.ModerationCommand.EndSession;
@@ -194,7 +195,10 @@ final class Rules {
   private ChatResult apply(ModerationCommand command, Moment now) throws SQLException {
     return switch (command) {
       case By by -> authorized(by, now);
-      case FoundPolicy found -> policy.found(found, now);
+      case FoundPolicy found -> {
+        erasures.count(0, now);
+        yield policy.found(found, now);
+      }
       case RegisterFrom register -> signIns.register(register, now);
       case SignIn signIn -> signIns.signIn(signIn, now);
       case SignInFailed failed -> signIns.signInFailed(failed, now);
@@ -203,7 +207,7 @@ final class Rules {
       case EndHookCall end -> hookCalls.end(end, now);
       case FoundPush found -> pushes.found(found, now);
       case RecordPush sent -> pushes.record(sent, now);
-      case CleanUp cleanUp -> cleanUp(now);
+      case CleanUp cleanUp -> cleanUp(cleanUp, now);
       case ModerationCommand.Verify verify -> new Accepted(now.index(), false);
       case ModerationCommand.ReportHashes report -> new Accepted(now.index(), false);
       case ModerationCommand.ChecksumFiles checksums -> files.addChecksums(now);
@@ -234,6 +238,7 @@ final class Rules {
       case AllowReset allow -> signIns.allowReset(actor, allow, now);
       case EraseAccount erase -> erasures.erase(actor, erase, now);
       case EraseGuest erase -> erasures.erase(actor, erase, now);
+      case ConfirmTime confirm -> erasures.confirm(actor, confirm, now);
       case AddHook add -> hooks.add(actor, add, now);
       case RenewHook renew -> hooks.renew(actor, renew, now);
       case RemoveHook remove -> hooks.remove(actor, remove, now);
@@ -247,7 +252,8 @@ final class Rules {
   }
 
   /** Does the first thing that is due. */
-  private ChatResult cleanUp(Moment now) throws SQLException {
+  private ChatResult cleanUp(CleanUp command, Moment now) throws SQLException {
+    erasures.count(command.passedMillis(), now);
     if (restrictions.readmitNext(now)
         || hooks.announceNextStopped(now)
         || signIns.announceNextExposedBot(now)) {

@@ -47,6 +47,7 @@ final class SnapshotRows {
           "chat_erasure",
           "chat_format",
           "chat_clock",
+          "chat_counted_time",
           "chat_restriction_start",
           "chat_reported",
           "chat_reserved_name",

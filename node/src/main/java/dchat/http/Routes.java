@@ -9,6 +9,7 @@ import dchat.http.endpoint.AuditEndpoint;
 import dchat.http.endpoint.BackupEndpoint;
 import dchat.http.endpoint.BotEndpoint;
 import dchat.http.endpoint.ChatEndpoint;
+import dchat.http.endpoint.ClockEndpoints;
 import dchat.http.endpoint.ClusterEndpoints;
 import dchat.http.endpoint.DirectMessageEndpoints;
 import dchat.http.endpoint.FileEndpoints;
@@ -79,6 +80,7 @@ final class Routes {
                     new AccountEndpoints(context).routes(),
                     new RoomSettingEndpoints(context).routes(),
                     new PolicyEndpoints(context).routes(),
+                    new ClockEndpoints(context).routes(),
                     new PreviewEndpoints(context).routes(),
                     new PersonEndpoints(context).routes(),
                     new RestrictionEndpoints(context).routes(),

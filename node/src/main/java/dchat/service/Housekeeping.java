@@ -2,19 +2,26 @@ package dchat.service;
 
 import dchat.chat.ChatView;
 import dchat.chat.command.ChatResult;
-import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.ModerationCommand.ChecksumFiles;
+import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.Policy;
+import dchat.raft.cluster.RaftStatus;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs a leader's background tasks: stores the initial policy of a new chat, and erases deleted
- * rooms and old messages when their time has come.
+ * Runs a leader's background tasks: stores the initial policy of a new chat, adds the checksums of
+ * older files, and erases deleted rooms and old messages when their time has come.
  */
 public final class Housekeeping {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
@@ -22,22 +29,33 @@ public final class Housekeeping {
   /** The pause while something is left to do, such as storing the policy of a new chat. */
   private static final Duration SOON = Duration.ofMillis(200);
 
-  private static final Duration LATER = Duration.ofSeconds(5);
+  private static final Duration LATER = Duration.ofSeconds(2);
   private static final Duration CLEAN_UP_EVERY = Duration.ofMinutes(1);
+  private static final Duration WARN_EVERY = Duration.ofHours(1);
 
-  private final ActorSystem<?> system;
-  private final Consensus consensus;
+  /** What housekeeping needs from consensus. */
+  interface Log {
+    RaftStatus status();
+
+    CompletionStage<Outcome> submit(LogCommand command);
+  }
+
+  private final Log log;
   private final Supplier<ChatView> chat;
   private final Policy firstPolicy;
-  private volatile long cleanedUpAtNanos = System.nanoTime();
+  private final LongSupplier nanos;
+  private final Stopwatch stopwatch = new Stopwatch();
+  private volatile long cleanedUpAtNanos;
+  private volatile OptionalLong warnedAtNanos = OptionalLong.empty();
   private volatile boolean waitsForUpgrade;
+  private volatile boolean filesHaveChecksums;
 
-  private Housekeeping(
-      ActorSystem<?> system, Consensus consensus, Supplier<ChatView> chat, Policy firstPolicy) {
-    this.system = system;
-    this.consensus = consensus;
+  Housekeeping(Log log, Supplier<ChatView> chat, Policy firstPolicy, LongSupplier nanos) {
+    this.log = log;
     this.chat = chat;
     this.firstPolicy = firstPolicy;
+    this.nanos = nanos;
+    cleanedUpAtNanos = nanos.getAsLong();
   }
 
   /**
@@ -45,30 +63,60 @@ public final class Housekeeping {
    */
   public static void start(
       ActorSystem<?> system, Consensus consensus, Supplier<ChatView> chat, Policy firstPolicy) {
-    new Housekeeping(system, consensus, chat, firstPolicy).lookAgain(SOON);
+    var log =
+        new Log() {
+          @Override
+          public RaftStatus status() {
+            return consensus.status();
+          }
+
+          @Override
+          public CompletionStage<Outcome> submit(LogCommand command) {
+            return consensus.submit(command, false);
+          }
+        };
+    new Housekeeping(log, chat, firstPolicy, System::nanoTime).lookAgain(system, SOON);
   }
 
-  private void lookAgain(Duration pause) {
-    system.scheduler().scheduleOnce(pause, this::look, system.executionContext());
+  private void lookAgain(ActorSystem<?> system, Duration pause) {
+    Runnable task =
+        () ->
+            look()
+                .whenComplete(
+                    (all, failure) -> lookAgain(system, failure == null && all ? LATER : SOON));
+    system.scheduler().scheduleOnce(pause, task, system.executionContext());
   }
 
-  private void look() {
+  /** Does the next thing that is due, and returns whether nothing else is. */
+  CompletionStage<Boolean> look() {
+    warnOfGap();
     boolean hasPolicy = chat.get().moderation().founded().isPresent();
-    CompletionStage<Boolean> done;
-    if (!consensus.status().isLeader()) {
-      done = CompletableFuture.completedFuture(hasPolicy);
-    } else if (!hasPolicy) {
-      done = consensus.submit(foundation(), false).thenApply(this::founded);
-    } else if (System.nanoTime() - cleanedUpAtNanos >= CLEAN_UP_EVERY.toNanos()) {
-      done = consensus.submit(new ModerationCommand.CleanUp(), false).thenApply(this::cleanedUp);
-    } else {
-      done = CompletableFuture.completedFuture(true);
+    RaftStatus status = log.status();
+    if (!status.isLeader()) {
+      return CompletableFuture.completedFuture(hasPolicy);
     }
-    done.whenComplete((all, failure) -> lookAgain(failure == null && all ? LATER : SOON));
+    if (!hasPolicy) {
+      return submit(new FoundPolicy(firstPolicy.stored())).thenApply(this::founded);
+    }
+    if (nanos.getAsLong() - cleanedUpAtNanos >= CLEAN_UP_EVERY.toNanos()) {
+      long passedMillis = stopwatch.lapMillis(status.term(), nanos.getAsLong());
+      return submit(new CleanUp(LogCommand.LATEST_FORMAT, passedMillis)).thenApply(this::cleanedUp);
+    }
+    // Nodes of 0.3.0 can't read this command. It is refused until the last of them is upgraded,
+    // and then brings the rules of 0.4.0.
+    return filesHaveChecksums
+        ? CompletableFuture.completedFuture(true)
+        : submit(new ChecksumFiles()).thenApply(this::addedChecksums);
   }
 
-  private ModerationCommand.FoundPolicy foundation() {
-    return new ModerationCommand.FoundPolicy(firstPolicy.stored());
+  /** Goes back as many versions as the oldest node needs. */
+  private CompletionStage<Outcome> submit(LogCommand command) {
+    return log.submit(command)
+        .thenCompose(
+            outcome ->
+                outcome instanceof Outcome.UpgradeUnderWay && command.earlier().isPresent()
+                    ? submit(command.earlier().get())
+                    : CompletableFuture.completedFuture(outcome));
   }
 
   /** Returns whether the chat has its policy now. */
@@ -82,11 +130,36 @@ public final class Housekeeping {
 
   /** Returns whether everything that was due is erased. Each command erases only a part. */
   private boolean cleanedUp(Outcome outcome) {
-    boolean more =
-        outcome instanceof Outcome.Applied(ChatResult.Accepted accepted) && !accepted.replayed();
+    boolean more = hadEffect(outcome);
     if (!more) {
-      cleanedUpAtNanos = System.nanoTime();
+      cleanedUpAtNanos = nanos.getAsLong();
     }
     return !more;
+  }
+
+  /** Returns whether nothing more can be done now. Each command adds only some checksums. */
+  private boolean addedChecksums(Outcome outcome) {
+    filesHaveChecksums =
+        outcome instanceof Outcome.Applied(ChatResult.Accepted accepted) && accepted.replayed();
+    return !hadEffect(outcome);
+  }
+
+  private static boolean hadEffect(Outcome outcome) {
+    return outcome instanceof Outcome.Applied(ChatResult.Accepted accepted) && !accepted.replayed();
+  }
+
+  private void warnOfGap() {
+    Optional<Duration> gap = chat.get().unconfirmedGap();
+    long now = nanos.getAsLong();
+    if (gap.isEmpty()) {
+      warnedAtNanos = OptionalLong.empty();
+    } else if (warnedAtNanos.isEmpty() || now - warnedAtNanos.getAsLong() >= WARN_EVERY.toNanos()) {
+      warnedAtNanos = OptionalLong.of(now);
+      LOG.warn(
+          "the clocks have jumped ahead by {} hours, or the cluster was off for that long. Erasure"
+              + " lags behind by as much. If the clocks are wrong, set them right. Otherwise run"
+              + " 'dchat clock --confirm'",
+          gap.get().toHours());
+    }
   }
 }

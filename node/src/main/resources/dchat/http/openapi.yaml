@@ -455,6 +455,31 @@ paths:
           content: {application/json: {schema: {$ref: "#/components/schemas/Policy"}}}
         "307": {$ref: "#/components/responses/Redirect"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/clock:
+    get:
+      operationId: getClock
+      summary: The time that erasure goes by (moderators)
+      security: [{session: []}, {admin: []}]
+      responses:
+        "200":
+          description: The clock and the counted time
+          content: {application/json: {schema: {$ref: "#/components/schemas/Clock"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/clock/confirm:
+    post:
+      operationId: confirmTime
+      summary: Let erasure catch up after a jump of the clocks or a long downtime (owners)
+      security: [{session: []}, {admin: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/TimeConfirmation"}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Confirmed}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/sessions:
     get:
       operationId: getSessions
@@ -2699,6 +2724,19 @@ components:
       type: object
       required: [erasures]
       properties: {erasures: {type: array, items: {$ref: "#/components/schemas/DueErasure"}}}
+    Clock:
+      type: object
+      required: [time, needsConfirmation]
+      properties:
+        time: {type: string, format: date-time, description: what the clocks of the nodes show}
+        counted: {type: string, format: date-time, description: what erasure goes by; missing during an upgrade from 0.3.0}
+        needsConfirmation: {type: boolean, description: the two differ by more than a day}
+    TimeConfirmation:
+      type: object
+      additionalProperties: false
+      required: [time]
+      properties:
+        time: {type: string, format: date-time, description: the present time by your own clock}
     RoomPreview:
       type: object
       required: [messages, people, members, keepDeleted, erasures]

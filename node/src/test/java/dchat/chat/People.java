@@ -8,6 +8,7 @@ import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.ModerationCommand.SignIn;
 import dchat.chat.command.Origin;
@@ -97,7 +98,17 @@ final class People {
         by(name), room, Optional.of(true), OptionalInt.empty(), Optional.empty(), Optional.empty());
   }
 
+  /**
+   * Applies a command. A plain clean-up says that the time up to {@link #now} has really passed.
+   */
   ChatResult apply(LogCommand command) {
+    return applyAsItIs(
+        command.equals(new CleanUp())
+            ? new CleanUp(LogCommand.LATEST_FORMAT, Long.MAX_VALUE)
+            : command);
+  }
+
+  ChatResult applyAsItIs(LogCommand command) {
     long index = node.chat.lastAppliedIndex() + 1;
     return node.apply(
             List.of(new LogEntry(index, 1, ++now, LogEntry.Kind.COMMAND, command.encoded())))

@@ -83,6 +83,7 @@ class ExamplesTest extends HttpTest {
       versions            ann GET /v1/rooms/ops/messages/m1/versions
       room-preview        ann GET /v1/rooms/ops/preview?retention=7d
       policy-preview      ann GET /v1/policy/preview?retention=7d&rooms.keep-deleted=1d&files.keep=7d
+      clock               ann GET /v1/clock
       file-usage          ann GET /v1/files
       -                   ann PUT /v1/files/f4?name=log.txt&size=131073 line
       -                   ann PATCH /v1/files/f4?offset=131072 !

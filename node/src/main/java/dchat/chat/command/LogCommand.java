@@ -132,10 +132,16 @@ public sealed interface LogCommand
           Optional.of(new MemberCommand.PasswordFailed(failed.account()));
       case Once once -> Optional.of(once.changed());
       case FoundPolicy found when found.rules() > 0 ->
-          Optional.of(new FoundPolicy(found.values(), 0));
-      case CleanUp cleanUp when cleanUp.rules() > 0 -> Optional.of(new CleanUp(0));
+          Optional.of(new FoundPolicy(found.values(), rulesBefore(found.rules())));
+      case CleanUp cleanUp when cleanUp.rules() > 0 ->
+          Optional.of(new CleanUp(rulesBefore(cleanUp.rules())));
       default -> Optional.empty();
     };
+  }
+
+  /** Returns what 0.3.0 writes in place of these rules, or 0.2.0 in place of those of 0.3.0. */
+  private static int rulesBefore(int rules) {
+    return rules >= VERIFIED_REPLICAS ? VERIFIED_REPLICAS - 1 : 0;
   }
 
   /** The highest format that this version can read, and the format of new commands. */

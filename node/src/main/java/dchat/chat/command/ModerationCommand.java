@@ -592,16 +592,42 @@ public sealed interface ModerationCommand extends LogCommand {
    * Erases a part of the data that is due. If there is none, the result is the same as for a
    * repetition.
    *
-   * @param rules {@link LogCommand#LATEST_FORMAT}, which proves that every node can read it, so
-   *     that later leaders needn't ask a dead one; 0 if nodes of an earlier version read the
-   *     command
+   * @param rules the highest format that every node can read, so that later leaders needn't ask a
+   *     dead one; 0 if nodes of 0.2.0 read the command
+   * @param passedMillis how much time has passed on the leader's monotonic clock since its previous
+   *     clean-up
    */
   @Stored(name = "clean_up", format = 4)
-  record CleanUp(@JsonInclude(NON_DEFAULT) int rules) implements ModerationCommand, ByNode {
+  record CleanUp(@JsonInclude(NON_DEFAULT) int rules, @JsonInclude(NON_DEFAULT) long passedMillis)
+      implements ModerationCommand, ByNode {
+    /** Creates one that counts no time. */
     public CleanUp() {
       this(LogCommand.LATEST_FORMAT);
     }
+
+    /** Creates one that counts no time, as earlier versions do. */
+    public CleanUp(int rules) {
+      this(rules, 0);
+    }
+
+    /**
+     * @throws IllegalArgumentException if the time is negative, or its format can't contain it
+     */
+    public CleanUp {
+      if (passedMillis < 0 || passedMillis > 0 && rules < LogCommand.VERIFIED_REPLICAS) {
+        throw new IllegalArgumentException("the time that has passed isn't valid");
+      }
+    }
   }
+
+  /**
+   * Lets erasure catch up after a jump of the clocks, or after the cluster was off for days.
+   *
+   * @param atMillis the present time as the sender knows it. If the log's time is later, the
+   *     difference stays unconfirmed
+   */
+  @Stored(name = "confirm_time", format = 8)
+  record ConfirmTime(Origin origin, long atMillis) implements ByOwner {}
 
   /**
    * Makes every replica hash its tables as they are after this entry. Changes nothing.

@@ -214,6 +214,8 @@ class CommandCodecTest {
         new Note(ADMINISTRATOR, "backup", "chat.zip"),
         new CleanUp(0),
         new CleanUp(6),
+        new CleanUp(8, 60_000),
+        new ModerationCommand.ConfirmTime(ADMINISTRATOR, 1_700_000_000_000L),
         new AddFile(ANN, new SharedFile("f1", "a cat.png", "image/png", 300_000, 640, 480)),
         new AddFilePart(ANN, "f1", 2, new byte[] {1, -1, 0}),
         new PostFiles(ANN, "m1", ROOM, List.of("f1", "f2"), "look", Optional.of("m0")),

@@ -77,15 +77,20 @@ class OnceTest {
     assertThat(edit.once(Optional.empty())).isSameAs(edit);
   }
 
-  /** Nodes of earlier versions know these commands only in format 4, with these fields. */
+  /** Nodes of earlier versions know these commands only in formats 4 and 7, with these fields. */
   @Test
   void during_an_upgrade_the_earlier_format_is_used() {
     assertThat(edit(4, "hi").once(KEY).earlier()).contains(edit(4, "hi"));
     assertThat(new CleanUp().encoded()[0]).isEqualTo((byte) LogCommand.LATEST_FORMAT);
-    assertThat(new CleanUp().earlier().orElseThrow().encoded())
+    LogCommand previous = new CleanUp(LogCommand.LATEST_FORMAT, 60_000).earlier().orElseThrow();
+    assertThat(previous.encoded())
+        .isEqualTo(HexFormat.of().parseHex("07bf647479706568636c65616e5f75706572756c657307ff"));
+    assertThat(previous.earlier().orElseThrow().encoded())
         .isEqualTo(HexFormat.of().parseHex("04bf647479706568636c65616e5f7570ff"));
     var found = new FoundPolicy(Map.of("guests", "deny"));
     assertThat(found.encoded()[0]).isEqualTo((byte) LogCommand.LATEST_FORMAT);
-    assertThat(new String(found.earlier().orElseThrow().encoded())).doesNotContain("rules");
+    assertThat(found.earlier().orElseThrow().encoded()[0]).isEqualTo((byte) 7);
+    assertThat(new String(found.earlier().flatMap(LogCommand::earlier).orElseThrow().encoded()))
+        .doesNotContain("rules");
   }
 }

@@ -62,6 +62,7 @@ public final class Main implements Runnable {
           InviteCommand.class,
           HookCommand.class,
           AuditCommand.class,
+          ClockCommand.class,
           ClusterCommand.class,
           BackupCommand.class,
           ImportCommand.class,

@@ -47,6 +47,25 @@ class PeopleCommandsTest {
   }
 
   @Test
+  void the_time_is_shown_and_confirmed_with_the_clock_of_this_computer() {
+    String ahead = "{\"time\":\"2999-01-01T00:00:00Z\",\"needsConfirmation\":true}";
+    cluster.node(0).respond("/v1/clock", ahead);
+    assertThat(dchat("clock")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("2999-01-01", "dchat clock --confirm");
+
+    assertThat(dchat("clock", "--confirm")).isEqualTo(ExitCode.FAILED);
+    assertThat(err.toString()).contains("ahead of this computer's");
+    assertThat(cluster.node(0).requests())
+        .filteredOn(request -> request.path().equals("/v1/clock/confirm"))
+        .singleElement()
+        .matches(request -> request.body().matches("\\{\"time\":\"20.*Z\"}"));
+
+    cluster.node(0).respond("/v1/clock", Examples.answer("clock").toString());
+    assertThat(dchat("clock", "--confirm")).as("%s", err).isZero();
+    assertThat(out.toString()).endsWith("Nothing needs confirmation.\n");
+  }
+
+  @Test
   void messages_are_pinned_and_listed() {
     cluster.node(0).respond("/v1/rooms/ops/messages", Examples.answer("room-messages").toString());
     assertThat(dchat("pin", "ops", "m1")).as("%s", err).isZero();

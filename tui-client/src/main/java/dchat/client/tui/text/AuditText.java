@@ -17,6 +17,7 @@ final class AuditText {
       case "reset-password" -> actor + " let " + target + " choose a new password";
       case "role" -> actor + " made " + target + " " + reason;
       case "policy" -> actor + " changed the policy: " + target;
+      case "confirm-time" -> actor + " confirmed the time " + target;
       case "invite" ->
           actor + " created an invitation " + target.replace("for 1 people", "for 1 person");
       case "revoke-invitation" -> actor + " revoked an invitation";

@@ -1,0 +1,112 @@
+package dchat.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.chat.ChatView;
+import dchat.chat.Moderation;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.ModerationCommand.ChecksumFiles;
+import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.Policy;
+import dchat.raft.cluster.Membership;
+import dchat.raft.cluster.NodeId;
+import dchat.raft.cluster.RaftStatus;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+
+class HousekeepingTest implements Housekeeping.Log {
+  private static final Duration MINUTE = Duration.ofMinutes(1);
+  private static final ChatView CHAT =
+      new ChatView(1, 1, Map.of(), new Moderation(Optional.of(Policy.DEFAULT), Map.of(), Map.of()));
+
+  private final List<LogCommand> committed = new ArrayList<>();
+  private RaftStatus.Role role = RaftStatus.Role.LEADER;
+  private long term = 1;
+  private long nanos;
+  private int formatOfOldestNode = LogCommand.LATEST_FORMAT;
+  private int stepsLeft;
+  private final Housekeeping housekeeping =
+      new Housekeeping(this, () -> CHAT, Policy.DEFAULT, () -> nanos);
+
+  @Override
+  public RaftStatus status() {
+    var nobody = new Membership(List.of());
+    return new RaftStatus(
+        new NodeId("node0"),
+        role,
+        term,
+        Optional.empty(),
+        0,
+        0,
+        0,
+        0,
+        nobody,
+        true,
+        false,
+        Optional.empty());
+  }
+
+  @Override
+  public CompletionStage<Outcome> submit(LogCommand command) {
+    if (LogCommand.formatOf(command.encoded()) > formatOfOldestNode) {
+      return CompletableFuture.completedFuture(new Outcome.UpgradeUnderWay("waiting for node2"));
+    }
+    committed.add(command);
+    return CompletableFuture.completedFuture(
+        new Outcome.Applied(new Accepted(1, stepsLeft-- <= 0)));
+  }
+
+  private boolean lookAfter(Duration pause) {
+    nanos += pause.toNanos();
+    return housekeeping.look().toCompletableFuture().join();
+  }
+
+  @Test
+  void clean_ups_carry_only_time_that_no_other_leader_can_have_counted() {
+    lookAfter(MINUTE);
+    lookAfter(MINUTE.plusSeconds(1));
+    role = RaftStatus.Role.FOLLOWER;
+    lookAfter(MINUTE);
+    role = RaftStatus.Role.LEADER;
+    term = 3;
+    lookAfter(MINUTE);
+    lookAfter(MINUTE);
+    lookAfter(Duration.ofDays(400));
+
+    assertThat(committed)
+        .map(command -> ((CleanUp) command).passedMillis())
+        .containsExactly(0L, 61_000L, 0L, 60_000L, Stopwatch.MAX_LAP.toMillis());
+  }
+
+  @Test
+  void nodes_of_earlier_versions_get_the_clean_up_that_they_know() {
+    formatOfOldestNode = 5;
+    lookAfter(MINUTE);
+    formatOfOldestNode = 7;
+    lookAfter(MINUTE);
+
+    assertThat(committed).containsExactly(new CleanUp(0), new CleanUp(7));
+  }
+
+  @Test
+  void checksums_are_added_as_soon_as_the_last_node_is_upgraded_until_none_is_missing() {
+    formatOfOldestNode = 7;
+    assertThat(lookAfter(Duration.ZERO)).isTrue();
+    assertThat(committed).isEmpty();
+
+    formatOfOldestNode = 8;
+    stepsLeft = 2;
+    assertThat(lookAfter(Duration.ZERO)).isFalse();
+    assertThat(lookAfter(Duration.ZERO)).isFalse();
+    assertThat(lookAfter(Duration.ZERO)).isTrue();
+    assertThat(lookAfter(Duration.ZERO)).isTrue();
+    assertThat(committed).hasSize(3).containsOnly(new ChecksumFiles());
+  }
+}
