@@ -13,20 +13,20 @@ import dchat.chat.history.PublicHistory;
 import dchat.chat.history.PushHistory;
 import dchat.chat.search.SearchIndex;
 import dchat.process.Await;
-import dchat.raft.log.LogEntry;
 import dchat.storage.Postgres;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** SQLite and PostgreSQL hold the same tables and return the same results. */
 @ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
@@ -44,24 +44,26 @@ class DatabasesAgreeTest {
 
   @TempDir Path folder;
 
+  static LongStream seeds() {
+    return Agreement.seeds(4);
+  }
+
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("seeds")
   void the_same_log_gives_the_same_results_tables_and_query_results(long seed) throws Exception {
-    List<LogEntry> log = ReplicasAgreeTest.randomLog(new Random(seed));
     try (var sqlite = new ChatFixture(folder);
-        var postgres = new ChatFixture(POSTGRES.emptyDatabase("kinds"))) {
-      assertThat(postgres.chat.apply(log)).containsExactlyElementsOf(sqlite.chat.apply(log));
-      for (String table : SnapshotRows.TABLES) {
-        assertThat(postgres.rows(table)).as(table).isEqualTo(sqlite.rows(table));
-      }
-      postgres.reopen();
-      assertThat(postgres.chat.view()).isEqualTo(sqlite.chat.view());
+        var one = new ChatFixture(POSTGRES.emptyDatabase("kinds"));
+        var other = new ChatFixture(POSTGRES.emptyDatabase("other"))) {
+      Agreement.check(seed, sqlite, one, other);
+      // A snapshot may have been the last step, and then both are complete.
+      ChatFixture postgres =
+          one.chat.lastAppliedIndex() > other.chat.lastAppliedIndex() ? one : other;
       assertThat(answers(postgres)).isEqualTo(answers(sqlite));
     }
   }
 
-  private static PersonHistory.Person account(long id) {
-    return new PersonHistory.Person(id, "user" + id, 0, OptionalLong.empty());
+  private static PersonHistory.Person account(long id, String name) {
+    return new PersonHistory.Person(id, name, 0, OptionalLong.empty());
   }
 
   /** Returns the results of every query. */
@@ -78,7 +80,7 @@ class DatabasesAgreeTest {
     var push = new PushHistory(chat);
     answers.add(push.sender());
     answers.add(push.posted(0, 400));
-    answers.add(push.before(10, ChatFixture.T0 + 300));
+    answers.add(push.before(10, ChatFixture.T0 + 300_000));
     for (String room : List.of("general", "room1", "nowhere")) {
       answers.add(
           PublicHistory.Range.ofRoom(node.chat.view(), room, 10)
@@ -90,15 +92,19 @@ class DatabasesAgreeTest {
           personal.room(
               OptionalLong.empty(), room, new PageRequest(100, PageRequest.Direction.AFTER, 10)));
     }
-    for (long account = 1; account <= 6; account++) {
+    List<Long> accounts = node.chat.accounts().beginningWith("").map(Account::id).limit(6).toList();
+    for (long account : accounts) {
+      String name = node.chat.accounts().withId(account).orElseThrow().name();
       answers.add(chat.password(account));
       answers.add(personal.unread(account));
       answers.add(push.devicesOf(account));
       answers.add(push.readUpTo(account, "room general"));
       answers.add(personal.arrival(chat, account, 20, 5));
-      answers.add(personal.partner(account, "USER" + account));
-      for (OptionalLong reader : List.of(OptionalLong.empty(), OptionalLong.of(2))) {
-        for (var person : List.of(account(account), PersonHistory.Person.guest("user" + account))) {
+      answers.add(personal.partner(account, name.toUpperCase(Locale.ROOT)));
+      for (OptionalLong reader :
+          List.of(OptionalLong.empty(), OptionalLong.of(accounts.getFirst()))) {
+        for (var person :
+            List.of(account(account, name), PersonHistory.Person.guest("user" + account % 16))) {
           answers.add(people.writtenBy(person, reader, 0, 50));
           answers.add(
               Set.copyOf(people.reactionsOf(person, reader, Optional.empty(), 500).items()));
@@ -108,11 +114,11 @@ class DatabasesAgreeTest {
           }
         }
       }
-      answers.add(people.former("USER" + account));
+      answers.add(people.former("USER" + account % 16));
       for (long after : List.of(0L, 200L, 500L)) {
         answers.add(chat.eventsAfter(after, 50, OptionalLong.of(account)));
       }
-      for (long partner = 1; partner <= 5; partner++) {
+      for (long partner : accounts) {
         answers.add(
             personal.direct(account, partner, new PageRequest(0, PageRequest.Direction.AFTER, 20)));
       }
@@ -197,7 +203,7 @@ class DatabasesAgreeTest {
     // A tsvector is limited to a megabyte.
     String tooMuch =
         IntStream.range(0, 200_000).mapToObj(i -> "word" + i).collect(Collectors.joining(" "));
-    try (var postgres = new ChatFixture(POSTGRES.emptyDatabase("too_much"))) {
+    try (var postgres = new ChatFixture(POSTGRES.emptyDatabase("other"))) {
       postgres.commit(
           ChatFixture.say("1", "general", "before"),
           ChatFixture.say("2", "general", tooMuch),

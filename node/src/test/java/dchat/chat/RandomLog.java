@@ -1,0 +1,183 @@
+package dchat.chat;
+
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.CommandCodec;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.MemberCommand.AsMember;
+import dchat.chat.command.ModerationCommand.Once;
+import dchat.raft.log.LogEntry;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+
+/**
+ * Writes a random log with repetitions, upgrades, wrong clocks and values that no database should
+ * get. Applies each entry alone to one replica, so that the next command can fit the chat's state.
+ */
+final class RandomLog {
+  private static final long DAY = 24L * 60 * 60_000;
+
+  /** The highest formats of the releases. */
+  private static final List<Integer> FORMATS = List.of(3, 5, 7, LogCommand.LATEST_FORMAT);
+
+  final List<LogEntry> entries = new ArrayList<>();
+  final List<byte[]> results = new ArrayList<>();
+
+  /** The kinds of commands that have had an effect. */
+  final Set<Class<?>> effective = new HashSet<>();
+
+  int accepted;
+
+  private final Random random;
+  private final ChatFixture replica;
+  private final RandomChoices choices;
+  private final RandomCommands commands;
+  private int release;
+  private long term = 1;
+  private long realMillis = ChatFixture.T0;
+  private long clockErrorMillis;
+
+  RandomLog(Random random, ChatFixture replica) {
+    this.random = random;
+    this.replica = replica;
+    choices = new RandomChoices(random, replica.chat);
+    commands = new RandomCommands(choices);
+    release = random.nextInt(FORMATS.size());
+  }
+
+  Set<Class<?>> kindsWithExample() {
+    return commands.kinds();
+  }
+
+  void append() {
+    passTime();
+    // The oldest releases know few commands, so little time is spent with them.
+    if (release < FORMATS.size() - 1 && random.nextInt(20 << 3 * release / 2) == 0) {
+      release++;
+    }
+    if (random.nextInt(60) == 0) {
+      term++;
+      append(LogEntry.Kind.NO_OP, new byte[0]);
+    } else if (random.nextInt(100) == 0) {
+      byte[] noise = new byte[1 + random.nextInt(20)];
+      random.nextBytes(noise);
+      noise[0] = (byte) random.nextInt(3);
+      append(LogEntry.Kind.COMMAND, noise);
+    } else if (!entries.isEmpty() && random.nextInt(40) == 0) {
+      LogEntry repeated = choices.recent(entries);
+      append(repeated.kind(), repeated.payload());
+    } else {
+      append(command());
+    }
+  }
+
+  private void passTime() {
+    long passed = random.nextInt(50) == 0 ? random.nextLong(4 * DAY) : random.nextInt(2_000);
+    realMillis += passed;
+    if (random.nextInt(clockErrorMillis == 0 ? 100 : 10) == 0) {
+      clockErrorMillis =
+          clockErrorMillis != 0
+              ? 0
+              : choices.oneOf(400 * DAY, DAY / 8, -DAY / 24, -3 * DAY, -30_000L);
+    }
+    choices.timePassed(passed, realMillis);
+  }
+
+  private LogCommand command() {
+    while (true) {
+      Optional<LogCommand> command = commands.next();
+      // Before that, the databases differ in what they store.
+      if (replica.chat.formatInUse() >= LogCommand.VERIFIED_REPLICAS && random.nextInt(15) == 0) {
+        command = command.flatMap(this::withBadText).map(LogCommand.class::cast);
+      }
+      command = command.map(change -> change.once(choices.rarely("key" + choices.newId())));
+      while (command.filter(this::isTooNew).isPresent()) {
+        command = command.get().earlier();
+      }
+      if (command.isPresent()) {
+        return command.get();
+      }
+    }
+  }
+
+  private boolean isTooNew(LogCommand command) {
+    return LogCommand.formatOf(command.encoded()) > FORMATS.get(release);
+  }
+
+  /**
+   * Replaces one text somewhere in a value. Returns empty if it has none, or refuses the new one.
+   */
+  private Optional<Object> withBadText(Object value) {
+    return switch (value) {
+      case String text -> Optional.of(random.nextBoolean() ? text + '\0' : incompressible());
+      case Optional<?> maybe -> maybe.flatMap(this::withBadText).map(Optional::of);
+      case List<?> list -> list.stream().findFirst().flatMap(this::withBadText).map(List::of);
+      case Record fields when fields.getClass().getRecordComponents().length > 0 ->
+          withBadField(fields);
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<Object> withBadField(Record value) {
+    RecordComponent[] fields = value.getClass().getRecordComponents();
+    try {
+      Object[] values = new Object[fields.length];
+      for (int i = 0; i < fields.length; i++) {
+        values[i] = fields[i].getAccessor().invoke(value);
+      }
+      int chosen = random.nextInt(fields.length);
+      Optional<Object> bad = withBadText(values[chosen]);
+      if (bad.isEmpty()) {
+        return bad;
+      }
+      values[chosen] = bad.get();
+      var types = Arrays.stream(fields).map(RecordComponent::getType).toArray(Class<?>[]::new);
+      return Optional.of(value.getClass().getConstructor(types).newInstance(values));
+    } catch (InvocationTargetException refused) {
+      return Optional.empty();
+    } catch (ReflectiveOperationException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private String incompressible() {
+    var text = new StringBuilder();
+    random.ints(choices.oneOf(1_900, 5_000), '0', 'z').forEach(text::appendCodePoint);
+    return text.toString();
+  }
+
+  private void append(LogCommand command) {
+    byte[] result = append(LogEntry.Kind.COMMAND, command.encoded());
+    if (CommandCodec.decodeResult(result) instanceof Accepted(long index, boolean replayed)) {
+      accepted++;
+      if (!replayed) {
+        tookEffect(command, index);
+      }
+    }
+  }
+
+  private void tookEffect(LogCommand command, long index) {
+    effective.add(command.getClass());
+    choices.history.add(command);
+    switch (command) {
+      case Once once -> tookEffect(once.changed(), index);
+      case AsMember member -> effective.add(member.command().getClass());
+      default -> {}
+    }
+  }
+
+  private byte[] append(LogEntry.Kind kind, byte[] payload) {
+    var entry =
+        new LogEntry(entries.size() + 1, term, realMillis + clockErrorMillis, kind, payload);
+    entries.add(entry);
+    results.addAll(replica.chat.apply(List.of(entry)));
+    choices.roomsSeen();
+    return results.getLast();
+  }
+}
