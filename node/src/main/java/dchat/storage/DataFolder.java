@@ -52,7 +52,11 @@ public final class DataFolder implements NodeData {
     writeCheck = new WriteCheck(() -> WriteCheck.write(root), System::nanoTime);
     unused = chat.unusedPages();
     freeSpace = FreeSpace.of(Files.getFileStore(root), unused::bytes);
-    files = new PresentFiles(root, List.of("lock", "journal.db", "chat.db"));
+    journal.holdLog();
+    chat.holdLog();
+    files =
+        new PresentFiles(
+            root, List.of("lock", "journal.db", "chat.db", "journal.db-wal", "chat.db-wal"));
   }
 
   /**
@@ -70,12 +74,14 @@ public final class DataFolder implements NodeData {
     SqliteDatabase chat = new SqliteDatabase(root.resolve("chat.db"), Durability.EVERY_CHECKPOINT);
     SqliteDatabase search =
         new SqliteDatabase(root.resolve("search.db"), Durability.EVERY_CHECKPOINT);
+    SetAside.finishIfInterrupted(root);
     refuseForeignFiles(root, journal, chat, search);
     boolean wasEmpty = !journal.exists() && !owner.isUnset();
     FileChannel lock = lock(root);
     exposure(root).ifPresent(log::warn);
     try {
       NativeLibrary.unpackUnder(root);
+      WriteAheadLog.refuseIfDeleted(root.resolve("journal.db"));
       journal.refuseOtherThan(owner);
       chat.refuseOtherThan(owner);
       renewIfDamaged(search, owner, () -> search.refuseOtherThan(owner));
@@ -93,9 +99,11 @@ public final class DataFolder implements NodeData {
       }
       return new DataFolder(root, owner, lock, journal, chat, search);
     } catch (IOException e) {
+      List.of(chat, journal).forEach(SqliteDatabase::close);
       closeQuietly(lock);
       throw new StorageException("can't read the disk of " + root + ": " + reason(e), e);
     } catch (RuntimeException e) {
+      List.of(chat, journal).forEach(SqliteDatabase::close);
       closeQuietly(lock);
       throw e;
     }
@@ -126,7 +134,8 @@ public final class DataFolder implements NodeData {
 
   /** Returns whether the folder contains no node's data yet. */
   public static boolean isNew(Path folder) {
-    return !Files.exists(folder.resolve("journal.db")) && !Files.exists(folder.resolve("chat.db"));
+    return SetAside.isInterrupted(folder)
+        || !Files.exists(folder.resolve("journal.db")) && !Files.exists(folder.resolve("chat.db"));
   }
 
   @Override
@@ -206,7 +215,7 @@ public final class DataFolder implements NodeData {
     closeQuietly(lock(folder.toAbsolutePath().normalize()));
   }
 
-  private static FileChannel lock(Path root) {
+  static FileChannel lock(Path root) {
     FileChannel channel = null;
     try {
       create(root);

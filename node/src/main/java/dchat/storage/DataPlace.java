@@ -41,14 +41,9 @@ public sealed interface DataPlace {
       return PostgresData.open(settings, owner);
     }
 
-    /** Only an administrator of the database can be sure to have the right to do this. */
     @Override
     public String setAside() {
-      throw new StorageException(
-          "the data in "
-              + settings
-              + " contradicts the chat: rename its schemas journal, chat and search to keep them,"
-              + " and start the node again. dchat recover can't read messages from these schemas");
+      return PostgresSetAside.schemas(settings, Instant.now());
     }
 
     @Override
@@ -73,7 +68,8 @@ public sealed interface DataPlace {
   NodeData open(Identity owner);
 
   /**
-   * Moves the data of a stopped node out of the way, so that the node can start without.
+   * Moves the data of a stopped node out of the way, so that the node can start without. A crash
+   * leaves all of it in use or none. Data that was set aside earlier is kept.
    *
    * @return where it is now
    * @throws StorageException if that isn't possible

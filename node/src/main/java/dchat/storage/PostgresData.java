@@ -77,6 +77,11 @@ public final class PostgresData implements NodeData {
     }
   }
 
+  /** Opens a connection that no other process may have beside it. */
+  static Statements connect(PostgresSettings settings) throws SQLException {
+    return new PostgresData(settings).journal.connect();
+  }
+
   private void refuseStateWithoutJournal(PostgresSettings settings, Statements sql)
       throws SQLException {
     if (chat.exists(sql) && !journal.exists(sql)) {

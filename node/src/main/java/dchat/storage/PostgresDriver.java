@@ -34,6 +34,9 @@ public final class PostgresDriver extends Driver {
   /** Separates these locks from those of other programs: "DCha". */
   private static final int LOCK_SPACE = 0x44436861;
 
+  /** The SQLSTATE of a refusal because another process uses the database. */
+  static final String IN_USE = "55006";
+
   private static final String NO_SUCH_DATABASE = "3D000";
 
   /** The driver's own logger. Switched off, because its exceptions contain everything it logs. */
@@ -118,7 +121,8 @@ public final class PostgresDriver extends Driver {
                     + " (SELECT oid FROM pg_database WHERE datname = current_database()) LIMIT 1")
                 .formatted(LOCK_SPACE, process))) {
       if (row.next()) {
-        throw new SQLException("it is in use by a running node (from " + row.getString(1) + ")");
+        throw new SQLException(
+            "it is in use by a running node (from " + row.getString(1) + ")", IN_USE);
       }
     }
   }

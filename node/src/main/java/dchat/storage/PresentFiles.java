@@ -4,17 +4,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.sqlite.SQLiteConnection;
 
 /**
  * Notices that somebody has deleted or replaced the files of a running node. The system keeps a
  * deleted file as long as it is open, so SQLite would go on writing to a disk that nobody can read
  * again.
  */
-final class PresentFiles {
+public final class PresentFiles {
   private final Path folder;
 
   /** The files and their identities. Those are empty on systems without inodes. */
@@ -31,8 +36,26 @@ final class PresentFiles {
     }
   }
 
+  /**
+   * Watches the files of the connection's database. Returns empty if it has none on this machine.
+   */
+  public static Optional<PresentFiles> of(Connection connection) throws SQLException {
+    if (!connection.isWrapperFor(SQLiteConnection.class)) {
+      return Optional.empty();
+    }
+    try (Statement statement = connection.createStatement();
+        ResultSet main = statement.executeQuery("PRAGMA database_list")) {
+      main.next();
+      Path file = Path.of(main.getString("file"));
+      String name = file.getFileName().toString();
+      return Optional.of(new PresentFiles(file.getParent(), List.of(name, name + "-wal")));
+    } catch (IOException e) {
+      throw new SQLException(DataFolder.reason(e), e);
+    }
+  }
+
   /** Returns what has happened to the files, or empty if all are in their place. */
-  Optional<String> loss() {
+  public Optional<String> loss() {
     if (Files.notExists(folder)) {
       return Optional.of("its data folder was deleted: " + folder);
     }

@@ -1,7 +1,9 @@
 package dchat.storage;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
@@ -9,6 +11,8 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Moves the databases of a stopped node into a folder inside its data folder. The node then starts
@@ -18,7 +22,12 @@ public final class SetAside {
   /** Begins the names of these folders. */
   public static final String PREFIX = "aside-";
 
-  private static final DateTimeFormatter TIME =
+  /** The folder's name until it is complete. As soon as it exists, the node's data is given up. */
+  private static final String MOVING = "setting-aside";
+
+  private static final Logger log = LoggerFactory.getLogger(SetAside.class);
+
+  static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
   private SetAside() {}
@@ -35,37 +44,79 @@ public final class SetAside {
     DataFolder.requireUnlocked(folder);
   }
 
-  private static List<Path> filesOf(Path folder, String database) throws IOException {
+  private static List<Path> filesOf(Path folder, String prefix) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       return files
-          .filter(file -> file.getFileName().toString().startsWith(database))
+          .filter(file -> file.getFileName().toString().startsWith(prefix))
           .sorted()
           .toList();
     }
   }
 
+  /** Returns the folders with databases that were set aside in {@code folder}, oldest first. */
+  public static List<Path> foldersIn(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    return filesOf(folder, PREFIX).stream()
+        .filter(aside -> Files.exists(aside.resolve("chat.db")))
+        .toList();
+  }
+
   /**
-   * Returns the folder that contains the databases now.
+   * Returns the folder that contains the databases now. After a crash, either all of them are still
+   * in use, or the next start moves the rest.
    *
-   * @throws StorageException if they can't be moved
+   * @throws StorageException if they can't be moved, or a node is using them
    */
   public static Path databases(Path folder, Instant now) {
-    Path aside = folder.resolve(PREFIX + TIME.format(now));
+    Path moving = folder.resolve(MOVING);
     try {
-      Files.createDirectories(aside);
-      // The journal goes first, before the latest changes beside it (journal.db-wal). Without it,
-      // the node refuses to start with what is left.
-      for (String name : List.of("journal.db", "chat.db", "search.db")) {
-        for (Path file : filesOf(folder, name)) {
-          Files.move(file, aside.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+      FileChannel lock = DataFolder.lock(folder.toAbsolutePath().normalize());
+      try (lock) {
+        Files.createDirectories(moving);
+        DataFolder.syncDirectory(moving);
+        // The journal goes first, before the latest changes beside it (journal.db-wal). Without it,
+        // older versions refuse to start with what is left.
+        for (String name : List.of("journal.db", "chat.db", "search.db")) {
+          for (Path file : filesOf(folder, name)) {
+            Files.move(file, moving.resolve(file.getFileName()), StandardCopyOption.ATOMIC_MOVE);
+          }
         }
+        DataFolder.syncDirectory(moving);
+        Path aside = Files.move(moving, unusedName(folder, now), StandardCopyOption.ATOMIC_MOVE);
+        DataFolder.syncDirectory(aside);
+        return aside;
       }
-      DataFolder.syncDirectory(folder);
-      return aside;
     } catch (IOException e) {
       throw new StorageException(
-          "can't move the databases of " + folder + " to " + aside + ": " + DataFolder.reason(e),
+          "can't move the databases of " + folder + " to " + moving + ": " + DataFolder.reason(e),
           e);
+    }
+  }
+
+  private static Path unusedName(Path folder, Instant now) {
+    String name = PREFIX + TIME.format(now);
+    Path aside = folder.resolve(name);
+    for (int number = 2; Files.exists(aside, LinkOption.NOFOLLOW_LINKS); number++) {
+      aside = folder.resolve(name + "-" + number);
+    }
+    return aside;
+  }
+
+  static boolean isInterrupted(Path folder) {
+    return Files.isDirectory(folder.resolve(MOVING));
+  }
+
+  /**
+   * Moves what a crash has left behind.
+   *
+   * @throws StorageException if it can't be moved
+   */
+  public static void finishIfInterrupted(Path folder) {
+    if (isInterrupted(folder)) {
+      Path aside = databases(folder, Instant.now());
+      log.warn("Setting the databases aside was interrupted. They are now in {}", aside);
     }
   }
 }

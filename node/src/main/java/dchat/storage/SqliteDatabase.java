@@ -36,6 +36,7 @@ public final class SqliteDatabase implements Database {
   private final HikariDataSource reader;
   private final HikariDataSource snapshots;
   private String schemaVersion = "";
+  private Optional<WriteAheadLog> heldLog = Optional.empty();
 
   SqliteDatabase(Path file, Durability durability) {
     this.file = file;
@@ -188,10 +189,22 @@ public final class SqliteDatabase implements Database {
     }
   }
 
+  /** Keeps the write-ahead log in its place until {@link #close}. */
+  void holdLog() {
+    try {
+      heldLog = Optional.of(new WriteAheadLog(file, connect(url("DEFERRED"), new Properties())));
+    } catch (SQLException e) {
+      throw unusable(e);
+    }
+  }
+
   void close() {
     snapshots.close();
     reader.close();
     writer.close();
+    // Last, because an open transaction would block its checkpoint.
+    heldLog.ifPresent(WriteAheadLog::close);
+    heldLog = Optional.empty();
   }
 
   private void assertDurability(Statements sql) throws SQLException {

@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Properties;
+import java.util.concurrent.Executor;
 import org.sqlite.JDBC;
 import org.sqlite.jdbc4.JDBC4Connection;
 
@@ -61,6 +62,19 @@ public final class SqliteDriver extends JDBC {
         if (getAutoCommit() || !begin()) {
           throw failed;
         }
+      }
+    }
+
+    /**
+     * Closes the connection. A pool that is closed calls this for connections in use. SQLite's
+     * driver ignores it, which would leave the database open with its write-ahead log.
+     */
+    @Override
+    public void abort(Executor executor) throws SQLException {
+      if (!isClosed()) {
+        // Closing waits for a running statement.
+        getDatabase().interrupt();
+        close();
       }
     }
 

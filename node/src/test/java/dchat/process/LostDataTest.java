@@ -40,6 +40,25 @@ class LostDataTest {
   }
 
   @Test
+  void a_node_whose_logs_are_deleted_acknowledges_no_more_and_loses_nothing() throws Exception {
+    Files.delete(node.data().resolve("journal.db-wal"));
+    Files.delete(node.data().resolve("chat.db-wal"));
+
+    assertThat(node.post("too-late")).isFalse();
+    assertThat(node.awaitExit()).isEqualTo(1);
+    assertThat(node.log(1)).endsWith("-wal was deleted while the node was running");
+    node.startAgain();
+    cluster.awaitReady(node);
+    assertThat(ProcessCluster.awaitSameMessages(cluster.nodes()))
+        .extracting(NodeProcess.Message::id)
+        .contains("pay-1000");
+
+    node.terminate();
+    assertThat(node.awaitExit()).isZero();
+    assertThat(node.data()).isDirectoryNotContaining("glob:**-wal");
+  }
+
+  @Test
   void a_node_does_not_start_with_damaged_tables() throws Exception {
     node.kill();
     Path chat = node.data().resolve("chat.db");

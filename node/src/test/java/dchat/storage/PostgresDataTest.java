@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -52,6 +53,38 @@ class PostgresDataTest {
     }
     assertThat(place.isNew()).isFalse();
     place.open(NODE0).close();
+  }
+
+  @Test
+  void data_can_be_set_aside_twice_in_a_row() throws Exception {
+    DataPlace place = new DataPlace.Postgres(database);
+    for (int i = 0; i < 2; i++) {
+      try (NodeData data = place.open(NODE0)) {
+        // The state machine never returns its connection to the pool.
+        new Statements(data.chat().writer().getConnection()).execute("CREATE TABLE note (a INT)");
+      }
+      assertThat(place.setAside()).contains("aside_");
+      assertThat(place.isNew()).isTrue();
+    }
+    try (NodeData data = place.open(NODE0)) {
+      assertThat(string(data.chat(), "SELECT count(*) FROM pg_tables WHERE tablename = 'note'"))
+          .isEqualTo("2");
+    }
+  }
+
+  @Test
+  void schemas_are_set_aside_together_or_not_at_all() {
+    Instant now = Instant.parse("2026-01-02T03:04:05Z");
+    PostgresData.open(database, NODE0).close();
+    // Makes the second step fail.
+    sqlIn("CREATE SCHEMA aside_20260102_030405_chat");
+    assertThatThrownBy(() -> PostgresSetAside.schemas(database, now))
+        .hasMessageContaining("Rename its schemas");
+    sqlIn("SELECT FROM journal.event_journal", "DROP SCHEMA aside_20260102_030405_chat");
+
+    assertThat(PostgresSetAside.schemas(database, now)).contains("aside_20260102_030405_chat");
+    PostgresData.open(database, NODE0).close();
+    assertThat(PostgresSetAside.schemas(database, now)).contains("aside_20260102_030405_2_chat");
   }
 
   @Test

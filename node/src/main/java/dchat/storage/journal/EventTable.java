@@ -1,5 +1,6 @@
 package dchat.storage.journal;
 
+import dchat.storage.PresentFiles;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -55,6 +56,9 @@ final class EventTable implements AutoCloseable {
   private Optional<Open> open = Optional.empty();
   private boolean closed;
 
+  /** Outlives the connection, because a new one would take a replaced file for the right one. */
+  private Optional<PresentFiles> files = Optional.empty();
+
   EventTable(Connections connections) {
     this.connections = connections;
   }
@@ -76,6 +80,11 @@ final class EventTable implements AutoCloseable {
                 .prepareStatement(INSERT + (ROW + ", ").repeat(rows.size() - 1) + ROW)) {
           insert(insertAll, rows);
         }
+      }
+      // After the commit, because a write to a deleted file succeeds. It costs a few microseconds.
+      Optional<String> loss = files.flatMap(PresentFiles::loss);
+      if (loss.isPresent()) {
+        throw new SQLException(loss.get());
       }
     } catch (SQLException e) {
       release();
@@ -149,7 +158,11 @@ final class EventTable implements AutoCloseable {
     if (open.isEmpty()) {
       Connection connection = connections.open();
       try {
-        open = Optional.of(new Open(connection, connection.prepareStatement(INSERT + ROW)));
+        PreparedStatement insertOne = connection.prepareStatement(INSERT + ROW);
+        if (files.isEmpty()) {
+          files = PresentFiles.of(connection);
+        }
+        open = Optional.of(new Open(connection, insertOne));
       } catch (SQLException e) {
         connection.close();
         throw e;

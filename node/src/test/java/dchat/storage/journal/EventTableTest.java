@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dchat.storage.DataFolder;
 import dchat.storage.NewData;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -65,6 +66,16 @@ class EventTableTest {
     assertThatThrownBy(() -> table.insert(events(1))).isInstanceOf(SQLException.class);
     table.insert(events(3));
     assertThat(stored()).containsExactly("1 of raft-a", "2 of raft-a", "3 of raft-a");
+  }
+
+  @Test
+  void no_write_is_confirmed_after_the_write_ahead_log_was_deleted() throws Exception {
+    table.insert(events(1));
+    Path log = folder.resolve("journal.db-wal");
+    Files.delete(log);
+    assertThatThrownBy(() -> table.insert(events(2))).hasMessageStartingWith(log + " was deleted");
+    Files.createFile(log);
+    assertThatThrownBy(() -> table.insert(events(3))).hasMessageStartingWith(log + " was replaced");
   }
 
   @Test
