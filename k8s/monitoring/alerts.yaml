@@ -56,6 +56,38 @@ spec:
           annotations:
             summary: "{{ $labels.node }} has seen {{ $value | humanize }} leaders in 15 minutes"
             description: "Followers hold an election when they hear nothing from the leader for 300 to 500 ms. Look for busy machines, lost packets and long garbage collections."
+        - alert: DChatReplicasDisputed
+          expr: max by (cluster, replica, table) (dchat_verification_difference{state="disputed"}) == 1
+          for: 0m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.replica }} differs from another node in {{ $labels.table }}, and no majority shows which is right"
+            description: "Nothing is repaired, and backups are refused. See dchat cluster status, and \"Replicas differ\" in the manual."
+        - alert: DChatReplicaOutvoted
+          expr: max by (cluster, replica, table) (dchat_verification_difference{state!="disputed"}) == 1
+          for: 0m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.replica }} differed from the majority in {{ $labels.table }}"
+            description: "The node repairs itself. Check its disk and memory. This alert ends a day later."
+        - alert: DChatNotVerified
+          expr: time() - dchat_verification_last_success_timestamp_seconds > 3 * 3600
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: "No majority has confirmed the tables of {{ $labels.node }} for hours"
+            description: "Run dchat cluster verify. It names the nodes that don't take part."
+        - alert: DChatWarning
+          expr: max by (cluster) (dchat_warnings) > 0
+          for: 30m
+          labels:
+            severity: warning
+          annotations:
+            summary: "dchat cluster status has a warning for {{ $labels.cluster }}"
+            description: "For example an unfinished upgrade, a cloned machine, a damaged file, or a clock that jumped."
         - alert: DChatPeerBehind
           expr: dchat_raft_peer_lag_entries > 10000
           for: 5m

@@ -32,6 +32,7 @@ class ArchitectureTest {
           "dchat.service",
           "dchat.presence",
           "dchat.chat.files",
+          "dchat.verification",
           "dchat.chat.search",
           "dchat.chat.history",
           "dchat.chat",

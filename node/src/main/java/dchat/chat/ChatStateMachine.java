@@ -38,6 +38,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   private final Accounts accounts = new Accounts();
   private volatile ChatView view;
   private volatile int formatInUse;
+  private boolean unverifiedCopy;
 
   /** The chat's time at the last applied entry. */
   private long appliedAtMillis;
@@ -336,6 +337,17 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
     }
   }
 
+  /** Returns whether the state comes from a snapshot, and wasn't compared with others since. */
+  public boolean isUnverifiedCopy() {
+    return unverifiedCopy;
+  }
+
+  /** Records that a majority has had the same tables since the last snapshot. */
+  public void confirmCopy() {
+    inSnapshotTables(SnapshotTables::confirmCopy);
+    unverifiedCopy = false;
+  }
+
   private interface SnapshotStep {
     void on(SnapshotTables tables) throws SQLException;
   }
@@ -353,6 +365,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
     accounts.reset(open.accounts().load(), open.accounts().loadDeletedNames());
     formatInUse = Math.max(LogCommand.FIRST_FORMATS, open.moderation().highestFormat());
     appliedAtMillis = open.appliedAtMillis();
+    unverifiedCopy = open.snapshots().isUnverifiedCopy();
   }
 
   private void reloadView() {

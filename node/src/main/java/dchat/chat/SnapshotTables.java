@@ -111,8 +111,8 @@ final class SnapshotTables {
             }
           }
           sql.update(
-              "INSERT INTO installed_snapshot (only_row, label) VALUES (1, ?)"
-                  + " ON CONFLICT (only_row) DO UPDATE SET label = excluded.label",
+              "INSERT INTO installed_snapshot (only_row, label, verified) VALUES (1, ?, 0)"
+                  + " ON CONFLICT (only_row) DO UPDATE SET label = excluded.label, verified = 0",
               label);
         });
   }
@@ -167,6 +167,14 @@ final class SnapshotTables {
 
   Optional<byte[]> label() throws SQLException {
     return sql.first("SELECT label FROM installed_snapshot", row -> row.getBytes(1));
+  }
+
+  boolean isUnverifiedCopy() throws SQLException {
+    return sql.exists("SELECT 1 FROM installed_snapshot WHERE verified = 0");
+  }
+
+  void confirmCopy() throws SQLException {
+    sql.update("UPDATE installed_snapshot SET verified = 1");
   }
 
   private interface Change {

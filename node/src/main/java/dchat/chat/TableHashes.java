@@ -26,6 +26,9 @@ public final class TableHashes {
   /** The names of the replicated tables. */
   public static final List<String> TABLES = SnapshotRows.TABLES;
 
+  /** Reading gigabytes of files would take too long, so their checksums stand in for them. */
+  public static final String CONTENT_OF_FILES = "chat_file_part";
+
   private static final byte NULL = 0;
   private static final byte NUMBER = 1;
   private static final byte BYTES = 2;
@@ -48,8 +51,7 @@ public final class TableHashes {
    */
   public static String of(Connection connection, String table, Runnable afterRow)
       throws SQLException {
-    // Reading gigabytes of files would take too long. Their checksums stand in for them.
-    String columns = "chat_file_part".equals(table) ? "file, number" : "*";
+    String columns = CONTENT_OF_FILES.equals(table) ? "file, number" : "*";
     MessageDigest digest = Sha256.newDigest();
     ByteBuffer prefix = ByteBuffer.allocate(1 + Long.BYTES);
     long high = 0;

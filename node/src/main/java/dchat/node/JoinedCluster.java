@@ -3,6 +3,7 @@ package dchat.node;
 import dchat.raft.cluster.JoinPosition;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
+import dchat.raft.cluster.RaftStatus;
 import java.util.List;
 
 /**
@@ -14,6 +15,13 @@ record JoinedCluster(JoinPosition point, List<Member> members) {
 
   JoinedCluster {
     members = List.copyOf(members);
+  }
+
+  /** Returns the cluster that a member joins again after it has set its data aside. */
+  static JoinedCluster seenBy(RaftStatus status) {
+    return new JoinedCluster(
+        new JoinPosition(status.term(), status.commitIndex()),
+        status.membership().othersThan(status.self()));
   }
 
   /** Returns the cluster without {@code self}: a node without data isn't a member yet. */

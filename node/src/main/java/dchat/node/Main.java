@@ -200,13 +200,16 @@ final class Main implements Callable<Integer> {
 
   /**
    * Runs the node until it stops for good. If another node has quarantined it, it starts again. If
-   * its data contradicts the chat, it keeps that data aside and starts again without.
+   * its data contradicts the chat or the majority, it keeps that data aside and starts again
+   * without.
    */
   private static int run(
       NodeSettings settings, AtomicReference<Optional<Node>> running, AtomicBoolean stopping)
       throws InterruptedException {
     Node node = Node.start(settings);
+    var repairs = new RepairPauses();
     while (true) {
+      Optional<JoinedCluster> known = Optional.empty();
       running.set(Optional.of(node));
       StopReason reason = node.awaitEnd();
       running.set(Optional.empty());
@@ -218,36 +221,56 @@ final class Main implements Callable<Integer> {
           return FAILED;
         }
         case StopReason.CutOff cutOff -> {}
-        case StopReason.Contradicted contradicted -> {
-          String aside = settings.data().setAside();
-          log.warn(
-              "{} keeps its data in {} and starts again without. Messages that only this node had"
-                  + " can be brought back with: dchat recover --data {} --node {}",
-              settings.id(),
-              aside,
-              aside,
-              settings.clientUrl());
-          if (settings.data() instanceof DataPlace.Folder(Path folder)) {
-            Thread.ofPlatform()
-                .daemon()
-                .name("loss-report")
-                .start(new LossReport(settings, folder, Path.of(aside)));
-          }
+        case StopReason.Contradicted contradicted -> setAside(settings);
+        case StopReason.Outvoted(var why, var cluster) -> {
+          pauseBeforeRepair(settings, repairs.next(System.nanoTime()));
+          setAside(settings);
+          known = Optional.of(cluster);
         }
       }
       if (stopping.get()) {
         // A signal can't change the reason of a stop that is already under way.
         return STOPPED;
       }
-      node = startAgain(settings);
+      node = startAgain(settings, known);
     }
   }
 
-  private static Node startAgain(NodeSettings settings) throws InterruptedException {
+  private static void pauseBeforeRepair(NodeSettings settings, Duration pause)
+      throws InterruptedException {
+    if (pause.isPositive()) {
+      log.error(
+          "{} differs again and again, so it waits {} minutes before the next repair. Replace its"
+              + " disk or machine",
+          settings.id(),
+          pause.toMinutes());
+      Thread.sleep(pause);
+    }
+  }
+
+  private static void setAside(NodeSettings settings) {
+    String aside = settings.data().setAside();
+    log.warn(
+        "{} keeps its data in {} and starts again without. Messages that only this node had"
+            + " can be brought back with: dchat recover --data {} --node {}",
+        settings.id(),
+        aside,
+        aside,
+        settings.clientUrl());
+    if (settings.data() instanceof DataPlace.Folder(Path folder)) {
+      Thread.ofPlatform()
+          .daemon()
+          .name("loss-report")
+          .start(new LossReport(settings, folder, Path.of(aside)));
+    }
+  }
+
+  private static Node startAgain(NodeSettings settings, Optional<JoinedCluster> known)
+      throws InterruptedException {
     long giveUpAtNanos = System.nanoTime() + PORTS_FREE_WITHIN.toNanos();
     while (true) {
       try {
-        return Node.start(settings);
+        return Node.start(settings, known);
       } catch (StartException.InTheWay e) {
         if (System.nanoTime() - giveUpAtNanos >= 0) {
           throw e;

@@ -66,11 +66,19 @@ final class Node {
    * @throws StorageException if its data can't be used
    */
   static Node start(NodeSettings settings) {
+    return start(settings, Optional.empty());
+  }
+
+  /**
+   * @param known the cluster to join, if the node has just set its data aside
+   */
+  static Node start(NodeSettings settings, Optional<JoinedCluster> known) {
     NodeTls tls = NodeTls.load(settings, InstantSource.system());
     refuseIfBusy("http", settings.http());
     refuseIfBusy("raft", settings.raftBind());
     refuseIfBusy("presence", settings.presenceBind());
-    Optional<JoinedCluster> found = JoinLookup.findIfAsked(settings, tls, settings.data().isNew());
+    Optional<JoinedCluster> found =
+        known.or(() -> JoinLookup.findIfAsked(settings, tls, settings.data().isNew()));
     NodeData data =
         settings.data().open(new Identity(settings.id().value(), settings.clusterName()));
     try {
@@ -140,6 +148,8 @@ final class Node {
     switch (reason) {
       case StopReason.Asked(String by) -> log.info("{} stopped ({})", settings.id(), by);
       case StopReason.Contradicted(String why) -> log.warn("{} stopped: {}", settings.id(), why);
+      case StopReason.Outvoted(String why, var cluster) ->
+          log.warn("{} stopped: {}", settings.id(), why);
       case StopReason.CutOff(String why) -> log.warn("{} starts again: {}", settings.id(), why);
       case StopReason.Failed(String why) -> log.error("{} stopped: {}", settings.id(), why);
     }

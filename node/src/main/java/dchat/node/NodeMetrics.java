@@ -8,6 +8,8 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.verification.Difference;
+import dchat.verification.VerificationStatus;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
 import io.micrometer.core.instrument.Gauge;
@@ -24,6 +26,7 @@ import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -68,6 +71,7 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
   private final AtomicReference<Moment> moment;
   private final MultiGauge peerLag;
   private final MultiGauge peerContact;
+  private final MultiGauge differences;
   private final Timer journal;
   private final Timer append;
   private final Timer commit;
@@ -85,7 +89,8 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
    */
   NodeMetrics(String clusterName, RaftStatus initial) {
     registry.config().commonTags("cluster", clusterName, "node", initial.self().value());
-    moment = new AtomicReference<>(new Moment(viewOf(initial), false, 0));
+    moment =
+        new AtomicReference<>(new Moment(viewOf(initial), false, 0, VerificationStatus.NONE, 0));
     bindJvm();
 
     for (RaftStatus.Role role : RaftStatus.Role.values()) {
@@ -126,6 +131,16 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
         status -> isVoter(status) ? 1 : 0);
     gauge("dchat.ready", "1 if the node is ready", Tags.empty(), now -> now.ready() ? 1 : 0);
     gauge("dchat.http.event.streams", "Open event streams", Tags.empty(), Moment::eventStreams);
+    gauge("dchat.warnings", "Warnings in dchat cluster status", Tags.empty(), Moment::warnings);
+    gauge(
+        "dchat.verification.last.success.timestamp.seconds",
+        "When a majority last had the same tables as this node; 0 if not since its start",
+        Tags.empty(),
+        now -> now.verification().verifiedAt().map(Instant::getEpochSecond).orElse(0L));
+    differences =
+        MultiGauge.builder("dchat.verification.difference")
+            .description("1 for each table in which a replica differs, or did within a day")
+            .register(registry);
     peerLag =
         MultiGauge.builder("dchat.raft.peer.lag.entries")
             .description("Entries of this leader's log that aren't durable on a peer yet")
@@ -242,7 +257,17 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
     }
     peerLag.register(lags, true);
     peerContact.register(contacts, true);
+    differences.register(rowsOf(now.verification().differences()), true);
     return registry.scrape();
+  }
+
+  private static List<Row<?>> rowsOf(List<Difference> differences) {
+    List<Row<?>> rows = new ArrayList<>();
+    for (Difference difference : differences) {
+      Tags tags = Tags.of("replica", difference.node().value(), "state", name(difference.state()));
+      difference.tables().forEach(table -> rows.add(Row.of(tags.and("table", table), 1)));
+    }
+    return rows;
   }
 
   @Override

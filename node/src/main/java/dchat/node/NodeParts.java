@@ -18,6 +18,7 @@ import dchat.raft.AgreedClock;
 import dchat.raft.PeerConnections;
 import dchat.raft.RaftActor;
 import dchat.raft.RemoteTransport;
+import dchat.raft.StateMachine;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
@@ -29,6 +30,7 @@ import dchat.service.Housekeeping;
 import dchat.service.Services;
 import dchat.storage.Damage;
 import dchat.storage.NodeData;
+import dchat.verification.Verification;
 import java.net.URI;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -38,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -141,7 +144,10 @@ final class NodeParts {
     Chat chat = openChat(status);
     NodeMetrics measured = new NodeMetrics(settings.clusterName(), status.get());
     metrics = Optional.of(measured);
-    ActorRef<RaftActor.Command> raft = spawnRaft(bootstrap, chat, status, measured);
+    var consensus = new CompletableFuture<Consensus>();
+    Verification verification = startVerification(status, consensus);
+    ActorRef<RaftActor.Command> raft =
+        spawnRaft(bootstrap, verification.around(chat.stateMachine()), status, measured);
     Presence presence = PresenceStart.start(context, settings, status, connections, systemSetup);
     context.spawn(
         ObserverCleanup.create(raft, status, settings.forgetObserversAfter()),
@@ -160,7 +166,8 @@ final class NodeParts {
     }
     shutdownTasks.handOverLeadership(raft, settings.consensus().electionTimeoutMax());
     origin.joined().ifPresent(cluster -> askToBeLetIn(cluster, status, refusals));
-    Services services = services(chat, raft, status, presence);
+    Services services = services(chat, raft, status, presence, verification);
+    consensus.complete(services.consensus());
     Housekeeping.start(
         system, services.consensus(), chat.stateMachine()::view, settings.accounts().firstPolicy());
     return HttpServer.start(
@@ -227,8 +234,23 @@ final class NodeParts {
     system.log().error("the chat's database is damaged ({}): {}", reason, Damage.REPLACE_NODE);
   }
 
+  private Verification startVerification(StatusWatch status, CompletionStage<Consensus> consensus) {
+    return new Verification(
+        context,
+        new Verification.Setup(
+            status,
+            new VerificationCommands(consensus),
+            data.chat().snapshots(),
+            data.chat().schemaVersion(),
+            settings.config().getDuration("dchat.node.verify-every"),
+            clock,
+            why ->
+                CoordinatedShutdown.get(system)
+                    .run(new StopReason.Outvoted(why, JoinedCluster.seenBy(status.get())))));
+  }
+
   private ActorRef<RaftActor.Command> spawnRaft(
-      Membership bootstrap, Chat chat, StatusWatch status, NodeMetrics measured) {
+      Membership bootstrap, StateMachine state, StatusWatch status, NodeMetrics measured) {
     ActorRef<RaftActor.Command> raft =
         context.spawn(
             RaftActor.create(
@@ -244,7 +266,7 @@ final class NodeParts {
                     bootstrap,
                     origin.joined().map(JoinedCluster::point),
                     replyTo -> Journal.create(settings.id(), bootstrap, replyTo),
-                    chat.stateMachine(),
+                    state,
                     new RemoteTransport(system, connections),
                     System::nanoTime,
                     clock,
@@ -265,7 +287,11 @@ final class NodeParts {
   }
 
   private Services services(
-      Chat chat, ActorRef<RaftActor.Command> raft, StatusWatch status, Presence presence) {
+      Chat chat,
+      ActorRef<RaftActor.Command> raft,
+      StatusWatch status,
+      Presence presence,
+      Verification verification) {
     ChatStateMachine stateMachine = chat.stateMachine();
     Consensus consensus =
         new Consensus(
@@ -300,6 +326,8 @@ final class NodeParts {
         presence,
         chat.activeUsers(),
         () -> backup(stateMachine),
+        verification::status,
+        verification::verify,
         clock);
   }
 

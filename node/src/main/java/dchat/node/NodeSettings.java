@@ -207,7 +207,8 @@ record NodeSettings(
 
   /** Without these pauses, a task would be repeated all the time. */
   private static void requirePauses(Config config) {
-    for (String key : List.of("ask-peers-every", "tls-reload-every", "forget-observers-after")) {
+    for (String key :
+        List.of("ask-peers-every", "tls-reload-every", "forget-observers-after", "verify-every")) {
       if (!config.getDuration("dchat.node." + key).isPositive()) {
         throw new BadSettings("dchat.node." + key + " must be positive");
       }

@@ -68,6 +68,13 @@ final class ShutdownTasks {
         "drain",
         () -> {
           server.drain();
+          if (shutdown
+              .getShutdownReason()
+              .filter(StopReason.Outvoted.class::isInstance)
+              .isPresent()) {
+            // Its answers may be wrong.
+            return CompletableFuture.completedFuture(Done.done());
+          }
           return new CompletableFuture<Done>()
               .completeOnTimeout(Done.done(), drainFor.toMillis(), TimeUnit.MILLISECONDS);
         });

@@ -15,6 +15,13 @@ sealed interface StopReason extends CoordinatedShutdown.Reason {
   record Contradicted(String why) implements StopReason {}
 
   /**
+   * The node's tables differ from those of a majority. It continues without data.
+   *
+   * @param cluster where it gets the majority's state. Its configuration may name no other node
+   */
+  record Outvoted(String why, JoinedCluster cluster) implements StopReason {}
+
+  /**
    * Another node ignores everything from this actor system from now on, because Pekko has
    * quarantined it. The node continues with a new one.
    */

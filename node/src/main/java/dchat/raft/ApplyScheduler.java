@@ -121,6 +121,13 @@ final class ApplyScheduler {
     return role.onDiskFailure("can't apply entries");
   }
 
+  void discardLogStart(Role role) {
+    if (replica.appliedIndex() > 0) {
+      compaction.discardStart();
+      compactIfDue(role);
+    }
+  }
+
   /** Before the log may be compacted, the state has to be durable. */
   private void compactIfDue(Role role) {
     boolean due =

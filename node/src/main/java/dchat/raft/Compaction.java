@@ -8,6 +8,8 @@ final class Compaction {
   private final RaftSettings settings;
   private boolean underWay;
 
+  private boolean discardsStart;
+
   Compaction(RaftSettings settings) {
     this.settings = settings;
   }
@@ -16,7 +18,16 @@ final class Compaction {
   boolean isDue(RaftLog log) {
     boolean grown =
         log.lastIndex() - log.baseIndex() > settings.compactAfterEntries() || isTooLarge(log);
-    return grown && !underWay;
+    return (grown || mustDiscardStart(log)) && !underWay;
+  }
+
+  /** Makes a compaction due, however short the log is. The first entry must have been applied. */
+  void discardStart() {
+    discardsStart = true;
+  }
+
+  private boolean mustDiscardStart(RaftLog log) {
+    return discardsStart && log.baseIndex() == 0;
   }
 
   void begin() {
@@ -34,6 +45,9 @@ final class Compaction {
    * @param limit the last index that is no longer needed in the log
    */
   OptionalLong upTo(RaftLog log, long limit) {
+    if (mustDiscardStart(log)) {
+      return OptionalLong.of(1);
+    }
     long worthIt = log.baseIndex() + Math.max(1, (log.lastIndex() - log.baseIndex()) / 4);
     if (limit < worthIt) {
       return OptionalLong.empty();

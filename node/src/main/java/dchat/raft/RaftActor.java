@@ -101,6 +101,12 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   /** Requests the removal of a member, which may be the leader itself. */
   public record RemoveMember(NodeId id, ActorRef<AdminReply> replyTo) implements Request {}
 
+  /**
+   * Requests that the first entry be compacted, so that peers without data get a snapshot from this
+   * node instead of its whole log.
+   */
+  public record DiscardLogStart() implements Request {}
+
   /** Whether a read may continue. */
   public sealed interface ReadReply {}
 
@@ -325,6 +331,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
       case TransferLeadership request -> role.onTransfer(request);
       case AddMember request -> role.onAddMember(request);
       case RemoveMember request -> role.onRemoveMember(request);
+      case DiscardLogStart() -> applyScheduler.discardLogStart(role);
       case FromJournal(Journal.Recovered contents) -> become(role.onJournalRead(contents));
       case FromJournal(Journal.Durable(var number)) -> {
         if (journalWriter.completed(number)) {

@@ -29,13 +29,14 @@ public interface StateMachine {
   }
 
   /**
-   * Applies committed entries, all or none, together with the new {@link #lastAppliedIndex()}.
+   * Applies committed entries, and stores the new {@link #lastAppliedIndex()} together with them.
    *
    * @param entries of every kind, consecutive, the first at {@code lastAppliedIndex() + 1}; kinds
    *     other than {@link LogEntry.Kind#COMMAND} only advance the last applied index
    * @return one result per entry, in order, for the client that proposed it; an empty array for an
    *     entry that isn't a command
-   * @throws RuntimeException if the state couldn't be stored; no entry of the batch is applied then
+   * @throws RuntimeException if the state couldn't be stored; {@link #lastAppliedIndex()} then
+   *     shows whether the first entries were applied
    */
   List<byte[]> apply(List<LogEntry> entries);
 

@@ -344,6 +344,11 @@ public final class Consensus {
             new RaftActor.AddMember(id, raftAddress, clientUrl, observer, withoutData, replyTo));
   }
 
+  /** Makes peers without data get a snapshot from this node instead of its whole log. */
+  public void discardLogStart() {
+    raft.tell(new RaftActor.DiscardLogStart());
+  }
+
   /** Removes a member, which may be the leader itself. Safe to repeat. */
   public CompletionStage<RaftActor.AdminReply> removeMember(NodeId id) {
     return change(replyTo -> new RaftActor.RemoveMember(id, replyTo));

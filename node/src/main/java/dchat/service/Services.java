@@ -13,13 +13,20 @@ import dchat.chat.history.PublicHistory;
 import dchat.chat.search.SearchIndex;
 import dchat.presence.ActiveUsers;
 import dchat.presence.Presence;
+import dchat.raft.RaftActor;
 import dchat.raft.cluster.RaftStatus;
+import dchat.verification.Difference;
+import dchat.verification.Verdict;
+import dchat.verification.VerificationStatus;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Everything a front end needs from the node.
@@ -33,6 +40,8 @@ import java.util.function.Supplier;
  * @param history the messages, read from the database; may block
  * @param files the bytes of files, and what their checks have found
  * @param backup creates a backup of the whole chat; the receiver closes it
+ * @param verification what comparing the replicas has shown; cheap
+ * @param verify compares this node's tables with those of the others now
  * @param clock the chat's time
  */
 public record Services(
@@ -51,6 +60,8 @@ public record Services(
     Presence presence,
     ActiveUsers activeUsers,
     Supplier<Backup> backup,
+    Supplier<VerificationStatus> verification,
+    Supplier<CompletionStage<Verdict>> verify,
     InstantSource clock) {
 
   /** Returns whether guests can't write, to save the space that is left. */
@@ -61,6 +72,15 @@ public record Services(
   /** Returns why the node can't take part in the cluster; empty if it can. */
   public Optional<String> trouble(RaftStatus status) {
     return exclusion.get().or(status::trouble);
+  }
+
+  /** Returns what an administrator should look at, although the node works. */
+  public List<String> warnings(RaftActor.ClusterView view) {
+    return Stream.of(
+            view.warnings(),
+            verification.get().differences().stream().map(Difference::describe).toList())
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** Returns the roles, bans and webhooks after the last applied batch. */

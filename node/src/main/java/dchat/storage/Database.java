@@ -10,8 +10,8 @@ import javax.sql.DataSource;
  */
 public sealed interface Database permits SqliteDatabase, PostgresDatabase {
 
-  /** Two for peers that need the whole state, and one for a backup. */
-  int MAX_SNAPSHOTS = 3;
+  /** Two for peers that need the whole state, one for a backup and one for a verification. */
+  int MAX_SNAPSHOTS = 4;
 
   /**
    * Returns the only connection that may write. If it is in use, callers wait a few seconds, then

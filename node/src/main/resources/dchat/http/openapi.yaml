@@ -157,7 +157,29 @@ paths:
       responses:
         "200":
           description: The backup. It is complete only if it ends with its checksum
+          headers:
+            DChat-Verified:
+              description: >-
+                `true` if a majority has the same tables, `false` if that couldn't be shown. `pending` if the
+                comparison takes longer: the rows follow after it, and the connection breaks if this node differs
+              schema: {enum: ["true", "false", pending]}
           content: {application/octet-stream: {}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/cluster/verification:
+    post:
+      operationId: verifyReplicas
+      summary: Make all nodes compare their tables (administrators)
+      description: "`GET /v1/cluster` shows the result: a complete `verification` at this index or a later one."
+      security: [{admin: []}]
+      responses:
+        "200":
+          description: The verification has begun
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [status, index]
+                properties: {status: {const: ok}, index: {type: integer, format: int64}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/cluster/messages/{id}:
     put:
@@ -2828,6 +2850,29 @@ components:
         appliedIndex: {type: integer, format: int64}
         lastLogIndex: {type: integer, format: int64}
         trouble: {type: [string, "null"], description: "why the node can't take part"}
+        warnings: {type: array, items: {type: string}, description: what an administrator should look at}
+        verification:
+          type: object
+          description: the latest comparison of the nodes' tables. Missing if there was none since this node's start
+          required: [index, complete, hashingMs, agreeing, silent]
+          properties:
+            index: {type: integer, format: int64}
+            complete: {type: boolean, description: "whether all members have reported, or the time is over"}
+            hashingMs: {type: [integer, "null"], description: how long this node took}
+            agreeing: {type: array, items: {type: string}, description: "with the majority's tables"}
+            silent: {type: array, items: {type: string}, description: without a report}
+        differences:
+          type: array
+          description: the last difference of each member. A resolved one stays for a day
+          items:
+            type: object
+            required: [node, tables, index, state, detail]
+            properties:
+              node: {type: string}
+              tables: {type: array, items: {type: string}}
+              index: {type: integer, format: int64}
+              state: {enum: [disputed, repairing, resolved]}
+              detail: {type: string}
         members: {type: array, items: {$ref: "#/components/schemas/MemberProgress"}}
     ClusterChange:
       type: object

@@ -9,12 +9,14 @@ import dchat.raft.RaftActor;
 import dchat.raft.RaftActor.Refusal;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
+import dchat.verification.Verdict;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -128,6 +130,32 @@ class AdminRoutesTest extends HttpTest {
         .startsWith("DChat backup 1\n{\"cluster\":\"test\",\"node\":\"node0\",");
     assertProblem(node.get("/v1/cluster/backup"), 401, "admin-token-required");
     assertThat(send("GET", "/v1/cluster/backup?local=true", "").status()).isEqualTo(400);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "VERIFIED, linearizable, 200, true",
+    "UNVERIFIED, linearizable, 200, false",
+    "DISPUTED, linearizable, 503, ",
+    "DISPUTED, local, 200, false",
+    "OUTVOTED, local, 503, "
+  })
+  void a_backup_depends_on_the_comparison_of_the_replicas(
+      Verdict verdict, String consistency, int status, String verified) throws Exception {
+    start();
+    node.verdict.set(CompletableFuture.completedFuture(verdict));
+    Reply reply = send("GET", "/v1/cluster/backup?consistency=" + consistency, "");
+    assertThat(reply.status()).isEqualTo(status);
+    assertThat(reply.header("DChat-Verified")).isEqualTo(Optional.ofNullable(verified));
+  }
+
+  @Test
+  void only_administrators_start_a_verification() throws Exception {
+    start();
+    assertThat(send("POST", "/v1/cluster/verification", "").json().path("index").asLong())
+        .isPositive();
+    assertProblem(
+        Person.ask(node, "POST", "/v1/cluster/verification", ""), 401, "admin-token-required");
   }
 
   @Test

@@ -32,6 +32,8 @@ import dchat.service.Consensus;
 import dchat.service.Services;
 import dchat.storage.DataFolder;
 import dchat.storage.NewData;
+import dchat.verification.Verdict;
+import dchat.verification.VerificationStatus;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -45,6 +47,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
@@ -84,6 +87,10 @@ final class HttpFixture implements AutoCloseable {
   volatile List<RaftActor.PeerProgress> progress = List.of();
 
   final AtomicReference<Optional<String>> exclusion = new AtomicReference<>(Optional.empty());
+  final AtomicReference<VerificationStatus> verification =
+      new AtomicReference<>(VerificationStatus.NONE);
+  final AtomicReference<CompletionStage<Verdict>> verdict =
+      new AtomicReference<>(CompletableFuture.completedFuture(Verdict.VERIFIED));
 
   volatile boolean diskIsAlmostFull;
   final AtomicReference<Optional<String>> diskFailure = new AtomicReference<>(Optional.empty());
@@ -179,6 +186,8 @@ final class HttpFixture implements AutoCloseable {
             presence,
             activeUsers,
             this::backup,
+            verification::get,
+            verdict::get,
             clock);
     server = start(settings).toCompletableFuture().get(60, TimeUnit.SECONDS);
   }

@@ -14,8 +14,11 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.verification.Difference;
+import dchat.verification.VerificationStatus;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +86,7 @@ class MonitoringTest {
     String document = Manifests.text(Path.of("docs", "operations.md"));
     String section = document.substring(document.indexOf("\n## Metrics"));
     Set<String> described =
-        Pattern.compile("`((?:raft|http|ready)[a-z_]*)(?:\\{[a-z,]+})?`")
+        Pattern.compile("`((?:raft|http|ready|verification|warnings|file)[a-z_]*)(?:\\{[a-z,]+})?`")
             .matcher(section)
             .results()
             .map(found -> "dchat_" + found.group(1))
@@ -185,6 +188,17 @@ class MonitoringTest {
           new HttpMeter.Moment(
               new ClusterView(leading, List.of(new PeerProgress(peer.id(), 1, Optional.of(1L)))),
               true,
+              1,
+              new VerificationStatus(
+                  Optional.empty(),
+                  List.of(
+                      new Difference(
+                          peer.id(),
+                          List.of("chat_room"),
+                          1,
+                          Instant.EPOCH,
+                          Difference.State.DISPUTED)),
+                  Optional.empty()),
               1);
       System.gc();
       // The JVM reports the collection a moment later.

@@ -11,6 +11,7 @@ import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.RaftStatus.Role;
+import dchat.verification.VerificationStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -142,7 +143,9 @@ class NodeMetricsTest {
   private List<String> page(
       RaftStatus status, List<PeerProgress> peers, boolean ready, int streams) {
     return metrics
-        .page(new HttpMeter.Moment(new ClusterView(status, peers), ready, streams))
+        .page(
+            new HttpMeter.Moment(
+                new ClusterView(status, peers), ready, streams, VerificationStatus.NONE, 0))
         .lines()
         .toList();
   }

@@ -11,6 +11,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.verification.VerificationStatus;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +77,9 @@ class PromisedNodeTest {
       metrics.route("GET", "/ready").answered(200, 1);
       Set<String> names =
           metrics
-              .page(new HttpMeter.Moment(new ClusterView(status, progress), true, 0))
+              .page(
+                  new HttpMeter.Moment(
+                      new ClusterView(status, progress), true, 0, VerificationStatus.NONE, 0))
               .lines()
               .filter(line -> line.startsWith("# TYPE dchat_"))
               .map(line -> line.split(" ")[2].substring("dchat_".length()))

@@ -35,7 +35,8 @@ public final class Consistency {
         : consensus.awaitApplied(minIndex);
   }
 
-  private static boolean isLinearizable(QueryParameters parameters) {
+  /** Returns whether the request asks for everything that was acknowledged before it. */
+  public static boolean isLinearizable(QueryParameters parameters) {
     return switch (parameters.text(PARAMETER).orElse("local")) {
       case "local" -> false;
       case "linearizable" -> true;

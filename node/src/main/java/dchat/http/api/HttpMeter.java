@@ -1,6 +1,7 @@
 package dchat.http.api;
 
 import dchat.raft.RaftActor.ClusterView;
+import dchat.verification.VerificationStatus;
 
 /** Records requests and renders the metrics. Called on any thread; must not block. */
 public interface HttpMeter {
@@ -29,8 +30,14 @@ public interface HttpMeter {
    *
    * @param ready whether {@code /ready} answers 200, apart from the disk
    * @param eventStreams number of open streams
+   * @param warnings number of warnings in {@code dchat cluster status}
    */
-  record Moment(ClusterView view, boolean ready, int eventStreams) {}
+  record Moment(
+      ClusterView view,
+      boolean ready,
+      int eventStreams,
+      VerificationStatus verification,
+      int warnings) {}
 
   /** Returns all metrics in the text format of Prometheus. */
   String page(Moment moment);

@@ -4,7 +4,9 @@ import dchat.chat.Backup;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
@@ -19,6 +21,8 @@ import org.apache.pekko.util.ByteString;
  * from being reused.
  */
 final class BackupStream {
+  private static final Duration KEEP_ALIVE = Duration.ofSeconds(5);
+
   private final Supplier<Backup> backup;
   private final AtomicBoolean underWay = new AtomicBoolean();
 
@@ -26,12 +30,18 @@ final class BackupStream {
     this.backup = backup;
   }
 
-  HttpResponse response() {
+  /**
+   * @param refusal no row is sent before it completes; a problem breaks the connection
+   */
+  HttpResponse response(CompletableFuture<Optional<Problem>> refusal) {
     if (underWay.get()) {
       throw another();
     }
     Source<ByteString, NotUsed> bytes =
-        Source.unfoldResource(this::open, BackupStream::next, this::close);
+        Source.unfoldResource(
+            () -> new HeldBackup(open(), refusal, KEEP_ALIVE),
+            HeldBackup::next,
+            held -> close(held.backup()));
     return HttpResponse.create()
         .withEntity(HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, bytes));
   }
@@ -64,9 +74,5 @@ final class BackupStream {
     return Problem.of(ProblemType.OVERLOADED, "This node is already sending another backup.")
         .with("Retry-After", "5")
         .asException();
-  }
-
-  private static Optional<ByteString> next(Backup backup) {
-    return backup.next().map(ByteString::fromArrayUnsafe);
   }
 }

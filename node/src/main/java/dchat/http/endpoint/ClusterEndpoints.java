@@ -2,9 +2,11 @@ package dchat.http.endpoint;
 
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.ModerationCommand;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
@@ -39,7 +41,25 @@ public final class ClusterEndpoints extends Endpoint {
     return concat(
         api.resource("/leader", () -> get(() -> api.readerOrAdministrator(this::leader))),
         api.resource("/instances", () -> get(() -> api.readerOrAdministrator(this::instances))),
-        api.resource("/v1/cluster", () -> get(() -> api.readerOrAdministrator(this::cluster))));
+        api.resource("/v1/cluster", () -> get(() -> api.readerOrAdministrator(this::cluster))),
+        api.resource(
+            "/v1/cluster/verification", () -> post(() -> api.administrator(this::verify))));
+  }
+
+  /** Answers at once, because hashing may take minutes. {@code /v1/cluster} shows the result. */
+  private CompletionStage<HttpResponse> verify(Request request) {
+    request.parameters();
+    return request
+        .optionalFields()
+        .thenCompose(
+            none ->
+                proposals.submit(
+                    request,
+                    new ModerationCommand.Verify(true),
+                    "the verification",
+                    accepted ->
+                        Json.response(
+                            Json.object().put("status", "ok").put("index", accepted.index()))));
   }
 
   private CompletionStage<HttpResponse> leader(Request request) {
@@ -92,6 +112,8 @@ public final class ClusterEndpoints extends Endpoint {
     body.put("appliedIndex", status.appliedIndex());
     body.put("lastLogIndex", status.lastLogIndex());
     body.put("trouble", services.trouble(status).orElse(null));
+    services.warnings(view).forEach(body.putArray("warnings")::add);
+    VerificationJson.put(body, services.verification().get());
     ArrayNode members = body.putArray("members");
     for (Member member : status.membership().members()) {
       ObjectNode described = member(member, status);

@@ -55,7 +55,11 @@ public final class MetricsEndpoint extends Endpoint {
   private HttpResponse page(ClusterView view) {
     var moment =
         new HttpMeter.Moment(
-            view, health.unreadiness(view.status()).isEmpty(), eventStreams.getAsInt());
+            view,
+            health.unreadiness(view.status()).isEmpty(),
+            eventStreams.getAsInt(),
+            services.verification().get(),
+            services.warnings(view).size());
     return HttpResponse.create()
         .withEntity(PROMETHEUS_TEXT, meter.page(moment).getBytes(StandardCharsets.UTF_8));
   }

@@ -1,8 +1,12 @@
 package dchat.http.endpoint;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dchat.chat.Backup;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemException;
+import dchat.http.message.ProblemType;
 import dchat.raft.StateMachine;
 import java.time.Duration;
 import java.util.Optional;
@@ -11,6 +15,7 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +30,7 @@ class BackupStreamTest {
 
   @Test
   void only_one_backup_runs_at_a_time() {
+    var verified = CompletableFuture.completedFuture(Optional.<Problem>empty());
     var started = new CompletableFuture<Void>();
     var proceed = new CompletableFuture<Void>();
     var backups =
@@ -32,17 +38,42 @@ class BackupStreamTest {
             () -> {
               started.complete(null);
               proceed.join();
-              return new Backup(new EmptySnapshot(), "test", "node0", "1", 0);
+              return emptyBackup();
             });
-    HttpResponse first = backups.response();
-    HttpResponse second = backups.response();
+    HttpResponse first = backups.response(verified);
+    HttpResponse second = backups.response(verified);
 
     CompletableFuture<Done> made = read(first);
     started.join();
     assertThat(read(second)).failsWithin(TIMEOUT);
     proceed.complete(null);
     assertThat(made).succeedsWithin(TIMEOUT);
-    assertThat(read(backups.response())).succeedsWithin(TIMEOUT);
+    assertThat(read(backups.response(verified))).succeedsWithin(TIMEOUT);
+  }
+
+  @Test
+  void only_single_bytes_of_the_header_are_sent_before_the_verdict() {
+    var refusal = new CompletableFuture<Optional<Problem>>();
+    var held = new HeldBackup(emptyBackup(), refusal, Duration.ZERO);
+    assertThat(held.next()).contains(ByteString.fromString("D"));
+    assertThat(held.next()).contains(ByteString.fromString("C"));
+    refusal.complete(Optional.empty());
+    assertThat(held.next().orElseThrow().utf8String()).startsWith("hat backup 1\n").endsWith("}\n");
+    assertThat(held.next()).isPresent();
+    assertThat(held.next()).isEmpty();
+  }
+
+  @Test
+  void a_late_refusal_breaks_the_backup_off() {
+    var refusal = new CompletableFuture<Optional<Problem>>();
+    var held = new HeldBackup(emptyBackup(), refusal, Duration.ZERO);
+    held.next();
+    refusal.complete(Optional.of(Problem.of(ProblemType.NOT_READY, "It differs.")));
+    assertThatThrownBy(held::next).isInstanceOf(ProblemException.class);
+  }
+
+  private static Backup emptyBackup() {
+    return new Backup(new EmptySnapshot(), "test", "node0", "1", 0);
   }
 
   private static CompletableFuture<Done> read(HttpResponse response) {

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
  * @param role the node's Raft role, in the API's words
  * @param leader empty while the node knows none
  * @param trouble the problem that stops the node from working, if there is one
+ * @param warnings what an administrator should look at
  */
 public record ClusterStatus(
     String node,
@@ -22,7 +23,9 @@ public record ClusterStatus(
     long appliedIndex,
     long lastLogIndex,
     Optional<String> trouble,
-    List<Member> members) {
+    List<Member> members,
+    List<String> warnings,
+    VerificationStatus verification) {
 
   public ClusterStatus {
     members = List.copyOf(members);

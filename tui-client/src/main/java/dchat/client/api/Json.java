@@ -225,7 +225,9 @@ final class Json {
         node.path("appliedIndex").asLong(),
         node.path("lastLogIndex").asLong(),
         optional(node, "trouble"),
-        members);
+        members,
+        node.path("warnings").valueStream().map(JsonNode::asText).toList(),
+        VerificationStatus.of(node));
   }
 
   private static ClusterStatus.Member member(JsonNode node) {

@@ -49,6 +49,15 @@ public record Survey(List<Reply> replies, Map<URI, String> refusals) {
     return replies.stream().max(BY_KNOWLEDGE);
   }
 
+  /** Returns the warnings of all nodes, each once. */
+  public List<String> warnings() {
+    return replies.stream()
+        .flatMap(r -> r.status().warnings().stream())
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
   public boolean hasAnswered(String node) {
     return replies.stream().anyMatch(r -> r.status().node().equals(node));
   }

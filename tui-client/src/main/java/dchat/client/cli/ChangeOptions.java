@@ -49,7 +49,11 @@ final class ChangeOptions {
   }
 
   Duration left() {
-    return timeout.orElse(USUAL).minusNanos(System.nanoTime() - started);
+    return left(USUAL);
+  }
+
+  private Duration left(Duration usual) {
+    return timeout.orElse(usual).minusNanos(System.nanoTime() - started);
   }
 
   /**
@@ -73,9 +77,16 @@ final class ChangeOptions {
 
   /** Waits a moment. Returns false when the time is up. */
   boolean waitForMore() {
+    return waitForMore(USUAL);
+  }
+
+  /**
+   * @param usual the time limit unless the user has given one
+   */
+  boolean waitForMore(Duration usual) {
     try {
       Thread.sleep(200);
-      return left().isPositive();
+      return left(usual).isPositive();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;

@@ -23,13 +23,14 @@ import picocli.CommandLine.Spec;
 /** Commands about the cluster itself. */
 @Command(
     name = "cluster",
-    description = "Show the cluster, or change its members or its leader.",
+    description = "Show or verify the cluster, or change its members or its leader.",
     footer = {"", "Example:", "  dchat cluster status"},
     subcommands = {
       ClusterCommand.Status.class,
       ClusterAdd.class,
       ClusterRemove.class,
-      ClusterTransfer.class
+      ClusterTransfer.class,
+      ClusterVerify.class
     })
 final class ClusterCommand implements Runnable {
   @Spec private CommandSpec spec;
@@ -37,7 +38,7 @@ final class ClusterCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "add a command: status, add, remove or transfer");
+        spec.commandLine(), "add a command: status, add, remove, transfer or verify");
   }
 
   /** Prints the members as a table. */

@@ -375,7 +375,17 @@ class ClusterClientTest {
     return new Survey.Reply(
         URI.create("http://127.0.0.1:1"),
         new ClusterStatus(
-            node, "", Optional.of("node0"), 3, 0, 0, 0, Optional.empty(), List.of(member)),
+            node,
+            "",
+            Optional.of("node0"),
+            3,
+            0,
+            0,
+            0,
+            Optional.empty(),
+            List.of(member),
+            List.of(),
+            VerificationStatus.NONE),
         Duration.ZERO);
   }
 

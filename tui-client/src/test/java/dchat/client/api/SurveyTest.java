@@ -55,7 +55,17 @@ class SurveyTest {
 
   private static ClusterStatus status(String node, List<ClusterStatus.Member> members) {
     return new ClusterStatus(
-        node, "follower", Optional.of("node0"), 1, 1, 1, 1, Optional.empty(), members);
+        node,
+        "follower",
+        Optional.of("node0"),
+        1,
+        1,
+        1,
+        1,
+        Optional.empty(),
+        members,
+        List.of(),
+        VerificationStatus.NONE);
   }
 
   private static ClusterStatus.Member member(String id, Optional<URI> http) {

@@ -19,6 +19,7 @@ public final class PlainFormat {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("HH:mm").withZone(ZoneId.systemDefault());
 
+  private static final String WARNING = "warning: ";
   private static final String DOWN = "DOWN";
 
   /** The state of a member that answers clients, but not the leader. */
@@ -89,6 +90,8 @@ public final class PlainFormat {
           .map(Sanitizer::line)
           .ifPresent(lines::add);
     }
+    status.verification().latest().ifPresent(l -> lines.add(Sanitizer.line(l.describe())));
+    survey.warnings().forEach(warning -> lines.add(WARNING + Sanitizer.line(warning)));
     return lines;
   }
 
@@ -100,9 +103,9 @@ public final class PlainFormat {
     return survey.isUp(member).map(up -> up ? "up" : down).orElse("no answer");
   }
 
-  /** Returns whether a line of the status reports a member that is down. */
+  /** Returns whether a line of the status is a warning or reports a member that is down. */
   public static boolean isAlarm(String line) {
-    return line.contains(DOWN) || line.contains(CUT_OFF);
+    return line.startsWith(WARNING) || line.contains(DOWN) || line.contains(CUT_OFF);
   }
 
   private static String number(OptionalLong value, String unit) {

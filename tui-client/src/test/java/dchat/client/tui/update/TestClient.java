@@ -8,6 +8,7 @@ import dchat.client.api.Session;
 import dchat.client.api.SignInOutcome;
 import dchat.client.api.StreamEvent;
 import dchat.client.api.Survey;
+import dchat.client.api.VerificationStatus;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Line;
@@ -183,7 +184,17 @@ public final class TestClient {
             .toList();
     ClusterStatus status =
         new ClusterStatus(
-            "node0", "follower", leader, 7, index, index, index, Optional.empty(), members);
+            "node0",
+            "follower",
+            leader,
+            7,
+            index,
+            index,
+            index,
+            Optional.empty(),
+            members,
+            List.of(),
+            VerificationStatus.NONE);
     URI from = URI.create("http://127.0.0.1:9000");
     return send(
         new Msg.Polled(new Survey(List.of(new Survey.Reply(from, status, Duration.ofMillis(18))))));

@@ -1,0 +1,61 @@
+package dchat.verification;
+
+import dchat.raft.cluster.Membership;
+import dchat.raft.cluster.NodeId;
+import dchat.verification.Difference.State;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Remembers and logs the last difference of each member. A repair may take only seconds, so a
+ * resolved difference stays for a day: someone should look at the disk.
+ */
+final class Differences {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Differences.class);
+  private static final Duration KEEP_RESOLVED = Duration.ofDays(1);
+
+  private final SortedMap<NodeId, Difference> byNode = new TreeMap<>();
+
+  /** Records a comparison that has a majority, or that won't get further reports. */
+  void record(long index, Comparison comparison, Instant now) {
+    State state = comparison.hasMajority() ? State.REPAIRING : State.DISPUTED;
+    comparison
+        .differing()
+        .forEach(
+            (node, tables) -> {
+              var found = new Difference(node, tables, index, now, state);
+              Difference known = byNode.put(node, found);
+              if (known == null || !known.describe().equals(found.describe())) {
+                LOG.error("{}", found.describe());
+              }
+            });
+    for (NodeId node : comparison.agreeing()) {
+      Difference known = byNode.get(node);
+      if (known != null && known.state() == State.DISPUTED) {
+        // It was right all along.
+        byNode.remove(node);
+      } else if (known != null && known.state() == State.REPAIRING) {
+        byNode.put(node, known.resolved());
+        LOG.info("{} agrees with the majority again, at index {}", node, index);
+      }
+    }
+  }
+
+  /** Returns the differences that still matter, and forgets the others. */
+  List<Difference> current(Membership membership, Instant now) {
+    byNode
+        .values()
+        .removeIf(
+            known ->
+                known.state() == State.RESOLVED
+                    ? known.noticedAt().plus(KEEP_RESOLVED).isBefore(now)
+                    : membership.find(known.node()).isEmpty());
+    return List.copyOf(byNode.values());
+  }
+}

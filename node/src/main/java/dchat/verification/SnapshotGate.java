@@ -1,0 +1,65 @@
+package dchat.verification;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Decides whether a leader may send its state to a peer now. The first question starts a
+ * verification, and the leader asks again with each heartbeat. Thread-safe.
+ */
+final class SnapshotGate {
+
+  private static final Logger LOG = LoggerFactory.getLogger(SnapshotGate.class);
+
+  /** Peers that need the state at about the same time share one verification. */
+  static final Duration OPEN_FOR = Duration.ofSeconds(5);
+
+  /** Asking again at once would keep all nodes hashing until an administrator has acted. */
+  static final Duration CLOSED_FOR = Duration.ofSeconds(30);
+
+  private record Decision(boolean open, long untilNanos) {}
+
+  private final Supplier<CompletionStage<Verdict>> verify;
+  private final LongSupplier nanos;
+  private Optional<CompletableFuture<Decision>> latest = Optional.empty();
+
+  SnapshotGate(Supplier<CompletionStage<Verdict>> verify, LongSupplier nanos) {
+    this.verify = verify;
+    this.nanos = nanos;
+  }
+
+  synchronized boolean isOpen() {
+    if (latest.filter(pending -> !pending.isDone()).isPresent()) {
+      return false;
+    }
+    Optional<Decision> valid =
+        latest.map(CompletableFuture::join).filter(made -> made.untilNanos - nanos.getAsLong() > 0);
+    if (valid.isEmpty()) {
+      latest = Optional.of(verify.get().thenApply(this::decide).toCompletableFuture());
+    }
+    return valid.filter(Decision::open).isPresent();
+  }
+
+  /**
+   * Without a majority, nothing can be verified, and the cluster may need this very peer to have
+   * one again. So an unverified state is sent. Its copy can't outvote anyone, see {@link
+   * Comparison}.
+   */
+  private Decision decide(Verdict verdict) {
+    boolean open =
+        switch (verdict) {
+          case VERIFIED, UNVERIFIED -> true;
+          case DISPUTED, OUTVOTED -> false;
+        };
+    if (!open) {
+      LOG.warn("A peer needs this node's state, but doesn't get it while the replicas differ");
+    }
+    return new Decision(open, nanos.getAsLong() + (open ? OPEN_FOR : CLOSED_FOR).toNanos());
+  }
+}

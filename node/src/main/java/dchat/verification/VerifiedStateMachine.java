@@ -1,0 +1,138 @@
+package dchat.verification;
+
+import dchat.chat.ChatStateMachine;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.ModerationCommand.ReportHashes;
+import dchat.chat.command.ModerationCommand.Verify;
+import dchat.raft.StateMachine;
+import dchat.raft.log.LogEntry;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The chat as consensus sees it. Passes the entries about verifications to {@link Verification},
+ * and sends peers no state that other nodes contradict.
+ */
+final class VerifiedStateMachine implements StateMachine {
+
+  private final ChatStateMachine chat;
+  private final Verification verification;
+
+  /** Verifications up to this index were about a state that a snapshot has replaced. */
+  private long installedIndex;
+
+  VerifiedStateMachine(ChatStateMachine chat, Verification verification) {
+    this.chat = chat;
+    this.verification = verification;
+  }
+
+  /**
+   * Commits after each {@link Verify} entry, because a reader can see the tables only as they are
+   * between two transactions.
+   */
+  @Override
+  public List<byte[]> apply(List<LogEntry> entries) {
+    if (chat.isUnverifiedCopy() && verification.verifiedIndex() > installedIndex) {
+      chat.confirmCopy();
+    }
+    List<byte[]> results = new ArrayList<>(entries.size());
+    List<ReportHashes> reports = new ArrayList<>();
+    for (int i = 0; i < entries.size(); i++) {
+      Optional<LogCommand> command = candidate(entries.get(i));
+      if (command.isPresent() && command.get() instanceof ReportHashes report) {
+        reports.add(report);
+      } else if (command.isPresent() && command.get() instanceof Verify(boolean indexes)) {
+        results.addAll(chat.apply(entries.subList(results.size(), i + 1)));
+        reports.forEach(verification::onReport);
+        reports.clear();
+        verification.onVerify(entries.get(i).index(), indexes, chat.isUnverifiedCopy());
+      }
+    }
+    results.addAll(chat.apply(entries.subList(results.size(), entries.size())));
+    reports.forEach(verification::onReport);
+    return results;
+  }
+
+  /** Decodes only what may concern verifications, so that messages aren't decoded twice. */
+  private static Optional<LogCommand> candidate(LogEntry entry) {
+    if (entry.kind() != LogEntry.Kind.COMMAND
+        || LogCommand.formatOf(entry.payload()) != LogCommand.VERIFIED_REPLICAS) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(LogCommand.decode(entry.payload()));
+    } catch (RuntimeException e) {
+      // The chat rejects it.
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public Optional<SnapshotReader> openSnapshotForPeer() {
+    return verification.allowsSnapshot() ? Optional.of(chat.openSnapshot()) : Optional.empty();
+  }
+
+  @Override
+  public SnapshotWriter receiveSnapshot() {
+    SnapshotWriter writer = chat.receiveSnapshot();
+    return new SnapshotWriter() {
+      @Override
+      public void write(byte[] chunk) {
+        writer.write(chunk);
+      }
+
+      @Override
+      public void install(byte[] label) {
+        verification.beforeInstall();
+        installedIndex = chat.lastAppliedIndex();
+        writer.install(label);
+      }
+
+      @Override
+      public void close() {
+        writer.close();
+      }
+    };
+  }
+
+  @Override
+  public long lastAppliedIndex() {
+    return chat.lastAppliedIndex();
+  }
+
+  @Override
+  public Optional<String> historyId() {
+    return chat.historyId();
+  }
+
+  @Override
+  public long makeDurable() {
+    return chat.makeDurable();
+  }
+
+  @Override
+  public SnapshotReader openSnapshot() {
+    return chat.openSnapshot();
+  }
+
+  @Override
+  public int formatOf(byte[] command) {
+    return chat.formatOf(command);
+  }
+
+  @Override
+  public int readableFormat() {
+    return chat.readableFormat();
+  }
+
+  @Override
+  public int formatInUse() {
+    return chat.formatInUse();
+  }
+
+  @Override
+  public Optional<byte[]> installedLabel() {
+    return chat.installedLabel();
+  }
+}
