@@ -72,6 +72,14 @@ spec:
           annotations:
             summary: "{{ $labels.replica }} differed from the majority in {{ $labels.table }}"
             description: "The node repairs itself. Check its disk and memory. This alert ends a day later."
+        - alert: DChatFileDamaged
+          expr: increase(dchat_file_parts_damaged_total[1h]) > 0 or dchat_file_parts_unrepaired > 0
+          for: 0m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.node }} has found a damaged part of a file"
+            description: "It fetches the part from another node. Its log names the file. Check its disk."
         - alert: DChatNotVerified
           expr: time() - dchat_verification_last_success_timestamp_seconds > 3 * 3600
           for: 1h

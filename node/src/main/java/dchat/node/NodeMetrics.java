@@ -1,5 +1,6 @@
 package dchat.node;
 
+import dchat.chat.files.FileHealth;
 import dchat.http.api.HttpMeter;
 import dchat.raft.RaftActor.ClusterView;
 import dchat.raft.RaftActor.PeerProgress;
@@ -12,6 +13,7 @@ import dchat.verification.Difference;
 import dchat.verification.VerificationStatus;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.DistributionSummary;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.MultiGauge.Row;
@@ -90,7 +92,14 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
   NodeMetrics(String clusterName, RaftStatus initial) {
     registry.config().commonTags("cluster", clusterName, "node", initial.self().value());
     moment =
-        new AtomicReference<>(new Moment(viewOf(initial), false, 0, VerificationStatus.NONE, 0));
+        new AtomicReference<>(
+            new Moment(
+                viewOf(initial),
+                false,
+                0,
+                VerificationStatus.NONE,
+                new FileHealth(0, 0, 0, 0, List.of()),
+                0));
     bindJvm();
 
     for (RaftStatus.Role role : RaftStatus.Role.values()) {
@@ -137,6 +146,14 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
         "When a majority last had the same tables as this node; 0 if not since its start",
         Tags.empty(),
         now -> now.verification().verifiedAt().map(Instant::getEpochSecond).orElse(0L));
+    fileParts("checked", "Parts of files compared with their checksums", FileHealth::checked);
+    fileParts("damaged", "Parts of files found damaged", FileHealth::damaged);
+    fileParts("repaired", "Parts of files replaced by a peer's copy", FileHealth::repaired);
+    gauge(
+        "dchat.file.parts.unrepaired",
+        "Parts of files that are damaged now",
+        Tags.empty(),
+        now -> now.files().unrepaired());
     differences =
         MultiGauge.builder("dchat.verification.difference")
             .description("1 for each table in which a replica differs, or did within a day")
@@ -286,6 +303,13 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
     Gauge.builder(name, moment, latest -> value.applyAsDouble(latest.get()))
         .description(what)
         .tags(tags)
+        .register(registry);
+  }
+
+  private void fileParts(String name, String what, ToDoubleFunction<FileHealth> value) {
+    FunctionCounter.builder(
+            "dchat.file.parts." + name, moment, latest -> value.applyAsDouble(latest.get().files()))
+        .description(what)
         .register(registry);
   }
 

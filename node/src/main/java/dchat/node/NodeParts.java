@@ -28,7 +28,6 @@ import dchat.service.Authenticator;
 import dchat.service.Consensus;
 import dchat.service.Housekeeping;
 import dchat.service.Services;
-import dchat.storage.Damage;
 import dchat.storage.NodeData;
 import dchat.verification.Verification;
 import java.net.URI;
@@ -42,6 +41,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -141,11 +141,14 @@ final class NodeParts {
         new StatusWatch(
             notStarted(bootstrap), !joins, settings.raft().toString(), settings.peers());
     quarantine.tell(new QuarantineWatch.Started(status));
-    Chat chat = openChat(status);
+    // The chat, its verification and consensus need each other.
+    var verifying = new CompletableFuture<Verification>();
+    var consensus = new CompletableFuture<Consensus>();
+    Chat chat = openChat(status, why -> verifying.thenAccept(it -> it.reportDamagedFiles(why)));
     NodeMetrics measured = new NodeMetrics(settings.clusterName(), status.get());
     metrics = Optional.of(measured);
-    var consensus = new CompletableFuture<Consensus>();
-    Verification verification = startVerification(status, consensus);
+    Verification verification = startVerification(status, consensus, chat.files());
+    verifying.complete(verification);
     ActorRef<RaftActor.Command> raft =
         spawnRaft(bootstrap, verification.around(chat.stateMachine()), status, measured);
     Presence presence = PresenceStart.start(context, settings, status, connections, systemSetup);
@@ -201,7 +204,7 @@ final class NodeParts {
       CheckedFiles files,
       ChatStateMachine stateMachine) {}
 
-  private Chat openChat(StatusWatch status) {
+  private Chat openChat(StatusWatch status, Consumer<String> onDatabaseDamaged) {
     PublicHistory history = new PublicHistory(data.chat().reader());
     EventFeed<ByteString> feed = HttpServer.feed(system, settings.clients(), history);
     ActiveUsers activeUsers = new ActiveUsers(history);
@@ -214,7 +217,7 @@ final class NodeParts {
             status,
             (address, message) -> connections.send(address, PartExchange.NAME, message),
             PartExchange.TIMEOUT);
-    CheckedFiles files = new CheckedFiles(data.chat(), exchange, this::onDatabaseDamaged);
+    CheckedFiles files = new CheckedFiles(data.chat(), exchange, onDatabaseDamaged);
     ChatStateMachine stateMachine =
         new ChatStateMachine(
             data.chat().writer(),
@@ -230,11 +233,8 @@ final class NodeParts {
     return new Chat(history, feed, activeUsers, search, files, stateMachine);
   }
 
-  private void onDatabaseDamaged(String reason) {
-    system.log().error("the chat's database is damaged ({}): {}", reason, Damage.REPLACE_NODE);
-  }
-
-  private Verification startVerification(StatusWatch status, CompletionStage<Consensus> consensus) {
+  private Verification startVerification(
+      StatusWatch status, CompletionStage<Consensus> consensus, CheckedFiles files) {
     return new Verification(
         context,
         new Verification.Setup(
@@ -244,6 +244,7 @@ final class NodeParts {
             data.chat().schemaVersion(),
             settings.config().getDuration("dchat.node.verify-every"),
             clock,
+            files::checkAll,
             why ->
                 CoordinatedShutdown.get(system)
                     .run(new StopReason.Outvoted(why, JoinedCluster.seenBy(status.get())))));

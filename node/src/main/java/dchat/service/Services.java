@@ -78,6 +78,7 @@ public record Services(
   public List<String> warnings(RaftActor.ClusterView view) {
     return Stream.of(
             view.warnings(),
+            files.health().warnings(),
             verification.get().differences().stream().map(Difference::describe).toList())
         .flatMap(List::stream)
         .toList();

@@ -1,7 +1,9 @@
 package dchat.verification;
 
 import dchat.chat.ChatStateMachine;
+import dchat.chat.TableHashes;
 import dchat.chat.command.ModerationCommand.ReportHashes;
+import dchat.chat.command.ModerationCommand.Verify;
 import dchat.raft.StateMachine;
 import dchat.raft.cluster.RaftStatus;
 import dchat.storage.RootCause;
@@ -39,6 +41,7 @@ public final class Verification {
    * @param database connections for long reads of the chat's tables
    * @param schema the version of these tables
    * @param every how often a leader starts a verification
+   * @param checkFiles starts a check of all files in the background
    * @param onOutvoted stops the node, so that it can heal; receives the reason
    */
   public record Setup(
@@ -48,6 +51,7 @@ public final class Verification {
       String schema,
       Duration every,
       InstantSource clock,
+      Runnable checkFiles,
       Consumer<String> onOutvoted) {}
 
   private final Setup setup;
@@ -79,9 +83,9 @@ public final class Verification {
     return setup.log().verify(false).thenCompose(this::verdictAt);
   }
 
-  /** Makes the node heal, if a majority of the others agrees with each other. */
-  public void reportDamage(String table) {
-    verifier.tell(new Verifier.Damaged(table));
+  /** Makes the node heal as soon as a majority of the others agrees with each other. */
+  public void reportDamagedFiles(String reason) {
+    verifier.tell(new Verifier.Damaged(TableHashes.CONTENT_OF_FILES, reason));
   }
 
   private CompletionStage<Verdict> verifySnapshot() {
@@ -106,10 +110,14 @@ public final class Verification {
   // --- for the state machine
 
   /** Call it on the thread that applies entries, before it stores the next one. */
-  void onVerify(long index, boolean indexes, boolean unverifiedCopy) {
+  void onVerify(long index, Verify verify, boolean unverifiedCopy) {
+    if (verify.files()) {
+      setup.checkFiles().run();
+    }
     try {
       verifier.tell(
-          new Verifier.Begun(index, indexes, unverifiedCopy, Hashing.at(index, setup.database())));
+          new Verifier.Begun(
+              index, verify.indexes(), unverifiedCopy, Hashing.at(index, setup.database())));
     } catch (SQLException e) {
       LOG.warn("The tables can't be hashed at index {}: {}", index, RootCause.describe(e));
     }

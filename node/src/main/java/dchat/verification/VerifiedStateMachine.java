@@ -42,11 +42,11 @@ final class VerifiedStateMachine implements StateMachine {
       Optional<LogCommand> command = candidate(entries.get(i));
       if (command.isPresent() && command.get() instanceof ReportHashes report) {
         reports.add(report);
-      } else if (command.isPresent() && command.get() instanceof Verify(boolean indexes)) {
+      } else if (command.isPresent() && command.get() instanceof Verify verify) {
         results.addAll(chat.apply(entries.subList(results.size(), i + 1)));
         reports.forEach(verification::onReport);
         reports.clear();
-        verification.onVerify(entries.get(i).index(), indexes, chat.isUnverifiedCopy());
+        verification.onVerify(entries.get(i).index(), verify, chat.isUnverifiedCopy());
       }
     }
     results.addAll(chat.apply(entries.subList(results.size(), entries.size())));

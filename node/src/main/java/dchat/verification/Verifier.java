@@ -47,7 +47,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
   record Installing() implements Command {}
 
   /** Another part of the node has found this table damaged beyond repair. */
-  record Damaged(String table) implements Command {}
+  record Damaged(String table, String reason) implements Command {}
 
   private record Hashed(Begun begun, Map<String, String> hashes) implements Command {}
 
@@ -141,8 +141,9 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
         }
       }
       case Installing ignored -> onInstalling();
-      case Damaged(var table) -> {
+      case Damaged(var table, var reason) -> {
         if (damagedTable.isEmpty()) {
+          getContext().getLog().error("The table {} is damaged: {}", table, reason);
           damagedTable = Optional.of(table);
           proposeIfPossible();
         }

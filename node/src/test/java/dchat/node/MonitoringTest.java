@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.chat.files.FileHealth;
 import dchat.http.api.HttpMeter;
 import dchat.node.Manifests.Manifest;
 import dchat.process.Await;
@@ -199,6 +200,7 @@ class MonitoringTest {
                           Instant.EPOCH,
                           Difference.State.DISPUTED)),
                   Optional.empty()),
+              new FileHealth(0, 0, 0, 0, List.of()),
               1);
       System.gc();
       // The JVM reports the collection a moment later.

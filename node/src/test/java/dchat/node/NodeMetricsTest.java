@@ -2,6 +2,7 @@ package dchat.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.chat.files.FileHealth;
 import dchat.http.api.HttpMeter;
 import dchat.raft.RaftActor.ClusterView;
 import dchat.raft.RaftActor.PeerProgress;
@@ -145,7 +146,12 @@ class NodeMetricsTest {
     return metrics
         .page(
             new HttpMeter.Moment(
-                new ClusterView(status, peers), ready, streams, VerificationStatus.NONE, 0))
+                new ClusterView(status, peers),
+                ready,
+                streams,
+                VerificationStatus.NONE,
+                new FileHealth(0, 0, 0, 0, List.of()),
+                0))
         .lines()
         .toList();
   }

@@ -3,6 +3,7 @@ package dchat.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dchat.chat.files.FileHealth;
 import dchat.compat.PromisedInterface;
 import dchat.http.api.HttpMeter;
 import dchat.raft.RaftActor.ClusterView;
@@ -79,7 +80,12 @@ class PromisedNodeTest {
           metrics
               .page(
                   new HttpMeter.Moment(
-                      new ClusterView(status, progress), true, 0, VerificationStatus.NONE, 0))
+                      new ClusterView(status, progress),
+                      true,
+                      0,
+                      VerificationStatus.NONE,
+                      new FileHealth(0, 0, 0, 0, List.of()),
+                      0))
               .lines()
               .filter(line -> line.startsWith("# TYPE dchat_"))
               .map(line -> line.split(" ")[2].substring("dchat_".length()))

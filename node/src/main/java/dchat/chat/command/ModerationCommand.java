@@ -633,9 +633,15 @@ public sealed interface ModerationCommand extends LogCommand {
    * Makes every replica hash its tables as they are after this entry. Changes nothing.
    *
    * @param indexes whether each replica also checks that its indexes match its tables
+   * @param files whether each replica also begins to check all files against their checksums
    */
   @Stored(name = "verify", format = 8)
-  record Verify(boolean indexes) implements ModerationCommand, ByNode {}
+  record Verify(boolean indexes, @JsonInclude(NON_DEFAULT) boolean files)
+      implements ModerationCommand, ByNode {
+    public Verify(boolean indexes) {
+      this(indexes, false);
+    }
+  }
 
   /**
    * Tells all replicas what one of them has found. Changes nothing.

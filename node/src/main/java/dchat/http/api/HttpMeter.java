@@ -1,5 +1,6 @@
 package dchat.http.api;
 
+import dchat.chat.files.FileHealth;
 import dchat.raft.RaftActor.ClusterView;
 import dchat.verification.VerificationStatus;
 
@@ -37,6 +38,7 @@ public interface HttpMeter {
       boolean ready,
       int eventStreams,
       VerificationStatus verification,
+      FileHealth files,
       int warnings) {}
 
   /** Returns all metrics in the text format of Prometheus. */

@@ -55,7 +55,7 @@ public final class ClusterEndpoints extends Endpoint {
             none ->
                 proposals.submit(
                     request,
-                    new ModerationCommand.Verify(true),
+                    new ModerationCommand.Verify(true, true),
                     "the verification",
                     accepted ->
                         Json.response(

@@ -59,6 +59,7 @@ public final class MetricsEndpoint extends Endpoint {
             health.unreadiness(view.status()).isEmpty(),
             eventStreams.getAsInt(),
             services.verification().get(),
+            services.files().health(),
             services.warnings(view).size());
     return HttpResponse.create()
         .withEntity(PROMETHEUS_TEXT, meter.page(moment).getBytes(StandardCharsets.UTF_8));
