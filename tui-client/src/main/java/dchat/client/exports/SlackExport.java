@@ -159,7 +159,8 @@ final class SlackExport {
       for (JsonNode channel : list(file)) {
         String id = text(channel, "id").isEmpty() ? text(channel, "name") : text(channel, "id");
         String name = text(channel, "name");
-        String room = People.unique(People.valid(name, "room-" + People.valid(id, "1")), taken);
+        String byId = People.valid("room-" + People.valid(id, "1"), "room");
+        String room = People.unique(People.valid(name, byId), taken);
         taken.add(room.toLowerCase(Locale.ROOT));
         names.put(id, room);
         boolean isPrivate = file.equals("groups.json") || channel.path("is_private").asBoolean();

@@ -109,6 +109,13 @@ class ExportTest {
   }
 
   @Test
+  void a_room_that_is_named_after_a_long_id_gets_a_valid_name() throws IOException {
+    String channel = "[{\"id\":\"" + "C".repeat(40) + "\",\"name\":\"日本\"}]";
+    read(file(zip(Map.of("channels.json", channel), StandardCharsets.UTF_8)));
+    assertThat(spool.rooms().getFirst().room().name()).isEqualTo("room-" + "C".repeat(27));
+  }
+
+  @Test
   void a_zip_file_that_ends_before_its_comment_is_damaged() throws IOException {
     byte[] zip = zip(slack(""), StandardCharsets.UTF_8);
     zip[zip.length - 1] = 1;
