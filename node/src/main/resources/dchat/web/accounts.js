@@ -52,6 +52,21 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
     }
   }
 
+  /**
+   * Returns whether the room is private now, or shows why not. A node of 0.2.0 ignores the wish and creates a public room.
+   * @param {string} name @param {boolean} isNew A room that was there before is left as it is.
+   */
+  async function ensurePrivate(name, isNew) {
+    const list = await attempt('GET', '/v1/rooms?consistency=linearizable');
+    const room = list.data?.rooms?.find((one) => one.name === name);
+    if (room?.private || (isNew && (await attempt('PATCH', path`/v1/rooms/${name}`, { private: true })).status)) return true;
+    const problem = room && !isNew
+      ? `#${name} exists and is public. Choose another name, or make it private in its settings.`
+      : `#${name} may be public. Make it private in its settings before you write there.`;
+    dialog({ problem });
+    return false;
+  }
+
   async function read(place) {
     const answer = await nodes.ask('GET', place, { token: model().me?.token });
     const found = answer.status === 200 ? answer.data : { problem: reasonOf(answer) };
@@ -112,6 +127,7 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
       // Somebody else's private room has the same name, but can't be opened.
       const known = answer.data?.code === 'room-exists' && model().chats['#' + name];
       if (!answer.status && !known) return;
+      if (access && !(await ensurePrivate(name, answer.status === 201))) return;
       close();
       dispatch({ type: 'open', chat: '#' + name });
     },

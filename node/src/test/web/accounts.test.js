@@ -1,0 +1,47 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { accounts } from './accounts.js';
+
+const listed = (room) => ({ status: 200, data: { rooms: [{ name: 'board', ...room }] } });
+const done = (status) => ({ status, data: {} });
+const refused = (status, code) => ({ status, data: { code, detail: 'No.' } });
+
+/** Creates the private room "board" at a node that gives these answers. */
+async function createPrivate(answers, chats = {}) {
+  const seen = { methods: [], opened: false, problem: '' };
+  const ask = async (method) => {
+    seen.methods.push(method);
+    return answers[method];
+  };
+  const dispatch = (message) => {
+    seen.opened ||= message.type === 'open';
+    seen.problem = message.dialog?.problem ?? seen.problem;
+  };
+  const model = () => ({ me: { name: 'ann', token: 't' }, chats });
+  await accounts({ nodes: { ask }, model, dispatch }).createRoom({ name: 'board', access: 'private' });
+  return seen;
+}
+
+test('a room that was created private is opened unchanged', async () => {
+  const seen = await createPrivate({ PUT: done(201), GET: listed({ private: true }) });
+  assert.deepEqual(seen, { methods: ['PUT', 'GET'], opened: true, problem: '' });
+});
+
+test('a room that a node of 0.2.0 has created public is made private before it is opened', async () => {
+  const seen = await createPrivate({ PUT: done(201), GET: listed({}), PATCH: done(200) });
+  assert.deepEqual(seen, { methods: ['PUT', 'GET', 'PATCH'], opened: true, problem: '' });
+});
+
+test('a room that could not be made private is not opened', async () => {
+  const seen = await createPrivate({ PUT: done(201), GET: refused(503, 'no-quorum'), PATCH: refused(503, 'no-quorum') });
+  assert.equal(seen.opened, false);
+  assert.match(seen.problem, /#board may be public/);
+});
+
+test('a public room of that name is neither opened nor changed', async () => {
+  for (const answer of [done(200), refused(409, 'room-exists')]) {
+    const seen = await createPrivate({ PUT: answer, GET: listed({}) }, { '#board': {} });
+    assert.deepEqual([seen.methods, seen.opened], [['PUT', 'GET'], false]);
+    assert.match(seen.problem, /#board exists and is public/);
+  }
+});
