@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -24,8 +25,8 @@ public final class Downloads {
   /** How long a node may search before it sends the first part. */
   private static final Duration LONGEST_PREPARATION = Duration.ofSeconds(30);
 
-  /** Before a backup begins, the node waits for the leader's confirmation. */
-  private static final Duration LONGEST_CONFIRMATION = Duration.ofSeconds(20);
+  /** Before a backup begins, the nodes compare their tables, for up to ten minutes. */
+  private static final Duration LONGEST_COMPARISON = Duration.ofMinutes(11);
 
   /** A node that sends no data for this long hangs or is unreachable. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
@@ -44,6 +45,12 @@ public final class Downloads {
   interface Attempt {
     Download at(URI node) throws IOException, InterruptedException;
   }
+
+  /**
+   * @param isUnverified whether the node reports that it couldn't compare its data with a majority.
+   *     Nodes of 0.3.0 report nothing
+   */
+  public record BackupResult(Download download, boolean isUnverified) {}
 
   private final ClusterClient cluster;
 
@@ -71,20 +78,27 @@ public final class Downloads {
    * @param progress receives the number of bytes so far
    * @throws IOException if {@code file} can't be written
    */
-  public Download backup(boolean fresh, FileChannel file, LongConsumer progress)
+  public BackupResult backup(boolean fresh, FileChannel file, LongConsumer progress)
       throws IOException, InterruptedException {
     String path = "/v1/cluster/backup?consistency=" + (fresh ? "linearizable" : "local");
-    Request request = new Request("GET", path).waiting(LONGEST_CONFIRMATION);
-    return fromFirst(
-        node -> {
-          Download result =
-              fetch(node, request, body -> Backup.receive(node, body, file, progress));
-          if (result instanceof Download.Broken(String detail)) {
-            file.truncate(0);
-            return new Download.NotThere(detail);
-          }
-          return result;
-        });
+    Request request = new Request("GET", path).waiting(LONGEST_COMPARISON);
+    AtomicBoolean isUnverified = new AtomicBoolean();
+    Download download =
+        fromFirst(
+            node -> {
+              Reader receive =
+                  body -> {
+                    isUnverified.set(body.header("DChat-Verified").equals(Optional.of("false")));
+                    return Backup.receive(node, body, file, progress);
+                  };
+              Download result = fetch(node, request, receive);
+              if (result instanceof Download.Broken(String detail)) {
+                file.truncate(0);
+                return new Download.NotThere(detail);
+              }
+              return result;
+            });
+    return new BackupResult(download, isUnverified.get());
   }
 
   /**

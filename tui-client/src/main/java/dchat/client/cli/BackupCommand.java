@@ -3,16 +3,14 @@ package dchat.client.cli;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Download;
-import dchat.client.tui.files.PrivateFile;
+import dchat.client.api.Downloads;
 import dchat.client.tui.terminal.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.URI;
 import java.nio.channels.FileChannel;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,11 +29,17 @@ import picocli.CommandLine.Spec;
     name = "backup",
     description = {
       "Save the whole chat at one moment to a file, while the cluster keeps running.",
+      "The nodes first compare their data, which may take minutes in a large chat.",
       "The file contains all accounts with their password hashes, and all direct messages, so only"
           + " its owner can read it. 'dchat restore' creates a new cluster from it."
     },
     footer = {"", "Example:", "  dchat backup --node 10.0.0.10:9000 monday.backup"})
 final class BackupCommand implements Callable<Integer> {
+  private static final String UNVERIFIED =
+      "dchat backup: warning: this copy couldn't be compared with a majority of the nodes, so it"
+          + " may contain damage from that node's disk. Keep your earlier backups, check 'dchat"
+          + " cluster status', and make another one when the nodes are up and upgraded.";
+
   @Spec private CommandSpec spec;
 
   @Option(
@@ -70,43 +74,28 @@ final class BackupCommand implements Callable<Integer> {
       throw new ParameterException(
           spec.commandLine(), file + " already exists; choose another name");
     }
-    Path half = file.resolveSibling(file.getFileName() + ".part");
-    // Not in the block that deletes the file, because it may belong to another backup.
-    FileChannel created = create(half);
-    try (FileChannel out = created;
+    try (PartialFile partial = new PartialFile(file);
         ClusterClient client =
             new ClusterClient(
                 ClientSettings.of(nodes, Optional.empty(), trust.context(), adminToken.token()))) {
-      Download outcome = fetch(client, out, half);
-      if (outcome instanceof Download.Whole) {
-        Files.move(half, file, StandardCopyOption.ATOMIC_MOVE);
+      Downloads.BackupResult result = fetch(client, partial.channel());
+      if (result.download() instanceof Download.Whole) {
+        partial.publish();
       }
-      return tell(outcome);
-    } finally {
-      Files.deleteIfExists(half);
+      return tell(result);
     }
   }
 
-  private Download fetch(ClusterClient client, FileChannel out, Path half)
+  private Downloads.BackupResult fetch(ClusterClient client, FileChannel out)
       throws IOException, InterruptedException {
+    if (showsProgress) {
+      spec.commandLine().getErr().print("waiting for the nodes to compare their data ...");
+      spec.commandLine().getErr().flush();
+    }
     try {
       return client.downloads().backup(!local, out, progress());
     } catch (IOException e) {
-      throw new IOException("can't write to " + half + ": " + e.getMessage(), e);
-    }
-  }
-
-  private static FileChannel create(Path half) throws IOException {
-    try {
-      return PrivateFile.createNew(half);
-    } catch (FileAlreadyExistsException e) {
-      throw new IOException(
-          half
-              + " already exists: another backup is running, or was interrupted; delete the file to"
-              + " continue",
-          e);
-    } catch (IOException e) {
-      throw new IOException("can't write to " + half, e);
+      throw new IOException("can't write to " + file + ": " + e.getMessage(), e);
     }
   }
 
@@ -125,14 +114,18 @@ final class BackupCommand implements Callable<Integer> {
         : bytes -> {};
   }
 
-  private int tell(Download outcome) {
+  private int tell(Downloads.BackupResult result) {
     if (showsProgress) {
       spec.commandLine().getErr().print("\r\u001b[K");
     }
-    return switch (outcome) {
+    return switch (result.download()) {
       case Download.Whole(long bytes) -> {
         String size = String.format(Locale.ROOT, "%,d bytes", bytes);
         spec.commandLine().getOut().println("backed up to " + file + ", " + size);
+        if (result.isUnverified()) {
+          spec.commandLine().getErr().println(UNVERIFIED);
+          spec.commandLine().getErr().flush();
+        }
         yield ExitCode.OK;
       }
       case Download.Refused(String code, String detail) -> Answers.refused(spec, code, detail);

@@ -12,6 +12,9 @@ import dchat.client.fake.FakeNode.Behavior;
 import dchat.client.fake.Tmux;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -30,6 +33,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupCommandTest {
   private final FakeCluster cluster = new FakeCluster(2);
@@ -126,9 +131,58 @@ class BackupCommandTest {
   void the_file_of_another_backup_is_left_alone() throws Exception {
     Path half = Files.writeString(folder.resolve("chat.backup.part"), "half of it");
     cluster.setBackup(backupOfSize(100));
-    assertThat(backup()).isEqualTo(1);
-    assertThat(err.toString()).contains("another backup is running");
+    try (var running = new PartialFile(file())) {
+      running.channel().write(ByteBuffer.wrap(new byte[] {'x'}));
+      assertThat(backup()).as("%s", err).isZero();
+      running.publish();
+    }
+    assertThat(file()).hasContent("x");
     assertThat(half).hasContent("half of it");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void an_interrupted_backup_leaves_nothing_behind(boolean killed) throws Exception {
+    try (var silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      silent.setSoTimeout(60_000);
+      String node = "127.0.0.1:" + silent.getLocalPort();
+      Process backup =
+          new ProcessBuilder(Cli.command("backup", "--node", node, file().toString())).start();
+      try (Socket waiting = silent.accept()) {
+        assertThat(waiting.isConnected()).isTrue();
+        assertThat(folder).isDirectoryContaining("glob:**.part");
+        if (killed) {
+          backup.destroyForcibly();
+        } else {
+          backup.destroy();
+        }
+        backup.waitFor();
+      } finally {
+        backup.destroyForcibly();
+      }
+    }
+    if (killed) {
+      cluster.setBackup(backupOfSize(100));
+      assertThat(backup()).as("%s", err).isZero();
+      Files.delete(file());
+    }
+    assertNoFiles();
+  }
+
+  @Test
+  void only_a_backup_that_is_reported_as_unverified_gets_a_warning() throws Exception {
+    cluster.setBackup(backupOfSize(100));
+    assertThat(backup()).isZero();
+    Files.delete(file());
+    cluster.setBackupVerified(true);
+    assertThat(backup()).isZero();
+    Files.delete(file());
+    assertThat(err.toString()).isEmpty();
+
+    cluster.setBackupVerified(false);
+    assertThat(backup()).isZero();
+    assertThat(file()).exists();
+    assertThat(err.toString()).contains("couldn't be compared with a majority of the nodes");
   }
 
   @Test

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -23,6 +24,7 @@ public final class FakeCluster implements AutoCloseable {
   private final Map<String, Long> indexes = new LinkedHashMap<>();
   private long nextIndex = 1;
   private volatile byte[] backup = {};
+  private volatile Optional<Boolean> backupVerified = Optional.empty();
   private final Map<String, SharedFile> descriptions = new ConcurrentHashMap<>();
   private final Map<String, byte[]> files = new ConcurrentHashMap<>();
   private volatile String chat = "chat-1";
@@ -156,6 +158,15 @@ public final class FakeCluster implements AutoCloseable {
   /** Sets the response to requests for a backup. */
   public void setBackup(byte[] bytes) {
     backup = bytes;
+  }
+
+  /** Sets what nodes report about their backups. Until then, they report nothing. */
+  public void setBackupVerified(boolean verified) {
+    backupVerified = Optional.of(verified);
+  }
+
+  Optional<Boolean> backupVerified() {
+    return backupVerified;
   }
 
   byte[] backup() {

@@ -562,6 +562,10 @@ public final class FakeNode implements AutoCloseable {
       return;
     }
     byte[] bytes = cluster.backup();
+    cluster
+        .backupVerified()
+        .ifPresent(
+            verified -> exchange.getResponseHeaders().add("DChat-Verified", verified.toString()));
     exchange.sendResponseHeaders(200, bytes.length);
     try (OutputStream out = exchange.getResponseBody()) {
       out.write(bytes);
