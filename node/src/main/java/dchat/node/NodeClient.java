@@ -86,6 +86,13 @@ final class NodeClient implements AutoCloseable {
    * @param ca the CAs to trust; by default the same as {@code dchat} on this machine
    */
   static NodeClient ofOperator(Optional<Path> ca) {
+    return ofOperator(ca, Optional.empty());
+  }
+
+  /**
+   * @param token takes the place of the environment's
+   */
+  static NodeClient ofOperator(Optional<Path> ca, Optional<AdminToken> token) {
     Optional<String> usual =
         Optional.ofNullable(System.getenv("DCHAT_CA")).filter(file -> !file.isBlank());
     try {
@@ -94,7 +101,7 @@ final class NodeClient implements AutoCloseable {
               .map(file -> Credentials.clientContext(file, InstantSource.system()));
       Config defaults = NodeConfig.load(Optional.empty(), ConfigFactory.empty());
       return new NodeClient(
-          trust, HttpSettings.from(defaults.getConfig("dchat.http")).adminToken());
+          trust, token.or(() -> HttpSettings.from(defaults.getConfig("dchat.http")).adminToken()));
     } catch (TlsException | IllegalArgumentException e) {
       throw new BadSettings(e.getMessage(), e);
     }

@@ -1,29 +1,36 @@
 package dchat.node;
 
+import dchat.http.api.AdminToken;
 import dchat.node.LostMessages.Message;
 import dchat.node.NodeClient.Answer;
 import dchat.node.NodeClient.Recovery;
 import dchat.node.NodeClient.View;
+import dchat.node.StartException.BadSettings;
 import dchat.node.StartException.InTheWay;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
+import dchat.storage.DataFolder;
 import dchat.storage.SetAside;
+import dchat.storage.StorageException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
 import picocli.CommandLine.Command;
@@ -49,7 +56,6 @@ import picocli.CommandLine.Option;
       "",
       "Missing public rooms are created. Files aren't posted, but saved in the data folder.",
       "",
-      "DCHAT_ADMIN_TOKEN or DCHAT_ADMIN_TOKEN_FILE: the cluster's admin token.",
       "Exit codes: 0 the chat has all messages, 1 some are missing or unknown, 2 wrong options."
     })
 final class RecoverCommand implements Callable<Integer> {
@@ -68,7 +74,7 @@ final class RecoverCommand implements Callable<Integer> {
       names = "--data",
       required = true,
       paramLabel = "DIR",
-      description = "The data folder, or one that a node has set aside.")
+      description = "The data folder, with all that its node has set aside there, or one of those.")
   private Path data;
 
   @Option(
@@ -84,6 +90,14 @@ final class RecoverCommand implements Callable<Integer> {
       description = "CA certificates (PEM) of https nodes. Default: $DCHAT_CA, or Java's own CAs.")
   private Optional<Path> ca = Optional.empty();
 
+  @Option(
+      names = "--admin-token-file",
+      paramLabel = "FILE",
+      description =
+          "File with the cluster's admin token. Default: the token in $DCHAT_ADMIN_TOKEN, or the"
+              + " file in $DCHAT_ADMIN_TOKEN_FILE.")
+  private Optional<Path> adminTokenFile = Optional.empty();
+
   @Option(names = "--yes", description = "Don't ask before posting.")
   private boolean yes;
 
@@ -98,41 +112,110 @@ final class RecoverCommand implements Callable<Integer> {
     this.out = out;
   }
 
+  /** The messages of one folder that the chat lacks. */
+  private record Missing(Path folder, List<Message> messages) {}
+
   @Override
   public Integer call() throws IOException, InterruptedException {
+    Optional<AdminToken> token = adminTokenFile.map(RecoverCommand::readToken);
+    SetAside.finishIfInterrupted(data);
+    List<Path> asides = SetAside.foldersIn(data);
+    boolean readsOwn = asides.isEmpty() || hasUnusedDatabases();
     Optional<NodeId> owner = Optional.empty();
-    if (SetAside.isNodesFolder(data)) {
+    if (readsOwn && SetAside.isNodesFolder(data)) {
       SetAside.requireStopped(data);
       owner = LostMessages.ownerOf(data);
     }
-    List<Message> all = LostMessages.in(data);
-    try (NodeClient client = NodeClient.ofOperator(ca)) {
-      List<Message> missing = new ArrayList<>();
-      for (Message message : all) {
-        if (!(send(client, message, true) instanceof Recovery.Known)) {
-          missing.add(message);
+    try (NodeClient client = NodeClient.ofOperator(ca, token)) {
+      List<Missing> missing = new ArrayList<>();
+      Set<List<String>> listed = new HashSet<>();
+      boolean isAllRead = true;
+      for (Path aside : asides) {
+        try {
+          missing.add(findMissing(client, aside, listed));
+        } catch (StorageException e) {
+          // A node also sets damaged databases aside. They must not block the other folders.
+          out.println("Skipped, so its messages are unknown: " + e.getMessage());
+          isAllRead = false;
         }
       }
-      show(all.size(), missing);
-      if (!missing.isEmpty() && !isConfirmed()) {
+      if (readsOwn) {
+        missing.add(findMissing(client, data, listed));
+      }
+      if (!listed.isEmpty() && !isConfirmed()) {
         return Main.FAILED;
       }
       // First, because a repetition doesn't look at messages that were posted.
-      saveFiles(missing);
-      boolean isComplete = post(client, missing);
-      Path kept = data;
-      if (owner.isPresent() && (isComplete || joinAnyway)) {
+      missing.forEach(this::saveFiles);
+      List<Path> unfinished = new ArrayList<>();
+      for (Missing one : missing) {
+        if (!post(client, one.messages())) {
+          unfinished.add(one.folder());
+        }
+      }
+      if (owner.isPresent() && (unfinished.isEmpty() || joinAnyway)) {
         admit(client, owner.get());
-        kept = setAside();
+        Path kept = setAside();
+        unfinished.replaceAll(folder -> folder.equals(data) ? kept : folder);
       } else if (owner.isPresent()) {
         out.println("To let the node join now and post the rest later, add --join-anyway.");
       }
-      if (!isComplete) {
-        out.printf("To post the rest: dchat recover --data %s --node %s%n", kept, node);
+      for (Path folder : unfinished) {
+        out.printf("To post the rest: dchat recover --data %s --node %s%n", folder, node);
       }
       out.flush();
-      return isComplete ? Main.STOPPED : Main.FAILED;
+      return isAllRead && unfinished.isEmpty() ? Main.STOPPED : Main.FAILED;
     }
+  }
+
+  private static AdminToken readToken(Path file) {
+    try {
+      return AdminToken.of(Files.readString(file).strip());
+    } catch (IOException e) {
+      throw new BadSettings("can't read the admin token from " + file, e);
+    } catch (IllegalArgumentException e) {
+      throw new BadSettings(file + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns whether the folder itself has databases, and no node is using them. */
+  private boolean hasUnusedDatabases() {
+    try {
+      if (SetAside.isNodesFolder(data)) {
+        SetAside.requireStopped(data);
+      }
+      return !DataFolder.isNew(data);
+    } catch (StorageException e) {
+      out.println("Only the folders that were set aside are read: " + e.getMessage());
+      return false;
+    }
+  }
+
+  /**
+   * @param listed the missing messages of the folders before. They aren't listed again
+   */
+  private Missing findMissing(NodeClient client, Path folder, Set<List<String>> listed)
+      throws InterruptedException {
+    List<Message> all = LostMessages.in(folder);
+    List<Message> missing = new ArrayList<>();
+    int repeated = 0;
+    for (Message message : all) {
+      List<String> key = List.of(message.user(), message.where(), message.id());
+      if (listed.contains(key)) {
+        repeated++;
+      } else if (!(send(client, message, true) instanceof Recovery.Known)) {
+        listed.add(key);
+        missing.add(message);
+      }
+    }
+    out.printf(
+        "%s: %d messages, %d of which the chat lacks%s%n",
+        folder,
+        all.size(),
+        missing.size() + repeated,
+        repeated == 0 ? "" : " (" + repeated + " are in a folder above, too)");
+    show(missing);
+    return new Missing(folder, missing);
   }
 
   private Path setAside() {
@@ -144,13 +227,14 @@ final class RecoverCommand implements Callable<Integer> {
     return aside;
   }
 
-  private void saveFiles(List<Message> missing) {
+  private void saveFiles(Missing missing) {
     List<LostFiles.Saved> files;
     try {
-      files = LostFiles.save(data, missing);
+      files = LostFiles.save(missing.folder(), missing.messages());
     } catch (IOException e) {
       throw new InTheWay(
-          "can't save the messages' files in " + data + ", so nothing was posted: " + e, e);
+          "can't save the messages' files in " + missing.folder() + ", so nothing was posted: " + e,
+          e);
     }
     if (!files.isEmpty()) {
       out.println("These files aren't posted. Give them to their authors, then delete them here:");
@@ -179,8 +263,7 @@ final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  private void show(int all, List<Message> missing) {
-    out.printf("%s: %d messages, %d of which the chat lacks%n", data, all, missing.size());
+  private void show(List<Message> missing) {
     for (Message message : missing.subList(0, Math.min(MAX_SHOWN, missing.size()))) {
       out.printf(
           "  %s  %s  %s: %s%n",

@@ -7,12 +7,15 @@ import dchat.chat.command.SharedFile;
 import dchat.node.FakeNode.Answer;
 import dchat.process.CapturedLog;
 import dchat.storage.DataFolder;
+import dchat.storage.NewData;
+import dchat.storage.SetAside;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
@@ -76,6 +79,50 @@ class RecoverCommandTest {
       assertThat(chat.get(ann, "/v1/rooms/ops/messages")).contains("done", "replyTo");
       assertThat(chat.get(ann, "/v1/rooms/board/messages")).contains("secret");
       assertThat(chat.get(ann, "/v1/dms/bob/messages")).contains("plan.txt", "replyTo");
+    }
+  }
+
+  @Test
+  void folders_that_were_set_aside_are_read_too_while_the_node_runs_or_not() throws Exception {
+    Path aside = SetAside.databases(data, Instant.now());
+    try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
+      assertThat(recover(data, chat.url())).as(this::output).isZero();
+      assertThat(output()).contains(aside + ": 5 messages, 5 of which", "Posted: 5");
+
+      try (DataFolder running = NewData.in(data)) {
+        assertThat(recover(data, chat.url())).as(this::output).isZero();
+        assertThat(output()).contains("Only the folders that were set aside", "Posted: 5");
+        assertThat(running.loss()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void a_message_in_two_folders_is_posted_once_and_a_damaged_folder_is_named() throws Exception {
+    Path damaged = Files.createDirectory(data.resolve("aside-1")).resolve("chat.db");
+    Files.writeString(damaged, "not a database any more");
+    Path copy = Files.createDirectory(data.resolve("aside-2"));
+    Files.copy(data.resolve("chat.db"), copy.resolve("chat.db"));
+    try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
+      assertThat(recover(data, chat.url())).isEqualTo(Main.FAILED);
+
+      assertThat(output())
+          .contains("Skipped", damaged.toString(), "5 are in a folder above", "Start the node")
+          .containsOnlyOnce("Posted: 5");
+    }
+  }
+
+  @Test
+  void the_admin_token_can_be_in_any_file() throws Exception {
+    Path file = data.resolve("token");
+    try (var chat = new FakeNode(Answer.json(200, "{\"known\":true}"))) {
+      assertThat(recover(data, chat.url(), "--admin-token-file", file.toString()))
+          .isEqualTo(Main.BAD_SETTINGS);
+      assertThat(output()).contains("can't read the admin token from " + file);
+
+      Files.writeString(file, "a-token-of-the-operator\n");
+      assertThat(recover(data, chat.url(), "--admin-token-file", file.toString())).isZero();
+      assertThat(chat.authorizations).startsWith("Bearer a-token-of-the-operator");
     }
   }
 
