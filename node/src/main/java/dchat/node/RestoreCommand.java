@@ -4,25 +4,22 @@ import dchat.chat.Backup;
 import dchat.chat.BackupFile;
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
+import dchat.chat.OlderBackup;
 import dchat.chat.command.Policy;
 import dchat.storage.DataFolder;
+import dchat.storage.OlderTables;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -36,7 +33,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Create the data folder for the first node of a new cluster from a backup.",
       "It contains all messages and accounts. Everyone must sign in again.",
-      "Invitations and codes for lost passwords no longer work."
+      "Invitations and codes for lost passwords no longer work.",
+      "Backups of earlier releases are upgraded."
     },
     sortOptions = false,
     footer = {
@@ -80,17 +78,13 @@ final class RestoreCommand implements Callable<Integer> {
     if (backup.header().position().index() < 1) {
       throw new StartException.InTheWay(file + " is the backup of an empty cluster");
     }
-    Path parent = Files.createDirectories(target.getParent());
-    Path temporary = Files.createTempDirectory(parent, "." + target.getFileName() + ".restoring-");
     Restored restored;
-    try {
-      restored = fill(temporary, backup);
-      Files.move(temporary, target, StandardCopyOption.ATOMIC_MOVE);
-    } catch (IOException | RuntimeException e) {
-      delete(temporary);
-      throw e;
+    try (RestoreFolder folder = new RestoreFolder(target, out)) {
+      restored = fill(folder.path(), backup);
+      folder.publish();
+    } catch (SQLException e) {
+      throw new StartException.InTheWay("can't write to " + data + ": " + e.getMessage(), e);
     }
-    sync(parent);
     tell(backup.header(), restored);
     return Main.STOPPED;
   }
@@ -102,24 +96,54 @@ final class RestoreCommand implements Callable<Integer> {
    */
   private record Restored(Policy policy, int invitations) {}
 
-  private Restored fill(Path folder, BackupFile backup) {
+  private Restored fill(Path folder, BackupFile backup) throws SQLException {
     Backup.Header header = backup.header();
     try (DataFolder fresh = DataFolder.openForRestore(folder, header.cluster())) {
+      new RestoreRecord(fresh.journal().writer()).save(header);
       String schema = fresh.chat().schemaVersion();
-      if (!header.schema().equals(schema)) {
-        throw new StartException.InTheWay(
-            "%s has tables of version %s, but this DChat has version %s: restore it with the DChat that created it, then start this DChat on the folder to upgrade it"
-                .formatted(file, header.schema(), schema));
+      if (header.schema().equals(schema)) {
+        try (ChatStateMachine chat = chatIn(fresh)) {
+          int invitations = chat.restore(backup);
+          return new Restored(chat.view().moderation().policy(), invitations);
+        }
       }
-      try (ChatStateMachine chat =
-          new ChatStateMachine(fresh.chat().writer(), fresh.chat().reader(), ChatListener.all())) {
-        int invitations = chat.restore(backup);
-        new RestoreRecord(fresh.journal().writer()).save(header);
+      requireOlderRelease(header.schema(), Integer.parseInt(schema));
+    }
+    return migrate(folder, backup);
+  }
+
+  private void requireOlderRelease(String schema, int present) {
+    int version = schema.matches("[0-9]{1,9}") ? Integer.parseInt(schema) : Integer.MAX_VALUE;
+    String mismatch =
+        "%s has tables of version %s, but this DChat has version %d: "
+            .formatted(file, schema, present);
+    if (version > present) {
+      throw new StartException.InTheWay(
+          mismatch + "restore it with the newer DChat that created it");
+    }
+    if (version < OlderBackup.OLDEST_SCHEMA) {
+      throw new StartException.InTheWay(
+          mismatch
+              + "it is older than 0.2.0, so restore it with the DChat that created it, then start"
+              + " this DChat on the folder to upgrade it");
+    }
+  }
+
+  private static Restored migrate(Path folder, BackupFile backup) throws SQLException {
+    Backup.Header header = backup.header();
+    try (OlderTables older = new OlderTables(folder, header.cluster(), header.schema())) {
+      OlderBackup.load(backup, older.writer());
+    }
+    try (DataFolder migrated = DataFolder.openForRestore(folder, header.cluster())) {
+      int invitations = OlderBackup.finish(migrated.chat().writer());
+      try (ChatStateMachine chat = chatIn(migrated)) {
         return new Restored(chat.view().moderation().policy(), invitations);
       }
-    } catch (SQLException e) {
-      throw new StartException.InTheWay("can't write to " + data + ": " + e.getMessage(), e);
     }
+  }
+
+  private static ChatStateMachine chatIn(DataFolder folder) {
+    return new ChatStateMachine(folder.chat().writer(), folder.chat().reader(), ChatListener.all());
   }
 
   private void tell(Backup.Header header, Restored restored) {
@@ -164,21 +188,5 @@ final class RestoreCommand implements Callable<Integer> {
             String.join(", and ", open)
                 + ". To close the chat when it runs: dchat policy set guests=deny"
                 + " registration=invite");
-  }
-
-  private static void sync(Path directory) {
-    try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-      channel.force(true);
-    } catch (IOException e) {
-      // Not every file system supports this.
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path each : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(each);
-      }
-    }
   }
 }

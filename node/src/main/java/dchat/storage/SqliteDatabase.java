@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Properties;
 import javax.sql.DataSource;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.core.api.MigrationVersion;
 import org.sqlite.SQLiteConfig;
 
 /** One SQLite database in WAL mode. */
@@ -137,7 +138,7 @@ public final class SqliteDatabase implements Database {
   }
 
   private void refuseFormerCluster(Identity found, Identity owner) {
-    if (found.clusterName().equals(owner.clusterName())) {
+    if (!owner.isUnset() && found.clusterName().equals(owner.clusterName())) {
       throw new StorageException(
           "%s was restored from a backup of cluster %s: it starts a new cluster, which needs another"
                   .formatted(file.getParent(), found.clusterName())
@@ -147,6 +148,10 @@ public final class SqliteDatabase implements Database {
 
   /** Creates missing tables. Marks the owner first, so that no table exists without one. */
   void prepare(Identity owner) {
+    prepare(owner, MigrationVersion.LATEST);
+  }
+
+  private void prepare(Identity owner, MigrationVersion schema) {
     try (Statements sql = connect(jdbcUrl(), new Properties())) {
       assertDurability(sql);
       IdentityMark.put(sql, owner);
@@ -156,7 +161,9 @@ public final class SqliteDatabase implements Database {
     String name = file.getFileName().toString().replace(".db", "");
     schemaVersion =
         Migrations.apply(
-            Flyway.configure(getClass().getClassLoader()).dataSource(jdbcUrl(), null, null),
+            Flyway.configure(getClass().getClassLoader())
+                .dataSource(jdbcUrl(), null, null)
+                .target(schema),
             name + "/sqlite",
             file.toString());
   }
@@ -166,6 +173,11 @@ public final class SqliteDatabase implements Database {
    * returned.
    */
   void renew(Identity owner) {
+    renew(owner, MigrationVersion.LATEST);
+  }
+
+  /** Does the same, but stops migrating at this version of the schema. */
+  void renew(Identity owner, MigrationVersion schema) {
     try {
       for (String suffix : List.of("", "-wal", "-shm")) {
         Files.deleteIfExists(file.resolveSibling(file.getFileName() + suffix));
@@ -173,7 +185,7 @@ public final class SqliteDatabase implements Database {
     } catch (IOException e) {
       throw new StorageException("can't delete " + file + ": " + DataFolder.reason(e), e);
     }
-    prepare(owner);
+    prepare(owner, schema);
     // Only now, because a connection opened before the deletion would read the old file forever.
     for (HikariDataSource pool : List.of(snapshots, reader, writer)) {
       Optional.ofNullable(pool.getHikariPoolMXBean())

@@ -285,6 +285,12 @@ class RestoreCommandTest {
         .contains("empty.backup has tables of version 4, but this DChat has version ")
         .endsWith("\n1")
         .hasLineCount(2);
+    assertThat(restore(emptyBackup(7, "999"), data))
+        .contains("restore it with the newer DChat")
+        .endsWith("\n1");
+    assertThat(restore(emptyBackup(7, "9"), data))
+        .contains("the backup contains no last applied index")
+        .endsWith("\n1");
     assertThat(restore(emptyBackup(0, "5"), data))
         .contains(" is the backup of an empty cluster")
         .endsWith("\n1");

@@ -27,9 +27,13 @@ final class SingleNode implements AutoCloseable {
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
   SingleNode(Path data) {
+    this(data, Map.of());
+  }
+
+  SingleNode(Path data, Map<String, ?> overrides) {
     this.data = data;
     List<Integer> ports = FreePorts.take(2);
-    settings = LocalNode.settings(data, ports.get(0), ports.get(1), Map.of());
+    settings = LocalNode.settings(data, ports.get(0), ports.get(1), overrides);
     node = Node.start(settings);
     Await.until("the chat is ready", Duration.ofSeconds(60), () -> isReady() && hasPolicy());
   }
