@@ -393,22 +393,27 @@ final class Leader extends Role {
     replica.agreeOnClock();
     peers.endGracePeriods();
     peers.followMoves();
-    if (peers.isMajorityInContact()) {
-      replica.leaderIs(replica.self());
-      transfer.expire();
-      peers.all().forEach(Peer::onTick);
-      return this;
+    if (!peers.isMajorityInContact()) {
+      return resign("lost contact with the majority");
     }
-    replica.leaderUnknown("contact with the majority was lost");
-    replica.restartElectionTimer();
-    return new Follower(replica, "lost contact with the majority");
+    if (replica.standstill().callsForAnotherLeader(peers)) {
+      return resign("its entries don't reach a majority");
+    }
+    replica.leaderIs(replica.self());
+    transfer.expire();
+    peers.all().forEach(Peer::onTick);
+    return this;
   }
 
   @Override
   Role onDiskFailure(String failure) {
-    replica.leaderUnknown(failure);
+    return resign(failure);
+  }
+
+  private Role resign(String reason) {
+    replica.leaderUnknown(reason);
     replica.restartElectionTimer();
-    return new Follower(replica, failure);
+    return new Follower(replica, reason);
   }
 
   @Override

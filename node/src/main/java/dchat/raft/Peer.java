@@ -53,6 +53,10 @@ final class Peer {
   private boolean hasAnswered;
   private long answeredRound;
   private int commandFormat;
+  private long receivedIndex;
+
+  /** When the peer last got on, had entries to write, or lacked nothing. */
+  private long suppliedNanos;
 
   /**
    * Assumes that the peer has the whole log until it reports otherwise (paper, figure 2).
@@ -66,6 +70,7 @@ final class Peer {
     this.inflights = new Inflights(replica.settings(), replica::nanos, replica.meter());
     this.nextIndex = replica.log().lastIndex() + 1;
     this.lastContactNanos = replica.nanos();
+    this.suppliedNanos = lastContactNanos;
     this.lastSentNanos = lastContactNanos - replica.settings().heartbeatInterval().toNanos();
     this.replicator = replica.startReplicator(member);
   }
@@ -116,6 +121,20 @@ final class Peer {
         : Optional.empty();
   }
 
+  boolean needsSnapshot() {
+    return mode == Mode.SNAPSHOT;
+  }
+
+  /** Returns whether the peer has entries that aren't durable yet. */
+  boolean isWriting() {
+    return receivedIndex > matchIndex;
+  }
+
+  /** Returns whether the entries that the peer lacks haven't reached it for that long. */
+  boolean isStarvedFor(Duration time) {
+    return !needsSnapshot() && replica.nanos() - suppliedNanos >= time.toNanos();
+  }
+
   /** Returns the last index that the peer doesn't need from this leader's log. */
   long heldIndex() {
     return snapshotIndex.orElse(matchIndex);
@@ -134,6 +153,13 @@ final class Peer {
     commandFormat = reply.commandFormat();
     matchIndex = Math.max(matchIndex, reply.matchIndex());
     inflights.accepted(matchIndex);
+    long verified = reply.verifiedIndex();
+    if (verified > receivedIndex
+        || verified > matchIndex
+        || verified >= replica.log().lastIndex()) {
+      suppliedNanos = lastContactNanos;
+    }
+    receivedIndex = Math.max(receivedIndex, verified);
     if (matchIndex >= snapshotIndex.orElse(Long.MAX_VALUE)) {
       snapshotIndex = OptionalLong.empty();
     }
@@ -169,6 +195,8 @@ final class Peer {
       // again. The latest report counts; otherwise the leader would probe at the same index for
       // ever.
       matchIndex = Math.min(matchIndex, next - 1);
+      receivedIndex = matchIndex;
+      suppliedNanos = lastContactNanos;
     }
     if (answersThisProbe || contradictsWhatIsSent) {
       probeFrom(Math.clamp(next, matchIndex + 1, log.lastIndex() + 1));
@@ -296,7 +324,7 @@ final class Peer {
     lastSentNanos = replica.nanos();
     // While a snapshot is being sent, the heartbeat names index 0, where all logs agree.
     long prevIndex = mode == Mode.SNAPSHOT ? 0 : nextIndex - 1;
-    send(
+    var message =
         new PeerMessage.AppendEntries(
             replica.leaderHeader(),
             prevIndex,
@@ -309,7 +337,13 @@ final class Peer {
             replica.clientUrl(),
             PeerSerializer.FORMAT,
             replica.readableFormat(),
-            Optional.of(replica.clock().millis())));
+            Optional.of(replica.clock().millis()));
+    // Only a peer of this version is known to read parts.
+    if (MessageParts.isTooLarge(message) && commandFormat >= replica.readableFormat()) {
+      MessageParts.of(message).forEach(this::send);
+    } else {
+      send(message);
+    }
   }
 
   private void send(PeerMessage message) {

@@ -137,6 +137,15 @@ public sealed interface PeerMessage extends RaftActor.Command {
   }
 
   /**
+   * A part of an {@link AppendEntries} that doesn't fit into a frame; see {@link MessageParts}.
+   * Nodes before 0.4.0 can't read it and never get it.
+   *
+   * @param offset the position of {@code data} in the serialized message
+   */
+  record Part(@JsonUnwrapped Header header, int offset, byte[] data, boolean last)
+      implements PeerMessage {}
+
+  /**
    * The log of {@code from} matches the leader's up to {@code verifiedIndex}.
    *
    * @param matchIndex the index up to which that is durable; only this counts towards a commit

@@ -134,6 +134,17 @@ public final class PeerSerializer extends SerializerWithStringManifest
     return message;
   }
 
+  /**
+   * Reads an AppendEntries in {@link #FORMAT} that has arrived in parts.
+   *
+   * @throws IllegalArgumentException if the bytes aren't those of one message
+   */
+  static AppendEntries readAppendEntries(byte[] bytes) {
+    // First, because any length in these bytes may be wrong.
+    Checksum.verify(ByteBuffer.wrap(bytes).position(Math.max(0, bytes.length - Integer.BYTES)), 0);
+    return (AppendEntries) new PeerSerializer().fromBinary(bytes, APPEND_ENTRIES + "-" + FORMAT);
+  }
+
   private static Header readHeader(ByteBuffer from, int format) {
     String cluster = string(from);
     NodeId sender = new NodeId(string(from));

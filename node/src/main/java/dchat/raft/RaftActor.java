@@ -35,6 +35,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  */
 public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command> {
 
+  /** A larger command is refused. With its message's other fields, it has to fit into 256 KiB. */
+  public static final int MAX_COMMAND_BYTES = 240 * 1024;
+
   /** All messages of a RaftActor. */
   public sealed interface Command permits PeerMessage, Request, Internal {}
 
@@ -163,7 +166,10 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   /** Not proposed, because this node isn't the leader. Safe to send again, here or elsewhere. */
   public record NotLeader(Optional<Member> leader) implements ProposeReply, AdminReply {}
 
-  /** Not proposed, because too many commands are in flight. Safe to send again. */
+  /**
+   * Not proposed, because too many commands are in flight or this one exceeds {@link
+   * #MAX_COMMAND_BYTES}. Safe to send again.
+   */
   public record Overloaded(String reason) implements ProposeReply {}
 
   /**
@@ -316,13 +322,13 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
     switch (command) {
       case PeerMessage message -> onPeerMessage(message);
       case Propose(var bytes, var forward, var replyTo) ->
-          role.onPropose(bytes, forward, replyTo::tell);
+          role.propose(bytes, forward, replyTo::tell);
       case ProposeAll(var commands, var forward, var replyTo) -> {
         var outcomes =
             new BatchReplies(
                 commands.size(), replies -> replyTo.tell(new ProposeAllReply(replies)));
         for (int i = 0; i < commands.size(); i++) {
-          role.onPropose(commands.get(i), forward, outcomes.of(i));
+          role.propose(commands.get(i), forward, outcomes.of(i));
         }
       }
       case ReadIndex(var replyTo) -> role.onReadIndex(replyTo::tell);
@@ -493,7 +499,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
         replica.directory().completedMembership(),
         replica.voting().isAdmitted(),
         replica.voting().isRemoved(),
-        replica.diskHealth().worst().or(otherChats::trouble));
+        replica.diskHealth().worst().or(otherChats::trouble).or(replica.standstill()::trouble));
   }
 
   private void publishStatus() {

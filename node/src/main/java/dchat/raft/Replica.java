@@ -31,6 +31,8 @@ final class Replica {
   private final LeaderContact contact;
   private final Succession succession;
   private final SnapshotSource snapshots;
+  private final MessageParts parts = new MessageParts();
+  private final Standstill standstill;
 
   private PersistentState persistent;
   private long commitIndex;
@@ -57,6 +59,7 @@ final class Replica {
     this.leaderRequests = new LeaderRequests(this, setup.random().nextLong());
     this.contact = new LeaderContact(setup, context.getSelf());
     this.succession = new Succession(setup.self());
+    this.standstill = new Standstill(this, context.getLog());
     this.snapshots = new SnapshotSource(setup.stateMachine());
     this.persistent = new PersistentState(0, Optional.empty(), new RaftLog(setup.bootstrap()), 0);
   }
@@ -160,6 +163,14 @@ final class Replica {
 
   DiskHealth diskHealth() {
     return diskHealth;
+  }
+
+  MessageParts parts() {
+    return parts;
+  }
+
+  Standstill standstill() {
+    return standstill;
   }
 
   Voting voting() {
@@ -293,6 +304,7 @@ final class Replica {
       leaderUnknown("the leader changed");
       contact.begin(id, term(), directory.find(id));
       succession.leaderIs(id);
+      standstill.leaderIs(id);
     }
     contact.heard();
   }

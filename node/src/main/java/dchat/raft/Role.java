@@ -119,6 +119,20 @@ abstract sealed class Role permits Recovering, Follower, PreCandidate, Candidate
     return Long.MAX_VALUE;
   }
 
+  /** Handles a command of this node's clients, or one that a follower has forwarded. */
+  final void propose(byte[] command, boolean forward, Consumer<RaftActor.ProposeReply> waiter) {
+    if (command.length <= RaftActor.MAX_COMMAND_BYTES) {
+      onPropose(command, forward, waiter);
+      return;
+    }
+    // No earlier version knows a better reply, and this one says that nothing was proposed.
+    replica.meter().rejected(RaftMeter.Rejection.OVERLOADED);
+    waiter.accept(
+        new RaftActor.Overloaded(
+            "a command has %d bytes, but nodes can send each other only %d"
+                .formatted(command.length, RaftActor.MAX_COMMAND_BYTES)));
+  }
+
   /** Only a leader proposes. */
   void onPropose(byte[] command, boolean forward, Consumer<RaftActor.ProposeReply> waiter) {
     if (!forward || replica.leader().isEmpty()) {
@@ -192,6 +206,7 @@ abstract sealed class Role permits Recovering, Follower, PreCandidate, Candidate
       case PeerMessage.VoteReply reply ->
           isNewer(reply) ? stepDown(reply) : isStale(reply) ? this : onVoteReply(reply);
       case PeerMessage.AppendEntries append -> receive(append);
+      case PeerMessage.Part part -> replica.parts().add(part).map(this::receive).orElse(this);
       case PeerMessage.AppendAccepted reply ->
           isNewer(reply) ? stepDown(reply) : isStale(reply) ? this : onAppendAccepted(reply);
       case PeerMessage.AppendRejected reply ->
@@ -342,7 +357,7 @@ abstract sealed class Role permits Recovering, Follower, PreCandidate, Candidate
                         proposal.requestId(),
                         replies.stream().map(LeaderRequests::encode).toList())));
     for (int i = 0; i < proposal.commands().size(); i++) {
-      onPropose(proposal.commands().get(i), false, outcomes.of(i));
+      propose(proposal.commands().get(i), false, outcomes.of(i));
     }
   }
 

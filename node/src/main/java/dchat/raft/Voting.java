@@ -121,6 +121,7 @@ final class Voting {
    */
   boolean canCampaign() {
     return replica.diskHealth().allowsLeading()
+        && !replica.standstill().isStandingBack()
         && mayVote()
         && !(hasNoData() && othersHaveData)
         && !isRemoved()
