@@ -3,6 +3,7 @@ package dchat.node;
 import dchat.raft.cluster.JoinPosition;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
+import dchat.raft.log.JournalSerializer;
 import dchat.storage.Statements;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -24,7 +25,10 @@ final class JoinRecord {
   /** Returns whether the journal has never recorded a term, a vote or an entry. */
   boolean isJournalEmpty() throws SQLException {
     try (Statements sql = Statements.open(journal)) {
-      return !sql.exists("SELECT 1 FROM event_journal UNION ALL SELECT 1 FROM snapshot LIMIT 1");
+      return !sql.exists(
+          "SELECT 1 FROM event_journal WHERE event_ser_manifest <> ?"
+              + " UNION ALL SELECT 1 FROM snapshot LIMIT 1",
+          JournalSerializer.WITHOUT_DATA);
     }
   }
 

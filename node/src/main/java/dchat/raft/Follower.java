@@ -70,7 +70,7 @@ final class Follower extends Role {
     }
     replica.leaderIs(append.from());
     replica.directory().clientUrlIs(append.from(), append.clientUrl());
-    replica.leaderReads(append.commandFormat());
+    replica.versions().leaderSent(append);
     replica.restartElectionTimer();
 
     replica.heardCommit(append.leaderCommit());

@@ -435,4 +435,9 @@ final class Leader extends Role {
   List<RaftActor.PeerProgress> progress() {
     return peers.progress();
   }
+
+  @Override
+  List<String> warnings() {
+    return replica.versions().warningsOfLeader(peers);
+  }
 }

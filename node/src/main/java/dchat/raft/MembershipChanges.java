@@ -119,7 +119,9 @@ final class MembershipChanges {
     RaftLog log = replica.log();
     long match = peers.matchIndex(peer);
     boolean caughtUp = log.lastIndex() - match <= replica.settings().catchUpEntries();
-    if (caughtUp && match >= log.membershipIndex()) {
+    // An earlier version stores entries that it can't apply, and so seems to have caught up.
+    boolean isTooOld = peers.find(peer).filter(replica.versions()::isTooOld).isPresent();
+    if (caughtUp && match >= log.membershipIndex() && !isTooOld) {
       change(membership.withUpdated(learner.get().asVoter()));
     }
   }

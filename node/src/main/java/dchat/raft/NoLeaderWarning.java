@@ -4,6 +4,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -57,7 +58,8 @@ final class NoLeaderWarning {
         replica.leader().isEmpty()
             && replica.membership().isVoter(replica.self())
             && !replica.voting().isRemoved()
-            && !peers.isEmpty()
+            && (!peers.isEmpty() || replica.voting().awaitedChat().isPresent())
+            && replica.persistent().findings().copyOf().isEmpty()
             && !(role instanceof Recovering);
     if (!needsLeader) {
       end();
@@ -70,7 +72,24 @@ final class NoLeaderWarning {
           replica.self(),
           PATIENCE.toSeconds(),
           peers.stream().map(this::describe).collect(Collectors.joining(", ")));
+      trouble().ifPresent(text -> log.warn("{} {}", replica.self(), text));
     }
+  }
+
+  /** Returns why a node without data has been waiting for so long, and the way out. */
+  Optional<String> trouble() {
+    if (!hasWarned || replica.leader().isPresent()) {
+      return Optional.empty();
+    }
+    return replica
+        .voting()
+        .awaitedChat()
+        .map(
+            peer ->
+                ("has no data, and has heard that %1$s has a chat, so it doesn't begin a new one."
+                        + " Start %1$s and see its log. If that chat is gone for good, stop all"
+                        + " nodes, empty their data folders or databases, and start them again")
+                    .formatted(peer));
   }
 
   private void end() {

@@ -14,6 +14,7 @@ import org.slf4j.Logger;
 final class OtherChats {
   private final Replica replica;
   private final String dataFolder;
+  private final LostDisks lostDisks;
   private final Logger log;
   private final Map<NodeId, String> histories = new TreeMap<>();
 
@@ -26,11 +27,13 @@ final class OtherChats {
   OtherChats(Replica replica, String dataFolder, Logger log) {
     this.replica = replica;
     this.dataFolder = dataFolder;
+    this.lostDisks = new LostDisks(replica, log);
     this.log = log;
   }
 
   /** Returns whether the sender has another history. Then the message must be ignored. */
   boolean isFromAnother(PeerMessage message) {
+    lostDisks.heard(message);
     Optional<String> theirs = message.header().history();
     boolean isOther = message.header().isFromAnother(replica.history());
     if (isOther) {
@@ -44,7 +47,10 @@ final class OtherChats {
   private void heard(PeerMessage message, String history) {
     replica.directory().heard(message.header());
     // A leader that has committed nothing may have lost against the one that began this chat.
-    if (!(message instanceof PeerMessage.AppendEntries append) || append.hasCommitted()) {
+    boolean exists =
+        !(message instanceof PeerMessage.AppendEntries append) || append.hasCommitted();
+    // The advice to recover is wrong if the other chat was begun on disks that have lost this one.
+    if (exists && !lostDisks.include(message.from())) {
       report(message, history);
     }
     if (message instanceof PeerMessage.PreVoteRequest
@@ -84,11 +90,11 @@ final class OtherChats {
   }
 
   /**
-   * Returns why this node shouldn't be used: the leader of another chat counts it as a member.
-   * People on this node would talk to themselves.
+   * Returns why this node shouldn't be used: the others have lost this chat, or the leader of
+   * another one counts it as a member. People on this node would talk to themselves.
    */
   Optional<String> trouble() {
-    return claimant.map(this::claimOf);
+    return lostDisks.trouble().or(() -> claimant.map(this::claimOf));
   }
 
   private String claimOf(NodeId peer) {

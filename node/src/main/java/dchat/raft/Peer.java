@@ -151,6 +151,7 @@ final class Peer {
     heard();
     answeredRound = Math.max(answeredRound, reply.readRound());
     commandFormat = reply.commandFormat();
+    replica.versions().peerAnswered(this);
     matchIndex = Math.max(matchIndex, reply.matchIndex());
     inflights.accepted(matchIndex);
     long verified = reply.verifiedIndex();
@@ -300,7 +301,8 @@ final class Peer {
   }
 
   private void sendSnapshot() {
-    replicator.tell(new Replicator.SendSnapshot(hasAnswered && isInContact()));
+    boolean canTakeIt = hasAnswered && isInContact() && !replica.versions().isTooOld(this);
+    replicator.tell(new Replicator.SendSnapshot(canTakeIt));
   }
 
   /**

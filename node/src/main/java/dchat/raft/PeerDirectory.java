@@ -21,11 +21,11 @@ import java.util.function.Supplier;
  *
  * <p>An address can be known from the log, from the configuration and from the node itself. After a
  * move, the log's is outdated, and so are some configurations. So the log's address counts as long
- * as the node is heard from there. A copy of a node at another address therefore gets no requests.
+ * as the node is heard from there. {@link Copies} keeps a copy from passing for a node that moved.
  */
 final class PeerDirectory {
   /** Nodes send each other something at least once a second. */
-  private static final Duration SILENCE = Duration.ofSeconds(5);
+  static final Duration SILENCE = Duration.ofSeconds(5);
 
   private final NodeId self;
   private final String raftAddress;
@@ -77,7 +77,7 @@ final class PeerDirectory {
     }
   }
 
-  /** Records the address that an administrator has given, which replaces what was heard before. */
+  /** Records the address at which a node is known to be, which replaces what was heard before. */
   void isAt(NodeId id, String raftAddress) {
     introduced.put(id, raftAddress);
   }
@@ -195,6 +195,11 @@ final class PeerDirectory {
    */
   void send(NodeId to, PeerMessage message) {
     senderTo(to).accept(message);
+  }
+
+  /** Sends to exactly that address, wherever the node was heard last. */
+  void sendTo(NodeId node, String address, PeerMessage message) {
+    transport.send(Member.voter(node, address), message);
   }
 
   /**

@@ -71,8 +71,27 @@ public sealed interface PeerMessage extends RaftActor.Command {
       @JsonUnwrapped Header header, long electionTerm, long lastLogIndex, long lastLogTerm)
       implements PeerMessage {}
 
-  record PreVoteReply(@JsonUnwrapped Header header, long electionTerm, boolean granted)
-      implements PeerMessage {}
+  /**
+   * @param twins news for all members, sent without a request. It travels in this message because
+   *     nodes before 0.4.0 read it as a refusal, which does no harm
+   */
+  record PreVoteReply(
+      @JsonUnwrapped Header header, long electionTerm, boolean granted, Optional<Twins> twins)
+      implements PeerMessage {
+
+    public PreVoteReply(Header header, long electionTerm, boolean granted) {
+      this(header, electionTerm, granted, Optional.empty());
+    }
+  }
+
+  /**
+   * Two processes with the id {@code node} have run at the same time.
+   *
+   * @param original the address that the membership records
+   * @param other the address of the other one
+   * @param sharedDisk their disk, if the other one is a copy of the original's data
+   */
+  record Twins(NodeId node, String original, String other, Optional<String> sharedDisk) {}
 
   /**
    * Tells a removed node that still asks for votes that the cluster continues without it. The node

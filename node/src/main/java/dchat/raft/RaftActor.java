@@ -14,6 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
@@ -277,6 +278,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   private final TimerScheduler<Command> timers;
   private final Replica replica;
   private final OtherChats otherChats;
+  private final Copies copies;
   private final NoLeaderWarning noLeaderWarning;
   private final JournalWriter journalWriter;
   private final ApplyScheduler applyScheduler;
@@ -308,6 +310,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
     this.replica = new Replica(context, setup, electionTimer, applier);
     context.watch(applier);
     this.otherChats = new OtherChats(replica, setup.dataFolder(), context.getLog());
+    this.copies = new Copies(replica, context.getLog());
     this.noLeaderWarning = new NoLeaderWarning(replica, context.getLog());
     this.role = new Recovering(replica, "reading its journal");
     ActorRef<Journal.Reply> replies = context.messageAdapter(Journal.Reply.class, FromJournal::new);
@@ -368,7 +371,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
         }
       }
       case Reminder.RESTART_JOURNAL -> journalWriter.restart();
-      case GetClusterView(var replyTo) -> replyTo.tell(new ClusterView(status(), role.progress()));
+      case GetClusterView(var replyTo) -> replyTo.tell(view());
       case Reminder.FLUSH -> flush();
       case Reminder.BATCHING_DELAY_OVER -> {
         delaying = false;
@@ -459,7 +462,9 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   private void onPeerMessage(PeerMessage message) {
     boolean ofThisCluster = message.cluster().equals(setup.cluster());
     boolean ownEcho = message.from().equals(setup.self());
-    if (ofThisCluster && !ownEcho && !otherChats.isFromAnother(message)) {
+    boolean ofThisChat = ofThisCluster && !ownEcho && !otherChats.isFromAnother(message);
+    // Until the journal is read, the recorded addresses aren't known.
+    if (ofThisChat && (role instanceof Recovering || copies.admit(message))) {
       setup.transport().heard(message);
       noLeaderWarning.onPeerMessage(message);
       become(role.onPeerMessage(message));
@@ -486,6 +491,12 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
     }
   }
 
+  private ClusterView view() {
+    List<String> warnings =
+        Stream.concat(copies.warnings().stream(), role.warnings().stream()).toList();
+    return new ClusterView(status(), role.progress(), warnings);
+  }
+
   private RaftStatus status() {
     return new RaftStatus(
         setup.self(),
@@ -499,7 +510,13 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
         replica.directory().completedMembership(),
         replica.voting().isAdmitted(),
         replica.voting().isRemoved(),
-        replica.diskHealth().worst().or(otherChats::trouble).or(replica.standstill()::trouble));
+        replica
+            .diskHealth()
+            .worst()
+            .or(copies::trouble)
+            .or(otherChats::trouble)
+            .or(noLeaderWarning::trouble)
+            .or(replica.standstill()::trouble));
   }
 
   private void publishStatus() {

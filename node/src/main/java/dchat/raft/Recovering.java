@@ -44,11 +44,7 @@ final class Recovering extends Role {
     Journal.Recovered contents = journal.get();
     Applier.StateOpened state = replica.openedState().get();
     PersistentState persistent =
-        new PersistentState(
-            contents.term(),
-            contents.votedFor(),
-            contents.log(),
-            replica.persistent().lastWriteNumber());
+        PersistentState.of(contents, replica.persistent().lastWriteNumber());
     // A snapshot is installed before the journal records it. A crash in between is repaired here.
     state.installed().filter(meta -> !contents.log().holds(meta)).ifPresent(persistent::install);
     long applied = Math.max(state.appliedIndex(), replica.appliedIndex());

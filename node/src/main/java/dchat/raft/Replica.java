@@ -33,6 +33,7 @@ final class Replica {
   private final SnapshotSource snapshots;
   private final MessageParts parts = new MessageParts();
   private final Standstill standstill;
+  private final Versions versions;
 
   private PersistentState persistent;
   private long commitIndex;
@@ -41,7 +42,6 @@ final class Replica {
   private long timerRestartedNanos;
   private boolean timerRuns;
   private int replicatorsStarted;
-  private int leaderCommandFormat;
   private Optional<String> history = Optional.empty();
   private Optional<Applier.StateOpened> openedState = Optional.empty();
 
@@ -60,6 +60,7 @@ final class Replica {
     this.contact = new LeaderContact(setup, context.getSelf());
     this.succession = new Succession(setup.self());
     this.standstill = new Standstill(this, context.getLog());
+    this.versions = new Versions(this, setup.stateMachine(), context.getLog());
     this.snapshots = new SnapshotSource(setup.stateMachine());
     this.persistent = new PersistentState(0, Optional.empty(), new RaftLog(setup.bootstrap()), 0);
   }
@@ -119,21 +120,8 @@ final class Replica {
     return setup.meter();
   }
 
-  /**
-   * Records the highest format of commands that the leader can apply; 0 if its version doesn't
-   * report it.
-   */
-  void leaderReads(int commandFormat) {
-    leaderCommandFormat = commandFormat;
-  }
-
-  /**
-   * Returns whether the leader can apply this command. A leader before 0.3.0 doesn't check that
-   * itself, so its followers must.
-   */
-  boolean leaderCanRead(byte[] command) {
-    int format = setup.stateMachine().formatOf(command);
-    return format <= Math.max(leaderCommandFormat, setup.stateMachine().formatInUse());
+  Versions versions() {
+    return versions;
   }
 
   /** The highest format of commands that this node can apply. */

@@ -140,7 +140,7 @@ abstract sealed class Role permits Recovering, Follower, PreCandidate, Candidate
       waiter.accept(new RaftActor.NotLeader(replica.leaderMember()));
       return;
     }
-    if (!replica.leaderCanRead(command)) {
+    if (!replica.versions().leaderCanRead(command)) {
       waiter.accept(new RaftActor.UpgradeUnderWay("the leader runs an earlier version"));
       return;
     }
@@ -186,6 +186,11 @@ abstract sealed class Role permits Recovering, Follower, PreCandidate, Candidate
   /** What a leader knows about its peers. Empty for other roles. */
   List<RaftActor.PeerProgress> progress() {
     return List.of();
+  }
+
+  /** What this node knows about members that run an earlier version. */
+  List<String> warnings() {
+    return replica.versions().warningsOfFollower();
   }
 
   // --- messages of peers

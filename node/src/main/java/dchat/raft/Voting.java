@@ -18,8 +18,6 @@ final class Voting {
   /** The newest notice that the committed membership lacks this node. */
   private Optional<PeerMessage.NotAMember> exclusion = Optional.empty();
 
-  private boolean othersHaveData;
-
   Voting(Replica replica) {
     this.replica = replica;
   }
@@ -121,9 +119,10 @@ final class Voting {
    */
   boolean canCampaign() {
     return replica.diskHealth().allowsLeading()
+        && !isCopy()
         && !replica.standstill().isStandingBack()
         && mayVote()
-        && !(hasNoData() && othersHaveData)
+        && awaitedChat().isEmpty()
         && !isRemoved()
         && replica.log().isVoterFrom(replica.commitIndex(), replica.self());
   }
@@ -156,7 +155,7 @@ final class Voting {
    */
   private boolean mayVoteFor(PeerMessage candidate) {
     boolean beginsChat = candidate.header().history().isEmpty();
-    return mayVote() && !(beginsChat && hasNoData() && othersHaveData);
+    return mayVote() && !(beginsChat && awaitedChat().isPresent());
   }
 
   /**
@@ -184,14 +183,25 @@ final class Voting {
             .counts(replica.self(), Optional.of(replica.disk()));
   }
 
+  private boolean isCopy() {
+    return replica.persistent().findings().copyOf().isPresent();
+  }
+
   private boolean hasNoData() {
     return replica.log().lastIndex() == 0;
+  }
+
+  /** Returns a peer that had a chat, now or before a restart, as long as this node has no data. */
+  Optional<NodeId> awaitedChat() {
+    return replica.persistent().findings().chatAt().filter(peer -> hasNoData());
   }
 
   /** Records whether a peer has data. A leader whose first entry isn't committed may have none. */
   void heard(PeerMessage message) {
     boolean begins = message instanceof PeerMessage.AppendEntries append && !append.hasCommitted();
-    othersHaveData |= message.header().history().isPresent() && !begins;
+    if (hasNoData() && message.header().history().isPresent() && !begins) {
+      replica.persistent().heardOfChat(message.from());
+    }
   }
 
   /**
@@ -200,7 +210,7 @@ final class Voting {
    * begin a chat beside one that exists.
    */
   void askForData() {
-    if (hasNoData()) {
+    if (hasNoData() && !isCopy()) {
       replica.directory().sendToVoters(new PeerMessage.ReadIndexRequest(replica.header(), 0));
     }
   }

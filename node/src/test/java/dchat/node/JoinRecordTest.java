@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.raft.cluster.JoinPosition;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
+import dchat.raft.log.JournalEvent;
+import dchat.raft.log.JournalSerializer;
 import dchat.storage.DataFolder;
 import dchat.storage.Identity;
 import java.nio.file.Path;
@@ -48,14 +50,21 @@ class JoinRecordTest {
       assertThat(DataFolder.isNew(temp)).isFalse();
       JoinRecord joinRecord = new JoinRecord(data.journal().writer());
       assertThat(joinRecord.isJournalEmpty()).isTrue();
-      try (Connection connection = data.journal().writer().getConnection();
-          Statement statement = connection.createStatement()) {
-        statement.execute(
-            "INSERT INTO event_journal (persistence_id, sequence_number, writer, write_timestamp,"
-                + " adapter_manifest, event_payload, event_ser_id, event_ser_manifest)"
-                + " VALUES ('raft-x', 1, '', 0, '', x'', 0, '')");
-      }
+      var heard = new JournalEvent.HeardOfChat(new NodeId("y"));
+      insertEvent(data, 1, new JournalSerializer().manifest(heard));
+      assertThat(joinRecord.isJournalEmpty()).as("it can still join that chat").isTrue();
+      insertEvent(data, 2, "");
       assertThat(joinRecord.isJournalEmpty()).isFalse();
+    }
+  }
+
+  private static void insertEvent(DataFolder data, int number, String manifest) throws Exception {
+    try (Connection connection = data.journal().writer().getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute(
+          "INSERT INTO event_journal (persistence_id, sequence_number, writer, write_timestamp,"
+              + " adapter_manifest, event_payload, event_ser_id, event_ser_manifest)"
+              + " VALUES ('raft-x', %d, '', 0, '', x'', 0, '%s')".formatted(number, manifest));
     }
   }
 

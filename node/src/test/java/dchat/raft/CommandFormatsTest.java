@@ -2,8 +2,12 @@ package dchat.raft;
 
 import static dchat.raft.RecordingStateMachine.NEW_FORMAT;
 import static dchat.raft.ReplicaFixture.entry;
+import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -65,5 +69,72 @@ class CommandFormatsTest extends ReplicaTest {
     replica.forward("old format");
 
     replica.expect(PeerMessage.ForwardedProposal.class, A);
+  }
+
+  @Test
+  void a_leader_of_0_2_0_gets_the_formats_of_that_version_before_they_are_in_use() {
+    var replica = replica(3);
+    replica.tell(heartbeat(2, 0));
+
+    replica.forward(NEW_FORMAT);
+
+    replica.expect(PeerMessage.ForwardedProposal.class, A);
+  }
+
+  @Test
+  void a_follower_warns_of_a_leader_of_an_earlier_version() {
+    var replica = replica(3);
+
+    replica.tell(heartbeat(PeerSerializer.FORMAT, 1));
+    assertThat(replica.settle().warnings()).singleElement().asString().contains("runs on a.");
+
+    replica.tell(heartbeat(PeerSerializer.FORMAT, 2));
+    assertThat(replica.settle().warnings()).isEmpty();
+  }
+
+  private static PeerMessage heartbeat(int format, int commandFormat) {
+    return new PeerMessage.AppendEntries(
+        ReplicaFixture.header(A, 3),
+        0,
+        0,
+        0,
+        List.of(),
+        0,
+        0,
+        0,
+        "http://a",
+        format,
+        commandFormat,
+        Optional.empty());
+  }
+
+  @Test
+  void a_leader_names_the_members_that_are_not_upgraded() {
+    var replica = replica(3, entry(1, 3));
+    long term = replica.becomeLeaderWithCommit();
+
+    replica.accepted(A, term, 2, 0, 2);
+    replica.accepted(B, term, 2, 0, 1);
+    assertThat(replica.settle().warnings()).singleElement().asString().contains("runs on b.");
+
+    replica.accepted(B, term, 2, 0, 2);
+    assertThat(replica.settle().warnings()).isEmpty();
+  }
+
+  @Test
+  void a_learner_that_cannot_read_the_chat_becomes_a_voter_only_after_its_upgrade() {
+    var old = new NodeId("c");
+    var replica = replica(3, entry(1, 3, NEW_FORMAT));
+    long term = replica.becomeLeaderWithCommit();
+    replica.addMember(old, false);
+    replica.makeDurable();
+    replica.accepted(A, term, 3, 0, 2);
+
+    replica.accepted(old, term, 3, 0, 1);
+    assertThat(replica.settle().status().membership().isVoter(old)).isFalse();
+    assertThat(replica.settle().warnings()).singleElement().asString().contains("upgrade c.");
+
+    replica.accepted(old, term, 3, 0, 2);
+    assertThat(replica.settle().status().membership().isVoter(old)).isTrue();
   }
 }

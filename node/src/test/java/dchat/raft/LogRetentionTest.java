@@ -136,6 +136,8 @@ class LogRetentionTest extends ReplicaTest {
           }
           case JournalEvent.Compacted(var upTo) -> compactions.add(upTo);
           case JournalEvent.TermChanged ignored -> throw new AssertionError(event);
+          case JournalEvent.HeardOfChat ignored -> throw new AssertionError(event);
+          case JournalEvent.FoundToBeCopy ignored -> throw new AssertionError(event);
           case JournalEvent.Truncated ignored -> throw new AssertionError(event);
           case JournalEvent.SnapshotInstalled ignored -> throw new AssertionError(event);
         }

@@ -14,6 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.serialization.Serialization;
+import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -117,6 +119,28 @@ class PeerSerializerTest {
   private static void write(ByteBuffer to, String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
     to.putShort((short) bytes.length).put(bytes);
+  }
+
+  @Test
+  void messages_in_cbor_fit_into_a_frame_at_their_largest_and_survive_a_round_trip() {
+    var header = HistoriesTest.header(A, 7, "history", "disk");
+    byte[] largest = new byte[RaftActor.MAX_COMMAND_BYTES];
+    var twins = new PeerMessage.Twins(B, "b:1", "b:2", Optional.of("disk"));
+    Serialization serialization = SerializationExtension.get(KIT.system());
+    for (PeerMessage message :
+        List.of(
+            new PeerMessage.ForwardedProposal(header, 1, List.of(largest)),
+            new PeerMessage.Part(header, 3, largest, true),
+            new PeerMessage.PreVoteReply(header, 8, true),
+            new PeerMessage.PreVoteReply(header, 0, false, Optional.of(twins)))) {
+      byte[] bytes = serialization.serialize(message).get();
+
+      assertThat(bytes.length).isLessThan(250 * 1024);
+      assertThat(serialization.deserialize(bytes, message.getClass()).get())
+          .usingRecursiveComparison()
+          .withEqualsForType(Arrays::equals, byte[].class)
+          .isEqualTo(message);
+    }
   }
 
   @Test

@@ -8,6 +8,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.log.Findings;
 import dchat.raft.log.Journal;
 import dchat.raft.log.LogEntry;
 import dchat.raft.log.RaftLog;
@@ -63,6 +64,7 @@ public final class ReplicaFixture {
   final AtomicReference<ActorRef<Journal.Command>> journalActor = new AtomicReference<>();
   final AtomicReference<RaftStatus> status = new AtomicReference<>();
   final Set<NodeId> askedForData = ConcurrentHashMap.newKeySet();
+  final Set<String> askedAt = ConcurrentHashMap.newKeySet();
   final RecordingStateMachine stateMachine = new RecordingStateMachine();
   final RecordingMeter meter = new RecordingMeter();
   private final AtomicReference<Gate> busy = new AtomicReference<>();
@@ -153,11 +155,15 @@ public final class ReplicaFixture {
   }
 
   void reportRecovered(long term, NodeId votedFor, LogEntry... log) {
+    reportRecovered(Findings.NONE, term, votedFor, log);
+  }
+
+  void reportRecovered(Findings findings, long term, NodeId votedFor, LogEntry... log) {
     RaftLog recovered = new RaftLog(membership);
     recovered.append(List.of(log));
     journalReplies
         .get()
-        .tell(new Journal.Recovered(term, Optional.ofNullable(votedFor), recovered));
+        .tell(new Journal.Recovered(term, Optional.ofNullable(votedFor), recovered, findings));
   }
 
   RaftSettings settings() {
@@ -206,6 +212,7 @@ public final class ReplicaFixture {
     if (message instanceof PeerMessage.ReadIndexRequest question && question.requestId() == 0) {
       // A replica without data asks this at its start.
       askedForData.add(to.id());
+      askedAt.add(to.raftAddress());
       return;
     }
     sent.ref().tell(new Sent(to.id(), message));

@@ -113,6 +113,7 @@ final class ClusterRun {
     operator.end();
     Duration recovery = recover();
     checkEnd();
+    new Aftermath(cluster).run(history);
     return new Summary(
         simulation.seed(),
         cluster.nodes().size(),

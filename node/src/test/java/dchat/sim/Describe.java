@@ -43,6 +43,7 @@ final class Describe {
                   m.snapshotId(),
                   m.chunk(),
                   m.last() ? ", the last" : "");
+      case PeerMessage.Part m -> head + " from byte " + m.offset();
       default -> message.toString();
     };
   }

@@ -51,8 +51,8 @@ class MutantTest {
         Mutant.of(
             "forgets its vote in a crash",
             RAFT + "log/Journal.java",
-            "return new Recovered(term, votedFor, log.copy());",
-            "return new Recovered(term, Optional.empty(), log.copy());"),
+            "return new Recovered(term, votedFor, log.copy(), findings);",
+            "return new Recovered(term, Optional.empty(), log.copy(), findings);"),
         Mutant.of(
             "sends its vote before it is durable",
             RAFT + "Voting.java",
@@ -147,7 +147,7 @@ class MutantTest {
                     "return recorded.isPresent() ? recorded.equals(disk) : !recordsDisks();",
                     "return true;"),
                 edit(RAFT + "Voting.java", "return admitted && !hasOtherDisk;", "return true;"),
-                edit(RAFT + "Voting.java", "&& !(beginsChat && hasNoData() && othersHaveData)", ""),
+                edit(RAFT + "Voting.java", "&& !(beginsChat && awaitedChat().isPresent())", ""),
                 edit(RAFT + "Voting.java", "&& !isUnknown", ""))),
         Mutant.of(
             "gives entries the time of the leader's own clock",

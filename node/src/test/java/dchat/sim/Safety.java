@@ -152,6 +152,9 @@ final class Safety {
         case JournalEvent.Truncated truncated -> truncate(node, expected, truncated);
         case JournalEvent.Compacted(var index) -> compact(node, expected, index);
         case JournalEvent.SnapshotInstalled(var meta) -> install(node, expected, meta);
+        case JournalEvent.HeardOfChat ignored -> {}
+        case JournalEvent.FoundToBeCopy ignored ->
+            judge.require(false, "%s takes itself for a copy", node);
       }
     }
   }

@@ -49,6 +49,8 @@ final class SimulatedCluster {
 
   private CrashPointListener listener = (node, crashPoint) -> {};
   private boolean wasSetBack;
+  private boolean areRulesSuspended;
+  private Optional<NodeId> losingEntries = Optional.empty();
 
   /**
    * @param spares how many more nodes can be added
@@ -134,9 +136,19 @@ final class SimulatedCluster {
 
   /** Checks the rules of Raft, unless a disk was set back: then they can't hold. */
   void check(Consumer<Safety> rule) {
-    if (!wasSetBack) {
+    if (!wasSetBack && !areRulesSuspended) {
       rule.accept(safety);
     }
+  }
+
+  /** Ends the checks before an accident that no cluster survives. */
+  void suspendRules() {
+    areRulesSuspended = true;
+  }
+
+  /** From now on, only this node's messages without entries arrive. */
+  void loseEntriesOf(NodeId node) {
+    losingEntries = Optional.of(node);
   }
 
   /** Returns whether a disk was set back. */
@@ -207,6 +219,11 @@ final class SimulatedCluster {
       throw new InjectedFailure("a replicator of " + from.id() + " fails");
     }
     check(rules -> rules.onSend(to, message));
+    if (message instanceof PeerMessage.AppendEntries append
+        && !append.entries().isEmpty()
+        && losingEntries.equals(Optional.of(from.id()))) {
+      return;
+    }
     network.send(from.id().value(), to.value(), message);
     boolean promises =
         message instanceof PeerMessage.VoteReply

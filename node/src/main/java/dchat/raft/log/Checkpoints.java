@@ -45,8 +45,12 @@ final class Checkpoints {
       case JournalEvent.SnapshotInstalled ignored -> open.clear();
       case JournalEvent.Appended ignored -> {}
       case JournalEvent.TermChanged ignored -> {}
+      case JournalEvent.HeardOfChat ignored -> {}
+      case JournalEvent.FoundToBeCopy ignored -> {}
     }
-    if (open.isEmpty() || sequenceNr - open.getLast().sequenceNr() >= EVERY) {
+    // A snapshot has no findings. That of a chat no longer matters once there are entries.
+    boolean isCopy = state.findings().copyOf().isPresent();
+    if (!isCopy && (open.isEmpty() || sequenceNr - open.getLast().sequenceNr() >= EVERY)) {
       open.add(new Checkpoint(sequenceNr, state.withoutEntries()));
     }
     return reached;

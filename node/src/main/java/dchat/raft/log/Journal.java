@@ -31,7 +31,8 @@ public final class Journal {
   public sealed interface Reply {}
 
   /** The contents of the journal at its start. The log belongs to the receiver from now on. */
-  public record Recovered(long term, Optional<NodeId> votedFor, RaftLog log) implements Reply {}
+  public record Recovered(long term, Optional<NodeId> votedFor, RaftLog log, Findings findings)
+      implements Reply {}
 
   /** The write with that number is durable. */
   public record Durable(long number) implements Reply {}
@@ -50,6 +51,7 @@ public final class Journal {
     private final RaftLog log;
     private long term;
     private Optional<NodeId> votedFor = Optional.empty();
+    private Findings findings = Findings.NONE;
 
     State(Membership bootstrap) {
       log = new RaftLog(bootstrap);
@@ -74,6 +76,10 @@ public final class Journal {
       return log;
     }
 
+    Findings findings() {
+      return findings;
+    }
+
     State apply(JournalEvent event) {
       switch (event) {
         case JournalEvent.TermChanged changed -> {
@@ -89,6 +95,8 @@ public final class Journal {
           }
         }
         case JournalEvent.SnapshotInstalled(var meta) -> log.install(meta);
+        case JournalEvent.HeardOfChat(var peer) -> findings = findings.withChatAt(peer);
+        case JournalEvent.FoundToBeCopy(var original) -> findings = findings.asCopyOf(original);
       }
       return this;
     }
@@ -99,7 +107,7 @@ public final class Journal {
     }
 
     Recovered recovered() {
-      return new Recovered(term, votedFor, log.copy());
+      return new Recovered(term, votedFor, log.copy(), findings);
     }
   }
 

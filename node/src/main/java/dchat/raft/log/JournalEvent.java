@@ -25,4 +25,10 @@ public sealed interface JournalEvent {
 
   /** A snapshot replaced the entries it includes, and all entries that contradict it. */
   record SnapshotInstalled(SnapshotMeta meta) implements JournalEvent {}
+
+  /** While the log was empty, {@code peer} had a chat. */
+  record HeardOfChat(NodeId peer) implements JournalEvent {}
+
+  /** This data is a copy of that of the node at {@code originalAddress}, which ran beside it. */
+  record FoundToBeCopy(String originalAddress) implements JournalEvent {}
 }

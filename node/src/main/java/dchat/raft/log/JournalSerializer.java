@@ -19,10 +19,15 @@ public final class JournalSerializer extends SerializerWithStringManifest {
   private static final String TRUNCATED = "truncate-1";
   private static final String COMPACTED = "compact-1";
   private static final String SNAPSHOT_INSTALLED = "install-1";
+  private static final String HEARD_OF_CHAT = "heard-1";
+  private static final String FOUND_TO_BE_COPY = "copy-1";
   private static final String SNAPSHOT = "state-1";
 
   /** Ends the manifest of everything that is followed by its {@link Checksum}. */
   private static final String CHECKED = "+crc32c";
+
+  /** The manifest of the only event that a journal may contain and still count as empty. */
+  public static final String WITHOUT_DATA = HEARD_OF_CHAT + CHECKED;
 
   private record TermChangedV1(long term, Optional<NodeId> votedFor) {}
 
@@ -33,6 +38,10 @@ public final class JournalSerializer extends SerializerWithStringManifest {
   private record CompactedV1(long index) {}
 
   private record SnapshotInstalledV1(SnapshotMeta meta) {}
+
+  private record HeardOfChatV1(NodeId peer) {}
+
+  private record FoundToBeCopyV1(String originalAddress) {}
 
   private record SnapshotV1(
       long term, Optional<NodeId> votedFor, SnapshotMeta base, List<LogEntry> entries) {}
@@ -55,6 +64,8 @@ public final class JournalSerializer extends SerializerWithStringManifest {
       case JournalEvent.Truncated ignored -> TRUNCATED;
       case JournalEvent.Compacted ignored -> COMPACTED;
       case JournalEvent.SnapshotInstalled ignored -> SNAPSHOT_INSTALLED;
+      case JournalEvent.HeardOfChat ignored -> HEARD_OF_CHAT;
+      case JournalEvent.FoundToBeCopy ignored -> FOUND_TO_BE_COPY;
     };
   }
 
@@ -85,6 +96,9 @@ public final class JournalSerializer extends SerializerWithStringManifest {
       case JournalEvent.Compacted(var index) -> RaftCbor.write(new CompactedV1(index));
       case JournalEvent.SnapshotInstalled(var meta) ->
           RaftCbor.write(new SnapshotInstalledV1(meta));
+      case JournalEvent.HeardOfChat(var peer) -> RaftCbor.write(new HeardOfChatV1(peer));
+      case JournalEvent.FoundToBeCopy(var original) ->
+          RaftCbor.write(new FoundToBeCopyV1(original));
     };
   }
 
@@ -120,6 +134,11 @@ public final class JournalSerializer extends SerializerWithStringManifest {
       case SNAPSHOT_INSTALLED ->
           new JournalEvent.SnapshotInstalled(
               RaftCbor.read(bytes, SnapshotInstalledV1.class).meta());
+      case HEARD_OF_CHAT ->
+          new JournalEvent.HeardOfChat(RaftCbor.read(bytes, HeardOfChatV1.class).peer());
+      case FOUND_TO_BE_COPY ->
+          new JournalEvent.FoundToBeCopy(
+              RaftCbor.read(bytes, FoundToBeCopyV1.class).originalAddress());
       case SNAPSHOT -> {
         SnapshotV1 stored = RaftCbor.read(bytes, SnapshotV1.class);
         yield new Journal.Snapshot(

@@ -24,6 +24,7 @@ public final class PersistentState {
   private final RaftLog log;
   private long currentTerm;
   private Optional<NodeId> votedFor;
+  private Findings findings = Findings.NONE;
 
   private final List<JournalEvent> unwritten = new ArrayList<>();
   private Optional<InFlight> inFlight = Optional.empty();
@@ -52,6 +53,14 @@ public final class PersistentState {
     this.durableVote = votedFor;
     this.durableIndex = log.lastIndex();
     this.inFlightIndex = log.lastIndex();
+  }
+
+  /** Starts with everything that the journal has reported. */
+  public static PersistentState of(Journal.Recovered contents, long lastWriteNumber) {
+    var state =
+        new PersistentState(contents.term(), contents.votedFor(), contents.log(), lastWriteNumber);
+    state.findings = contents.findings();
+    return state;
   }
 
   public long currentTerm() {
@@ -93,6 +102,24 @@ public final class PersistentState {
       unwritten.removeLast();
     }
     unwritten.add(vote);
+  }
+
+  public Findings findings() {
+    return findings;
+  }
+
+  /** Records, once, that a peer has a chat. */
+  public void heardOfChat(NodeId peer) {
+    if (findings.chatAt().isEmpty()) {
+      findings = findings.withChatAt(peer);
+      unwritten.add(new JournalEvent.HeardOfChat(peer));
+    }
+  }
+
+  /** Records that this node is a copy of the one at that address. */
+  public void foundToBeCopyOf(String originalAddress) {
+    findings = findings.asCopyOf(originalAddress);
+    unwritten.add(new JournalEvent.FoundToBeCopy(originalAddress));
   }
 
   /** Writes the current term again, only to test whether writing works. */

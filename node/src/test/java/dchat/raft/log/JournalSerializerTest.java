@@ -37,6 +37,10 @@ class JournalSerializerTest {
     Journal.Snapshot snapshot = new Journal.Snapshot(5, Optional.of(A), meta, List.of());
 
     assertThat(roundTrip(new JournalEvent.Compacted(9))).isEqualTo(new JournalEvent.Compacted(9));
+    for (JournalEvent finding :
+        List.of(new JournalEvent.HeardOfChat(A), new JournalEvent.FoundToBeCopy("a:1"))) {
+      assertThat(roundTrip(finding)).isEqualTo(finding);
+    }
     assertThat(roundTrip(new JournalEvent.SnapshotInstalled(meta)))
         .isEqualTo(new JournalEvent.SnapshotInstalled(meta));
     assertThat(roundTrip(snapshot)).isEqualTo(snapshot);

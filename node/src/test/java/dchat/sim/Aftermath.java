@@ -1,0 +1,101 @@
+package dchat.sim;
+
+import dchat.raft.cluster.RaftStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Faults that only show their effect if nothing else goes wrong for a while. So some runs end with
+ * one of them, after the cluster has recovered from all others.
+ */
+final class Aftermath {
+  /** A node's clock may run at half speed. */
+  private static final Duration BOUND = Duration.ofSeconds(30);
+
+  private static final Duration SEVERAL_ELECTIONS = Duration.ofSeconds(4);
+
+  private final SimulatedCluster cluster;
+  private final Simulation simulation;
+
+  Aftermath(SimulatedCluster cluster) {
+    this.cluster = cluster;
+    this.simulation = cluster.simulation();
+  }
+
+  /**
+   * @param history receives the commands that are sent meanwhile
+   */
+  void run(History history) {
+    int draw = simulation.random("aftermath").nextInt(8);
+    if (draw > 1 || cluster.wasSetBack() || !hasThreeVotersThatCount()) {
+      return;
+    }
+    if (draw == 0) {
+      entriesOfTheLeaderAreLost(history);
+    } else {
+      allButTheLeaderLoseTheirDisks();
+    }
+  }
+
+  /** Former members and a chat begun alone are left out, because they may have data, too. */
+  private boolean hasThreeVotersThatCount() {
+    Optional<RaftStatus> leading = cluster.leader().flatMap(SimulatedNode::status);
+    List<SimulatedNode> nodes = cluster.nodes();
+    return nodes.size() >= 3
+        && leading.isPresent()
+        && leading.get().membership().members().size() == nodes.size()
+        && nodes.stream().allMatch(node -> counts(node, leading.get()));
+  }
+
+  private static boolean counts(SimulatedNode node, RaftStatus leading) {
+    return leading.membership().isVoter(node.id())
+        && leading.membership().recordsDisks()
+        && leading.membership().counts(node.id(), Optional.of(node.diskId()));
+  }
+
+  /** Its heartbeats still arrive, as with an entry that is too large to be sent. */
+  private void entriesOfTheLeaderAreLost(History history) {
+    cluster.loseEntriesOf(cluster.leader().orElseThrow().id());
+    Client client = new Client(cluster, history, "stuck", 0, false);
+    long acknowledged = history.acknowledged();
+    client.start();
+    require("another node leads and commits", () -> history.acknowledged() > acknowledged);
+    client.stop();
+  }
+
+  private void allButTheLeaderLoseTheirDisks() {
+    SimulatedNode survivor = cluster.leader().orElseThrow();
+    List<SimulatedNode> others = cluster.nodes().stream().filter(node -> node != survivor).toList();
+    if (!others.stream().allMatch(node -> node.bootstrap().isVoter(survivor.id()))) {
+      return;
+    }
+    cluster.suspendRules();
+    survivor.crash(false);
+    others.forEach(SimulatedNode::loseDisk);
+    survivor.start();
+    require(
+        "the survivor has started",
+        () -> survivor.status().filter(s -> s.appliedIndex() > 0).isPresent());
+    others.forEach(SimulatedNode::start);
+    require(
+        "the survivor asks for a backup",
+        () -> survivor.status().flatMap(RaftStatus::trouble).orElse("").contains("dchat backup"));
+    simulation.runFor(SEVERAL_ELECTIONS);
+    cluster.nodes().forEach(node -> node.crash(true));
+    others.forEach(SimulatedNode::start);
+    if (simulation.runUntil(() -> cluster.leader().isPresent(), SEVERAL_ELECTIONS)) {
+      throw new Violation("nodes that had met the survivor began a new chat");
+    }
+  }
+
+  private void require(String what, BooleanSupplier condition) {
+    if (!simulation.runUntil(condition, BOUND)) {
+      throw new Violation(
+          "expected within %s: %s; but %s"
+              .formatted(
+                  BOUND, what, cluster.nodes().stream().map(SimulatedNode::status).toList()));
+    }
+  }
+}
