@@ -25,8 +25,9 @@ final class Load implements AutoCloseable {
   private static final int WRITERS = 4;
 
   /** Without pauses, the writers would take all CPU time from nodes that are starting. */
-  private static final long MAX_PAUSE_NANOS = Duration.ofMillis(20).toNanos();
+  private static final Duration MAX_PAUSE = Duration.ofMillis(20);
 
+  private final long maxPauseNanos;
   private final ConcurrentLinkedQueue<Message> acknowledged = new ConcurrentLinkedQueue<>();
   private final List<Writer> writers = new ArrayList<>();
   private final List<Future<?>> running = new ArrayList<>();
@@ -35,6 +36,11 @@ final class Load implements AutoCloseable {
   private volatile boolean stopped;
 
   Load(ProcessCluster cluster) {
+    this(cluster, MAX_PAUSE);
+  }
+
+  Load(ProcessCluster cluster, Duration maxPause) {
+    maxPauseNanos = maxPause.toNanos();
     for (int i = 0; i < WRITERS; i++) {
       Writer writer = new Writer(cluster, "writer" + i);
       writers.add(writer);
@@ -55,7 +61,7 @@ final class Load implements AutoCloseable {
             longestWaitNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
             acknowledged.add(new Message(at, id));
           });
-      LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MAX_PAUSE_NANOS));
+      LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(maxPauseNanos));
     }
   }
 

@@ -62,7 +62,7 @@ class NoFalseAlarmTest {
     cluster.startAll();
     Map<Fault, Integer> faults = new TreeMap<>();
     try (var mixed = new MixedLoad(cluster, seed);
-        var load = new Load(cluster);
+        var load = new Load(cluster, Duration.ofMillis(200));
         ScheduledExecutorService watch = Executors.newSingleThreadScheduledExecutor()) {
       watch.scheduleWithFixedDelay(this::countVerifications, 0, 2, TimeUnit.SECONDS);
       for (NodeProcess node : cluster.nodes()) {

@@ -3,6 +3,9 @@ package dchat.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.storage.Postgres;
+import dchat.storage.Statements;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -26,6 +29,7 @@ class PostgresClusterTest {
   final ProcessCluster cluster =
       new ProcessCluster(
           3,
+          ApiClient.ADMIN_TOKEN_SETTING,
           "dchat.storage.kind=postgres",
           "dchat.storage.postgres.port=" + POSTGRES.server().port(),
           "dchat.storage.postgres.password=" + POSTGRES.server().password(),
@@ -75,11 +79,34 @@ class PostgresClusterTest {
       load.awaitMore(50);
       load.stop();
       load.requireAllOn(cluster.nodes());
+      changeARowAndAwaitRepair();
+      load.requireAllOn(cluster.nodes());
       for (NodeProcess node : cluster.nodes()) {
         assertThat(node.log(Integer.MAX_VALUE).lines().filter(line -> line.contains("\tat ")))
             .as("stack traces of " + node.id())
             .isEmpty();
       }
     }
+  }
+
+  private void changeARowAndAwaitRepair() throws SQLException {
+    var admin = new ApiClient(cluster.http(), ApiClient.ADMIN_TOKEN);
+    NodeProcess witness = cluster.node(0);
+    Await.until(
+        "all nodes agree",
+        ProcessCluster.TIMEOUT,
+        () -> admin.verify(witness).at("/verification/agreeing").size() == 3);
+    String url = "jdbc:postgresql://127.0.0.1:%d/dchat_node2".formatted(POSTGRES.server().port());
+    try (var sql =
+        new Statements(DriverManager.getConnection(url, "dchat", POSTGRES.server().password()))) {
+      assertThat(sql.update("UPDATE chat.chat_event SET id = 'changed'")).isPositive();
+    }
+    admin.startVerification(witness);
+    Await.until(
+        "node2 is repaired",
+        ProcessCluster.TIMEOUT,
+        () -> witness.hasLogged("node2 agrees with the majority again"));
+    assertThat(witness.hasLogged("node2 differs from the majority in chat_event")).isTrue();
+    cluster.awaitReady(cluster.node(2));
   }
 }

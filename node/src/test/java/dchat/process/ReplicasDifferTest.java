@@ -44,10 +44,10 @@ class ReplicasDifferTest {
     CLUSTER.awaitReady(first);
     CLUSTER.nodesExcept(first).forEach(node -> node.join(first));
     CLUSTER.nodes().forEach(CLUSTER::awaitReady);
-    ApiClient ann = ApiClient.registered(CLUSTER.http(), first, "ann");
-    ann.json(first, "PUT", "/v1/rooms/general/messages/m1", "{\"text\":\"pay-1000\"}");
-    ann.json(first, "PUT", "/v1/rooms/board", "{\"private\":true}");
-    ann.json(first, "PUT", BOARD + "/m2", "{\"text\":\"secret\"}");
+    ApiClient olga = ApiClient.registered(CLUSTER.http(), first, "olga");
+    olga.json(first, "PUT", "/v1/rooms/general/messages/m1", "{\"text\":\"pay-1000\"}");
+    olga.json(first, "PUT", "/v1/rooms/board", "{\"private\":true}");
+    olga.json(first, "PUT", BOARD + "/m2", "{\"text\":\"secret\"}");
     awaitAgreement();
   }
 

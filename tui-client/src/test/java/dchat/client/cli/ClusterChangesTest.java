@@ -134,6 +134,69 @@ class ClusterChangesTest {
         ("cluster " + line + " --node " + node).split(" "));
   }
 
+  /**
+   * @param more further fields of the view, each followed by a comma
+   */
+  private String verified(
+      long index, boolean complete, String agreeing, String silent, String more) {
+    String verification =
+        "\"verification\":{\"index\":%d,\"complete\":%b,\"agreeing\":[%s],\"silent\":[%s]},"
+            .formatted(index, complete, agreeing, silent);
+    return "{" + verification + more + view("a", "").substring(1);
+  }
+
+  private int verify() {
+    leader.replies.add(new Reply(200, Map.of(), "{\"status\":\"ok\",\"index\":7}"));
+    return cluster("verify", leader.url());
+  }
+
+  @Test
+  void verify_waits_for_its_own_result_and_ignores_earlier_differences() {
+    String earlier = "\"differences\":[{\"node\":\"b\",\"index\":3,\"detail\":\"b differed\"}],";
+    views(
+        verified(3, true, "\"a\"", "", earlier),
+        verified(7, false, "", "\"a\",\"b\"", earlier),
+        verified(7, true, "\"a\",\"b\"", "", earlier));
+    assertThat(verify()).isZero();
+    assertThat(out.toString().lines())
+        .containsExactly("verification at index 7: same tables on a, b");
+  }
+
+  @Test
+  void verify_fails_on_a_difference_although_the_node_has_healed_meanwhile() {
+    views(
+        verified(
+            12,
+            true,
+            "\"a\",\"b\"",
+            "",
+            "\"differences\":[{\"node\":\"b\",\"index\":7,\"detail\":\"b differed in"
+                + " chat_room\"}],"));
+    assertThat(verify()).isEqualTo(ExitCode.FAILED);
+    assertThat(out.toString()).contains("b differed in chat_room");
+  }
+
+  @Test
+  void verify_does_not_succeed_without_all_members() {
+    views(verified(7, true, "\"a\"", "\"b\"", ""));
+    assertThat(verify()).isEqualTo(ExitCode.UNKNOWN);
+    assertThat(out.toString()).contains("no report from b");
+  }
+
+  @Test
+  void status_shows_the_warnings_of_all_nodes_once() {
+    views(verified(7, true, "\"a\"", "", "\"warnings\":[\"b differs\"],"));
+    follower.views.clear();
+    follower.views.add(
+        verified(7, true, "\"a\"", "", "\"warnings\":[\"b differs\",\"a file is damaged\"],"));
+    assertThat(cluster("status", leader.url())).isZero();
+    assertThat(out.toString().lines())
+        .endsWith(
+            "verification at index 7: same tables on a",
+            "warning: a file is damaged",
+            "warning: b differs");
+  }
+
   @Test
   void add_follows_redirects_waits_for_other_changes_and_shows_progress() {
     leader.replies.addAll(
