@@ -26,8 +26,16 @@ import java.util.stream.Stream;
  * NoSuchElementException} if the chat has nothing of the wanted kind yet.
  */
 final class RandomChoices {
+  private static final long DAY = 24L * 60 * 60_000;
+
   /** The commands that have had an effect. */
   final List<LogCommand> history = new ArrayList<>();
+
+  /** Whether a command continues the one before, by the same person and about the same thing. */
+  boolean continues;
+
+  /** Whether commands may repeat or be unstorable. Each of those makes its batch go one by one. */
+  boolean rough;
 
   private final Random random;
   private final ChatStateMachine chat;
@@ -74,11 +82,11 @@ final class RandomChoices {
   }
 
   private boolean isWild() {
-    return below(12) == 0;
+    return !continues && below(12) == 0;
   }
 
   <T> Optional<T> rarely(T value) {
-    return below(4) == 0 ? Optional.of(value) : Optional.empty();
+    return !continues && below(4) == 0 ? Optional.of(value) : Optional.empty();
   }
 
   @SafeVarargs
@@ -93,7 +101,7 @@ final class RandomChoices {
 
   /** Prefers the last few, because commands that follow each other are likely to share a batch. */
   <T> T recent(List<T> values) {
-    return any(values.reversed().stream().limit(oneOf(1, 3, 30)));
+    return any(values.reversed().stream().limit(continues ? 1 : oneOf(1, 3, 30)));
   }
 
   <T> T earlier(Class<T> kind) {
@@ -101,11 +109,15 @@ final class RandomChoices {
   }
 
   String newId() {
-    return "id" + (below(40) == 0 ? below(ids + 1) : ++ids);
+    return "id" + (rough && below(20) == 0 ? below(ids + 1) : ++ids);
   }
 
   long index() {
     return 1 + random.nextLong(view().appliedIndex() + 1);
+  }
+
+  long duration() {
+    return oneOf(10_000L, DAY, 30 * DAY, 900 * DAY, 900 * DAY);
   }
 
   String text() {
@@ -160,13 +172,17 @@ final class RandomChoices {
 
   SessionRef ownerOf(Room room) {
     OptionalLong owner = room.owner().map(Room.Owner::account).orElseGet(OptionalLong::empty);
-    return below(4) > 0 && owner.isPresent()
+    return (continues || below(4) > 0) && owner.isPresent()
         ? sessionOf(owner.getAsLong())
         : session(id -> view().moderation().role(id) == Role.OWNER);
   }
 
   Origin by(SessionRef session) {
     return Origin.member(session, "10.0.0.2");
+  }
+
+  Origin governing(Room room) {
+    return below(5) == 0 ? People.ADMINISTRATOR : by(ownerOf(room));
   }
 
   Origin by(Role role) {

@@ -57,6 +57,9 @@ final class RandomLog {
 
   void append() {
     passTime();
+    if (random.nextInt(choices.rough ? 40 : 80) == 0) {
+      choices.rough = !choices.rough;
+    }
     // The oldest releases know few commands, so little time is spent with them.
     if (release < FORMATS.size() - 1 && random.nextInt(20 << 3 * release / 2) == 0) {
       release++;
@@ -69,7 +72,7 @@ final class RandomLog {
       random.nextBytes(noise);
       noise[0] = (byte) random.nextInt(3);
       append(LogEntry.Kind.COMMAND, noise);
-    } else if (!entries.isEmpty() && random.nextInt(40) == 0) {
+    } else if (choices.rough && !entries.isEmpty() && random.nextInt(15) == 0) {
       LogEntry repeated = choices.recent(entries);
       append(repeated.kind(), repeated.payload());
     } else {
@@ -93,7 +96,9 @@ final class RandomLog {
     while (true) {
       Optional<LogCommand> command = commands.next();
       // Before that, the databases differ in what they store.
-      if (replica.chat.formatInUse() >= LogCommand.VERIFIED_REPLICAS && random.nextInt(15) == 0) {
+      if (choices.rough
+          && replica.chat.formatInUse() >= LogCommand.VERIFIED_REPLICAS
+          && random.nextInt(4) == 0) {
         command = command.flatMap(this::withBadText).map(LogCommand.class::cast);
       }
       command = command.map(change -> change.once(choices.rarely("key" + choices.newId())));

@@ -45,7 +45,7 @@ class ReplicasAgreeTest {
   void every_command_has_an_example() {
     try (var replica = new ChatFixture(folder)) {
       assertThat(new RandomLog(new Random(1), replica).kindsWithExample())
-          .as("the examples in RandomCommands; any of them may be wrapped in Once")
+          .as("the examples of RandomCommands; any of them may be wrapped in Once")
           .containsAll(commands().stream().filter(kind -> kind != Once.class).toList());
     }
   }

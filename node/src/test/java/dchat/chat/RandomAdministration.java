@@ -1,0 +1,287 @@
+package dchat.chat;
+
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.MemberCommand.ChangePassword;
+import dchat.chat.command.MemberCommand.DeleteAccount;
+import dchat.chat.command.MemberCommand.KeepAlive;
+import dchat.chat.command.MemberCommand.LogIn;
+import dchat.chat.command.MemberCommand.LogOut;
+import dchat.chat.command.MemberCommand.PasswordFailed;
+import dchat.chat.command.MemberCommand.Register;
+import dchat.chat.command.MemberCommand.SetPush;
+import dchat.chat.command.ModerationCommand.AddBot;
+import dchat.chat.command.ModerationCommand.AddHook;
+import dchat.chat.command.ModerationCommand.AllowReset;
+import dchat.chat.command.ModerationCommand.ChangePolicy;
+import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.ModerationCommand.CloseReport;
+import dchat.chat.command.ModerationCommand.ConfirmTime;
+import dchat.chat.command.ModerationCommand.EndHookCall;
+import dchat.chat.command.ModerationCommand.EndSession;
+import dchat.chat.command.ModerationCommand.EraseAccount;
+import dchat.chat.command.ModerationCommand.EraseGuest;
+import dchat.chat.command.ModerationCommand.FoundPolicy;
+import dchat.chat.command.ModerationCommand.FoundPush;
+import dchat.chat.command.ModerationCommand.Invite;
+import dchat.chat.command.ModerationCommand.Lift;
+import dchat.chat.command.ModerationCommand.Note;
+import dchat.chat.command.ModerationCommand.PostByHook;
+import dchat.chat.command.ModerationCommand.RecordPush;
+import dchat.chat.command.ModerationCommand.RegisterFrom;
+import dchat.chat.command.ModerationCommand.RemoveHook;
+import dchat.chat.command.ModerationCommand.RenewHook;
+import dchat.chat.command.ModerationCommand.Report;
+import dchat.chat.command.ModerationCommand.ReportHashes;
+import dchat.chat.command.ModerationCommand.ResetPassword;
+import dchat.chat.command.ModerationCommand.Restrict;
+import dchat.chat.command.ModerationCommand.RevokeInvitation;
+import dchat.chat.command.ModerationCommand.SetDisplayName;
+import dchat.chat.command.ModerationCommand.SetRole;
+import dchat.chat.command.ModerationCommand.SignIn;
+import dchat.chat.command.ModerationCommand.SignInFailed;
+import dchat.chat.command.ModerationCommand.Verify;
+import dchat.chat.command.Restriction;
+import dchat.chat.command.Role;
+import dchat.chat.command.SessionRef;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Random commands about accounts, moderation and programs. */
+final class RandomAdministration {
+  private static final long DAY = 24L * 60 * 60_000;
+  private static final String ADDRESS = "10.0.0.3";
+
+  private final RandomCommands all;
+  private final RandomChoices a;
+
+  RandomAdministration(RandomCommands all, RandomChoices choices) {
+    this.all = all;
+    a = choices;
+  }
+
+  void addAll() {
+    addAccounts();
+    addModeration();
+    addPrograms();
+  }
+
+  private Register register() {
+    return new Register(a.newId(), a.name(), "phc");
+  }
+
+  private LogIn logIn() {
+    Account who = a.account();
+    String id = a.newId();
+    return new LogIn(
+        id,
+        who.id(),
+        who.passwordIndex(),
+        "token " + who.id() + id,
+        a.flag(),
+        a.duration(),
+        900 * DAY,
+        a.rarely("new phc"));
+  }
+
+  private long password(SessionRef session) {
+    return a.account(session.account()).passwordIndex();
+  }
+
+  private void addAccounts() {
+    all.add(1, Register.class, this::register);
+    all.add(
+        2,
+        RegisterFrom.class,
+        () ->
+            new RegisterFrom(
+                register(),
+                a.flag() ? Optional.empty() : Optional.of(a.earlier(Invite.class).code()),
+                ADDRESS,
+                a.rarely("Carl Müller")));
+    all.add(1, LogIn.class, this::logIn);
+    all.add(4, SignIn.class, () -> new SignIn(logIn(), a.oneOf("phone", "laptop"), ADDRESS));
+    all.add(1, LogOut.class, a::session, LogOut::new);
+    all.add(1, KeepAlive.class, a::session, KeepAlive::new);
+    all.add(
+        1,
+        EndSession.class,
+        a::session,
+        s -> new EndSession(a.by(s), a.sessionOf(s.account()).session()));
+    all.add(1, PasswordFailed.class, a::accountId, PasswordFailed::new);
+    all.add(1, SignInFailed.class, () -> new SignInFailed(a.accountId(), ADDRESS));
+    all.add(
+        1,
+        ChangePassword.class,
+        a::session,
+        s -> new ChangePassword(a.newId(), s, password(s), "phc", a.rarely("token of " + s)));
+    all.add(1, DeleteAccount.class, a::session, s -> new DeleteAccount(s, password(s)));
+    all.add(
+        1, EraseAccount.class, () -> new EraseAccount(a.by(Role.OWNER), pastAccount(), a.flag()));
+    all.add(1, EraseGuest.class, () -> new EraseGuest(a.by(Role.MODERATOR), a.name()));
+    all.add(
+        2,
+        AllowReset.class,
+        () -> new AllowReset(a.by(Role.OWNER), pastAccount(), a.newId(), a.duration()));
+    all.add(
+        2,
+        ResetPassword.class,
+        () -> a.earlier(AllowReset.class),
+        allowed ->
+            new ResetPassword(a.newId(), allowed.account(), allowed.codeHash(), "phc", ADDRESS));
+    all.add(
+        2,
+        SetDisplayName.class,
+        a::session,
+        s ->
+            new SetDisplayName(
+                a.flag() ? a.by(s) : a.by(Role.OWNER),
+                s.account(),
+                a.oneOf(Optional.of("Ann Lee"), Optional.of("user1"), Optional.empty())));
+    all.add(
+        1,
+        Invite.class,
+        () -> new Invite(a.by(Role.MODERATOR), a.newId(), 1 + a.below(2), a.duration()));
+    all.add(
+        1,
+        RevokeInvitation.class,
+        () -> new RevokeInvitation(a.by(Role.MODERATOR), a.earlier(Invite.class).code()));
+  }
+
+  /** Returns an account that may have been deleted. */
+  private long pastAccount() {
+    return a.flag() ? a.accountId() : a.earlier(DeleteAccount.class).session().account();
+  }
+
+  private Map<String, String> policy() {
+    String days = a.oneOf("1d", "2d", "30d");
+    return a.oneOf(
+        Map.of("retention", a.oneOf(days, "forever")),
+        Map.of("files.keep", days),
+        Map.of("rooms.keep-deleted", days),
+        Map.of("sessions", a.oneOf("one", "many")),
+        Map.of("guests", a.oneOf("allow", "allow", "deny")),
+        Map.of("registration", a.oneOf("open", "open", "invite")));
+  }
+
+  private Restrict restriction() {
+    Account account = a.account();
+    Room room = a.room();
+    boolean inRoom = a.flag();
+    var person = Restriction.Subject.account(account.id(), account.name());
+    return new Restrict(
+        inRoom ? a.governing(room) : a.by(Role.MODERATOR),
+        a.newId(),
+        a.oneOf(Restriction.Kind.values()),
+        a.oneOf(
+            person,
+            person,
+            Restriction.Subject.guest(a.name()),
+            Restriction.Subject.address("10.0.0.0/8")),
+        inRoom ? Optional.of(room.name()) : Optional.empty(),
+        a.text(),
+        a.oneOf(0L, 10_000L, DAY));
+  }
+
+  private void addModeration() {
+    all.add(
+        0,
+        FoundPolicy.class,
+        () ->
+            new FoundPolicy(
+                Map.of("rooms.keep-deleted", "1d", "retention", a.oneOf("3d", "forever"))));
+    all.add(2, ChangePolicy.class, () -> new ChangePolicy(a.by(Role.OWNER), policy()));
+    all.add(
+        2,
+        SetRole.class,
+        () -> new SetRole(a.by(Role.OWNER), a.accountId(), a.oneOf(Role.values())));
+    all.add(3, Restrict.class, this::restriction);
+    all.add(2, Lift.class, () -> new Lift(a.by(Role.MODERATOR), a.earlier(Restrict.class).id()));
+    all.add(
+        2,
+        Report.class,
+        a::message,
+        m -> new Report(a.by(a.session()), a.newId(), m.room(), m.id(), a.text()));
+    all.add(
+        1,
+        CloseReport.class,
+        () -> new CloseReport(a.by(Role.MODERATOR), a.earlier(Report.class).id()));
+    all.add(1, Note.class, () -> new Note(People.ADMINISTRATOR, "backup", "node0"));
+    all.add(14, CleanUp.class, () -> new CleanUp(LogCommand.LATEST_FORMAT, a.lap()));
+    all.add(1, ConfirmTime.class, () -> new ConfirmTime(a.by(Role.OWNER), a.now()));
+    all.add(1, Verify.class, () -> new Verify(a.flag()));
+    all.add(
+        1,
+        ReportHashes.class,
+        () -> new ReportHashes(a.index(), "node1", "27", a.flag(), Map.of("chat_room", "00ff")));
+  }
+
+  private Hook hook() {
+    return a.any(
+        a.view().moderation().hooks().values().stream().sorted(Comparator.comparing(Hook::key)));
+  }
+
+  private String pushAddress() {
+    return "https://push.example.org/" + a.below(3);
+  }
+
+  private void addPrograms() {
+    all.add(
+        1,
+        AddBot.class,
+        () -> new AddBot(a.by(Role.OWNER), a.newId(), a.name(), "phc", a.newId(), a.duration()));
+    all.add(
+        3,
+        AddHook.class,
+        () ->
+            new AddHook(
+                a.by(Role.MODERATOR),
+                a.newId(),
+                a.oneOf("hook" + a.below(3), a.name()),
+                a.room().name(),
+                a.newId(),
+                a.below(4) > 0
+                    ? Optional.of(new AddHook.Target("https://ci.example.org", "hi"))
+                    : Optional.empty()));
+    all.add(
+        1, RenewHook.class, () -> new RenewHook(a.by(Role.MODERATOR), hook().name(), a.newId()));
+    all.add(1, RemoveHook.class, () -> new RemoveHook(a.by(Role.MODERATOR), hook().name()));
+    all.add(
+        4,
+        PostByHook.class,
+        () ->
+            new PostByHook(
+                hook().tokenHash(),
+                a.newId(),
+                a.rarely(a.name()),
+                a.text(),
+                new PostByHook.Delivery(a.text(), a.oneOf("", "db1"), a.oneOf("", "bad", "good"))));
+    all.add(
+        8,
+        EndHookCall.class,
+        this::hook,
+        hook ->
+            new EndHookCall(
+                hook.name(),
+                a.any(hook.target().orElseThrow().waiting().stream()).message(),
+                a.newId(),
+                a.oneOf("done", ""),
+                a.flag()));
+    all.add(
+        2,
+        SetPush.class,
+        () ->
+            new SetPush(
+                a.session(),
+                List.of("#room1"),
+                a.oneOf(pushAddress(), pushAddress(), ""),
+                "key",
+                "secret"));
+    all.add(1, FoundPush.class, () -> new FoundPush("public", "private"));
+    all.add(
+        1,
+        RecordPush.class,
+        () -> new RecordPush(a.index(), a.rarely(pushAddress()).stream().toList()));
+  }
+}

@@ -1,0 +1,330 @@
+package dchat.chat;
+
+import dchat.chat.RandomChoices.Posted;
+import dchat.chat.command.ChatCommand;
+import dchat.chat.command.ChatCommand.Chat;
+import dchat.chat.command.ChatCommand.RoomAdd;
+import dchat.chat.command.ChatCommand.RoomDelete;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.MemberCommand.AddFile;
+import dchat.chat.command.MemberCommand.AddFilePart;
+import dchat.chat.command.MemberCommand.AsMember;
+import dchat.chat.command.MemberCommand.DeleteDirect;
+import dchat.chat.command.MemberCommand.DeleteMessage;
+import dchat.chat.command.MemberCommand.EditMessage;
+import dchat.chat.command.MemberCommand.MoveMarker;
+import dchat.chat.command.MemberCommand.MoveMarkers;
+import dchat.chat.command.MemberCommand.Pin;
+import dchat.chat.command.MemberCommand.PostFiles;
+import dchat.chat.command.MemberCommand.React;
+import dchat.chat.command.MemberCommand.RestrictPins;
+import dchat.chat.command.MemberCommand.SendDirect;
+import dchat.chat.command.MemberCommand.SetPicture;
+import dchat.chat.command.MemberCommand.SetTopic;
+import dchat.chat.command.ModerationCommand.AddPrivateRoom;
+import dchat.chat.command.ModerationCommand.AddToRoom;
+import dchat.chat.command.ModerationCommand.ChangeRoom;
+import dchat.chat.command.ModerationCommand.ChecksumFiles;
+import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.ModerationCommand.EndImport;
+import dchat.chat.command.ModerationCommand.EraseAccount;
+import dchat.chat.command.ModerationCommand.ImportMessage;
+import dchat.chat.command.ModerationCommand.ImportRoom;
+import dchat.chat.command.ModerationCommand.Recover;
+import dchat.chat.command.ModerationCommand.RecoverRoom;
+import dchat.chat.command.ModerationCommand.RemoveFromRoom;
+import dchat.chat.command.ModerationCommand.RestoreRoom;
+import dchat.chat.command.ModerationCommand.RestoreRoomAs;
+import dchat.chat.command.Role;
+import dchat.chat.command.SessionRef;
+import dchat.chat.command.SharedFile;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Random commands about rooms, messages and files. */
+final class RandomConversations {
+  private final RandomCommands all;
+  private final RandomChoices a;
+
+  RandomConversations(RandomCommands all, RandomChoices choices) {
+    this.all = all;
+    a = choices;
+  }
+
+  void addAll() {
+    addRooms();
+    addMessages();
+    addFilesAndImports();
+  }
+
+  /**
+   * Returns commands that each read what the ones before have written. Chance alone rarely puts
+   * them next to each other, and almost any command in between would insert the waiting rows.
+   */
+  List<Supplier<? extends LogCommand>> story() {
+    return switch (a.below(6)) {
+      case 0, 1 ->
+          List.of(this::addRoom, this::deleteRoom, all.example(RestoreRoom.class), this::post);
+      case 2 ->
+          List.of(
+              this::addRoom,
+              this::post,
+              all.example(ChangeRoom.class),
+              all.example(SetTopic.class),
+              this::post,
+              all.example(ChangeRoom.class));
+      case 3 ->
+          List.of(
+              all.example(AddFile.class),
+              all.example(AddFilePart.class),
+              all.example(PostFiles.class),
+              all.example(DeleteMessage.class),
+              all.example(CleanUp.class));
+      case 4 ->
+          List.of(
+              all.example(ImportRoom.class),
+              all.example(ImportMessage.class),
+              all.example(EndImport.class),
+              all.example(Pin.class));
+      default ->
+          List.of(
+              this::addRoom,
+              this::post,
+              all.example(EraseAccount.class),
+              all.example(CleanUp.class));
+    };
+  }
+
+  private AsMember asMember(SessionRef session, Function<String, ChatCommand> command) {
+    return new AsMember(session, command.apply(a.account(session.account()).name()));
+  }
+
+  private AsMember addRoom() {
+    return asMember(a.session(), name -> new RoomAdd(a.newId(), name, a.roomName()));
+  }
+
+  private AsMember deleteRoom() {
+    Room room = a.room();
+    return asMember(a.ownerOf(room), name -> new RoomDelete(a.newId(), name, room.name()));
+  }
+
+  private AsMember post() {
+    Room room = a.room();
+    return asMember(a.sessionIn(room), name -> new Chat(a.newId(), name, a.text(), room.name()));
+  }
+
+  private AsMember reply() {
+    Posted to = a.message();
+    return asMember(
+        to.reader(), name -> new Chat(a.newId(), name, a.text(), to.room(), Optional.of(to.id())));
+  }
+
+  private AsMember memberCommand() {
+    return switch (a.below(8)) {
+      case 0 -> addRoom();
+      case 1 -> deleteRoom();
+      case 2, 3 -> reply();
+      default -> post();
+    };
+  }
+
+  private void addRooms() {
+    all.add(24, AsMember.class, this::memberCommand);
+    all.add(2, RoomAdd.class, () -> new RoomAdd(a.newId(), a.name(), a.roomName()));
+    all.add(
+        2,
+        RoomDelete.class,
+        () -> a.earlier(RoomAdd.class),
+        made -> new RoomDelete(a.newId(), made.user(), made.room()));
+    all.add(2, AddPrivateRoom.class, () -> new AddPrivateRoom(a.by(a.session()), a.roomName()));
+    all.add(
+        3, SetTopic.class, a::room, r -> new SetTopic(a.newId(), a.ownerOf(r), r.name(), a.text()));
+    all.add(
+        6,
+        ChangeRoom.class,
+        a::room,
+        r ->
+            new ChangeRoom(
+                a.governing(r),
+                r.name(),
+                a.flag() ? Optional.of(!r.isPrivate()) : Optional.empty(),
+                a.flag() ? OptionalInt.of(a.below(2) * 60) : OptionalInt.empty(),
+                a.rarely(a.oneOf("1d", "forever", "policy")),
+                a.rarely(a.accountId())));
+    all.add(
+        4,
+        AddToRoom.class,
+        a::privateRoom,
+        r -> new AddToRoom(a.by(a.sessionIn(r)), r.name(), a.accountId()));
+    all.add(
+        2,
+        RemoveFromRoom.class,
+        a::privateRoom,
+        r -> new RemoveFromRoom(a.governing(r), r.name(), a.sessionIn(r).account()));
+    all.add(5, RestoreRoom.class, a::deletedRoom, r -> new RestoreRoom(a.governing(r), r.name()));
+    all.add(
+        2,
+        RestoreRoomAs.class,
+        a::deletedRoom,
+        r -> new RestoreRoomAs(a.governing(r), r.createdIndex(), a.roomName()));
+    all.add(1, RecoverRoom.class, () -> new RecoverRoom(People.ADMINISTRATOR, a.roomName()));
+  }
+
+  private MoveMarker marker(SessionRef session) {
+    return new MoveMarker(session, a.conversation(), a.index());
+  }
+
+  private void addMessages() {
+    all.add(5, Chat.class, () -> new Chat(a.newId(), a.name(), a.text(), a.room().name()));
+    all.add(
+        6,
+        SendDirect.class,
+        () -> {
+          if (a.below(3) > 0) {
+            return new SendDirect(a.newId(), a.session(), a.accountId(), a.text());
+          }
+          Posted to = a.message();
+          return new SendDirect(
+              a.newId(), to.reader(), to.partner(), a.text(), Optional.of(to.id()));
+        });
+    all.add(
+        3, DeleteMessage.class, a::message, m -> new DeleteMessage(m.reader(), m.room(), m.id()));
+    all.add(
+        4, DeleteDirect.class, a::message, m -> new DeleteDirect(m.reader(), m.partner(), m.id()));
+    all.add(
+        4,
+        EditMessage.class,
+        a::message,
+        m -> new EditMessage(m.reader(), m.where(), m.id(), a.text()));
+    all.add(
+        4,
+        React.class,
+        a::message,
+        m -> new React(m.reader(), m.where(), m.id(), a.oneOf("👍", "🎉"), a.below(3) > 0));
+    all.add(3, Pin.class, a::message, m -> new Pin(m.reader(), m.where(), m.id(), a.below(3) > 0));
+    all.add(
+        1,
+        RestrictPins.class,
+        a::room,
+        r -> new RestrictPins(a.ownerOf(r), new Conversation.InRoom(r.name()), a.below(3) > 0));
+    all.add(2, MoveMarker.class, a::session, this::marker);
+    all.add(
+        1,
+        MoveMarkers.class,
+        a::session,
+        s ->
+            new MoveMarkers(
+                List.of(
+                    marker(s),
+                    marker(a.any(a.sessions().filter(other -> other.account() != s.account()))))));
+    all.add(
+        2,
+        Recover.class,
+        a::room,
+        r -> {
+          boolean direct = a.below(3) == 0;
+          return new Recover(
+              People.ADMINISTRATOR,
+              a.newId(),
+              a.account().name(),
+              direct || a.flag(),
+              direct ? Optional.empty() : Optional.of(r.name()),
+              r.isPrivate(),
+              direct ? Optional.of(a.account().name()) : Optional.empty(),
+              a.text(),
+              a.now() - a.duration(),
+              a.rarely(a.message().id()),
+              a.accounts().map(Account::name).toList());
+        });
+  }
+
+  private SessionRef uploader(AddFilePart part) {
+    return a.sessionOf(part.session().account());
+  }
+
+  private void addFilesAndImports() {
+    all.add(
+        5,
+        AddFile.class,
+        () ->
+            new AddFile(
+                a.session(),
+                new SharedFile(a.newId(), "a cat.png", "image/png", 1 + a.below(9), 640, 480)));
+    all.add(
+        7,
+        AddFilePart.class,
+        () -> a.earlier(AddFile.class),
+        added -> {
+          byte[] bytes = new byte[(int) added.file().size()];
+          bytes[0] = (byte) a.below(256);
+          return new AddFilePart(added.session(), added.file().id(), 0, bytes);
+        });
+    all.add(
+        4,
+        PostFiles.class,
+        () -> a.earlier(AddFilePart.class),
+        part ->
+            new PostFiles(
+                uploader(part),
+                a.newId(),
+                a.conversation(),
+                List.of(part.file()),
+                a.oneOf("", "hi"),
+                Optional.empty()));
+    all.add(
+        2,
+        SetPicture.class,
+        () -> a.earlier(AddFilePart.class),
+        part ->
+            new SetPicture(
+                uploader(part),
+                part.session().account(),
+                a.flag() ? Optional.of(part.file()) : Optional.empty()));
+    all.add(1, ChecksumFiles.class, ChecksumFiles::new);
+    all.add(
+        2,
+        ImportRoom.class,
+        () ->
+            new ImportRoom(
+                a.by(Role.OWNER),
+                a.newId(),
+                a.below(5) == 0 ? Room.GENERAL : a.roomName(),
+                a.text(),
+                a.rarely("forever")));
+    all.add(4, ImportMessage.class, this::importedMessage);
+    all.add(
+        2,
+        EndImport.class,
+        () ->
+            new EndImport(
+                a.by(Role.OWNER),
+                a.earlier(ImportRoom.class).id(),
+                a.rarely(List.of(a.accountId()))));
+  }
+
+  private ImportMessage importedMessage() {
+    Room room =
+        Optional.ofNullable(a.view().rooms().get(a.earlier(ImportRoom.class).room())).orElseThrow();
+    Optional<AddFilePart> part =
+        a.below(4) == 0 ? Optional.of(a.earlier(AddFilePart.class)) : Optional.empty();
+    return new ImportMessage(
+        part.map(this::uploader).map(a::by).orElseGet(() -> a.by(Role.OWNER)),
+        a.rough && a.flag() ? a.earlier(ImportMessage.class).id() : a.newId(),
+        room.name(),
+        room.createdIndex(),
+        a.name(),
+        a.flag() ? Optional.of(a.accountId()) : Optional.empty(),
+        a.text(),
+        a.rarely(a.message().id()),
+        a.now() - a.duration(),
+        a.oneOf(0L, a.now()),
+        a.flag(),
+        Map.of("👍", List.of(a.accountId())),
+        part.map(AddFilePart::file).stream().toList());
+  }
+}
