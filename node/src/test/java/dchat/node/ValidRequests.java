@@ -10,6 +10,7 @@ import dchat.node.MixedCluster.Reply;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -60,6 +61,7 @@ final class ValidRequests {
       PATCH /v1/files/.* | id=<upload> offset!=131072
       GET /v1/files/.* | id=<file>
       GET /v1/accounts | after=a
+      POST /v1/clock/confirm | time=<now>
       .* /v1/policy.* | retention=forever rooms.max!=9999
       .* | id=<new> room=<room> name=<account> user=<account> account=<account> owner=<account>
       .* | to=<account> members=<account> accounts=<account> readers=<account> guest=visitor
@@ -129,6 +131,7 @@ final class ValidRequests {
 
   private String create(String kind, String name) {
     return switch (kind) {
+      case "now" -> Instant.now().toString();
       case "password" -> PASSWORD;
       case "secret" -> name + "s".repeat(32);
       case "address" -> cluster.programAddress();
