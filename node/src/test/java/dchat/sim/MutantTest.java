@@ -150,6 +150,18 @@ class MutantTest {
                 edit(RAFT + "Voting.java", "&& !(beginsChat && awaitedChat().isPresent())", ""),
                 edit(RAFT + "Voting.java", "&& !isUnknown", ""))),
         Mutant.of(
+                "keeps leading although its entries don't arrive",
+                RAFT + "Standstill.java",
+                "isServed || !othersCanElect(peers)",
+                "true")
+            .foundBefore(4),
+        Mutant.of(
+                "forgets in a crash that it has heard of a chat",
+                RAFT + "log/PersistentState.java",
+                "state.findings = contents.findings();",
+                "")
+            .foundBefore(88),
+        Mutant.of(
             "gives entries the time of the leader's own clock",
             RAFT + "AgreedClock.java",
             "if (agreeing >= majority)",
