@@ -48,7 +48,8 @@ final class RandomCommands {
     a.continues = !story.isEmpty();
     try {
       return Optional.of((a.continues ? story.removeFirst() : examples.get(kind())).get());
-    } catch (NoSuchElementException notYet) {
+    } catch (NoSuchElementException | IllegalArgumentException impossible) {
+      // The chat may also have a room with a bad name, which most commands refuse.
       return Optional.empty();
     }
   }
