@@ -4,13 +4,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
-import java.util.Arrays;
 
-/** Damages stored files as a failing disk does. A SQLite database must be closed meanwhile. */
+/**
+ * Damages stored files as a failing disk does. A SQLite database must not be open in this process.
+ */
 public final class DiskDamage {
   private static final int PAGE_BYTES = 4096;
 
@@ -18,17 +20,13 @@ public final class DiskDamage {
 
   /** Changes a byte where the database holds {@code content} from this offset on. */
   public static void changeByte(Path database, byte[] content, int offset) throws Exception {
-    byte[] stored = checkpointed(database);
-    stored[find(stored, content, offset)] ^= 8;
-    Files.write(database, stored);
+    write(database, find(database, content, offset), new byte[] {(byte) (content[offset] ^ 8)});
   }
 
   /** Fills the page with zeros on which the database holds {@code content} from this offset on. */
   public static void zeroPage(Path database, byte[] content, int offset) throws Exception {
-    byte[] stored = checkpointed(database);
-    int page = find(stored, content, offset) / PAGE_BYTES * PAGE_BYTES;
-    Arrays.fill(stored, page, page + PAGE_BYTES, (byte) 0);
-    Files.write(database, stored);
+    int page = find(database, content, offset) / PAGE_BYTES;
+    write(database, page * PAGE_BYTES, new byte[PAGE_BYTES]);
   }
 
   /** Removes a piece of each large part of a file, so that reading it fails. */
@@ -46,16 +44,22 @@ public final class DiskDamage {
         """);
   }
 
-  private static byte[] checkpointed(Path database) throws SQLException, IOException {
-    try (var sql = new Statements(DriverManager.getConnection("jdbc:sqlite:" + database))) {
+  private static int find(Path database, byte[] content, int offset)
+      throws SQLException, IOException {
+    String url = "jdbc:sqlite:" + database + "?busy_timeout=30000";
+    try (var sql = new Statements(DriverManager.getConnection(url))) {
       sql.execute("PRAGMA wal_checkpoint(TRUNCATE)");
     }
-    return Files.readAllBytes(database);
-  }
-
-  private static int find(byte[] stored, byte[] content, int offset) {
-    int at = new String(stored, ISO_8859_1).indexOf(new String(content, offset, 12, ISO_8859_1));
+    String stored = Files.readString(database, ISO_8859_1);
+    int at = stored.indexOf(new String(content, offset, 6, ISO_8859_1));
     assertThat(at).as("the place of the content in the database").isPositive();
     return at;
+  }
+
+  private static void write(Path database, int at, byte[] bytes) throws IOException {
+    try (var file = new RandomAccessFile(database.toFile(), "rw")) {
+      file.seek(at);
+      file.write(bytes);
+    }
   }
 }
