@@ -168,7 +168,7 @@ public final class CheckedFiles implements PartRecovery, ChatListener, AutoClose
       return keys;
     } catch (SQLException e) {
       if (Damage.isIn(e)) {
-        onDatabaseDamaged.accept("the list of files is damaged: " + RootCause.describe(e));
+        onDatabaseDamaged.accept("the parts of files can't be listed");
       }
       throw e;
     }
@@ -207,11 +207,12 @@ public final class CheckedFiles implements PartRecovery, ChatListener, AutoClose
         damaged.notRepaired(key, State.NOT_STORED, "it is still damaged after it was replaced");
       }
     } catch (SQLException | RuntimeException e) {
-      damaged.notRepaired(key, State.NOT_STORED, RootCause.describe(e));
       if (Damage.isIn(e)) {
+        damaged.notRepaired(key, State.NOT_STORED, "its pages in the database are damaged");
         onDatabaseDamaged.accept(
-            "part %d of file %s can't be replaced: %s"
-                .formatted(key.number(), idOf(key), RootCause.describe(e)));
+            "part %d of file %s can't be replaced".formatted(key.number(), idOf(key)));
+      } else {
+        damaged.notRepaired(key, State.NOT_STORED, RootCause.describe(e));
       }
     }
   }
