@@ -88,7 +88,7 @@ class MutantTest {
                 RAFT + "Role.java",
                 "isNewer(reply) ? stepDown(reply) : isStale(reply) ? this : onVoteReply(reply)",
                 "isNewer(reply) ? stepDown(reply) : onVoteReply(reply)")
-            .foundBefore(242),
+            .foundBefore(279),
         Mutant.of(
                 "considers a longer log more up-to-date",
                 RAFT + "log/RaftLog.java",
@@ -127,7 +127,7 @@ class MutantTest {
                 RAFT + "Replica.java",
                 "new LeaderRequests(this, setup.random().nextLong())",
                 "new LeaderRequests(this, 0)")
-            .foundBefore(990),
+            .foundBefore(1046),
         Mutant.of(
             "reports a transfer as soon as it steps down",
             RAFT + "LeadershipTransfer.java",
