@@ -64,7 +64,8 @@ class ReplicasDifferTest {
     odd.startAgain();
 
     awaitRepair(odd, "chat_event", leader);
-    assertThat(ADMIN.answer(odd, "GET", "/messages", "").body()).contains("pay-1000");
+    assertThat(new ApiClient(CLUSTER.http(), "").answer(odd, "GET", "/messages", "").body())
+        .contains("pay-1000");
     assertThat(
             Files.readString(asides(odd).getLast().resolve("chat.db"), StandardCharsets.ISO_8859_1))
         .contains("pay-9000");
