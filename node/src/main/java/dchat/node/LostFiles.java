@@ -1,5 +1,6 @@
 package dchat.node;
 
+import dchat.chat.StoredPart;
 import dchat.node.LostMessages.Message;
 import dchat.storage.ReadOnlyDatabase;
 import java.io.IOException;
@@ -7,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -34,7 +36,9 @@ final class LostFiles {
       for (Map<String, Object> file : files) {
         long index = (Long) file.get("log_index");
         Path path = folder.resolve(index + "-" + portable((String) file.get("name")));
-        copy(chat, index, path);
+        if (!copy(chat, index, path)) {
+          path = Files.move(path, path.resolveSibling("damaged-" + path.getFileName()));
+        }
         saved.add(new Saved(byIndex.get(file.get("message")), path));
       }
       return saved;
@@ -43,9 +47,13 @@ final class LostFiles {
 
   /** Folders of earlier versions have no table for files. */
   private static List<Map<String, Object>> filesIn(ReadOnlyDatabase chat) {
-    return chat.rows("SELECT 1 FROM sqlite_master WHERE name = 'chat_file'").isEmpty()
-        ? List.of()
-        : chat.rows("SELECT log_index, message, name FROM chat_file ORDER BY message, place");
+    return hasTable(chat, "chat_file")
+        ? chat.rows("SELECT log_index, message, name FROM chat_file ORDER BY message, place")
+        : List.of();
+  }
+
+  private static boolean hasTable(ReadOnlyDatabase chat, String name) {
+    return !chat.rows("SELECT 1 FROM sqlite_master WHERE name = ?", name).isEmpty();
   }
 
   /** Returns a name that every file system and locale takes, with the same extension. */
@@ -54,14 +62,27 @@ final class LostFiles {
     return plain.substring(Math.max(0, plain.length() - MAX_NAME_CHARACTERS));
   }
 
-  /** Reads one part at a time, because a file may be larger than the memory. */
-  private static void copy(ReadOnlyDatabase chat, long file, Path path) throws IOException {
+  /**
+   * Reads one part at a time, because a file may be larger than the memory.
+   *
+   * @return whether the parts match all checksums that the folder has for them
+   */
+  private static boolean copy(ReadOnlyDatabase chat, long file, Path path) throws IOException {
     String numbers = "SELECT number FROM chat_file_part WHERE file = ? ORDER BY number";
     String bytes = "SELECT bytes FROM chat_file_part WHERE file = ? AND number = ?";
+    Map<Object, Long> found = new HashMap<>();
     try (OutputStream out = Files.newOutputStream(path)) {
       for (Map<String, Object> part : chat.rows(numbers, file)) {
-        out.write((byte[]) chat.rows(bytes, file, part.get("number")).getFirst().get("bytes"));
+        byte[] content =
+            (byte[]) chat.rows(bytes, file, part.get("number")).getFirst().get("bytes");
+        found.put(part.get("number"), StoredPart.checksumOf(content));
+        out.write(content);
       }
     }
+    return !hasTable(chat, "chat_file_checksum")
+        || chat
+            .rows("SELECT number, checksum FROM chat_file_checksum WHERE file = ?", file)
+            .stream()
+            .allMatch(row -> row.get("checksum").equals(found.get(row.get("number"))));
   }
 }

@@ -3,6 +3,7 @@ package dchat.service;
 import dchat.chat.ChatView;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.ModerationCommand.ChecksumFiles;
 import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
@@ -49,6 +50,7 @@ public final class Housekeeping {
   private volatile OptionalLong warnedAtNanos = OptionalLong.empty();
   private volatile boolean waitsForUpgrade;
   private volatile boolean filesHaveChecksums;
+  private volatile boolean hasAddedChecksums;
 
   Housekeeping(Log log, Supplier<ChatView> chat, Policy firstPolicy, LongSupplier nanos) {
     this.log = log;
@@ -141,6 +143,11 @@ public final class Housekeeping {
   private boolean addedChecksums(Outcome outcome) {
     filesHaveChecksums =
         outcome instanceof Outcome.Applied(ChatResult.Accepted accepted) && accepted.replayed();
+    hasAddedChecksums |= hadEffect(outcome);
+    if (filesHaveChecksums && hasAddedChecksums) {
+      // Each node has computed them from its own bytes, which may have been wrong already.
+      submit(new ModerationCommand.Verify(false));
+    }
     return !hadEffect(outcome);
   }
 

@@ -9,12 +9,14 @@ import dchat.process.CapturedLog;
 import dchat.storage.DataFolder;
 import dchat.storage.NewData;
 import dchat.storage.SetAside;
+import dchat.storage.Statements;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.DriverManager;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
@@ -135,7 +137,21 @@ class RecoverCommandTest {
       assertThat(find("plan.txt")).hasSize(1);
       Path saved = find("plan.txt").getFirst();
       assertThat(saved).hasContent(PLAN);
+      assertThat(saved.getFileName().toString()).doesNotContain("damaged");
       assertThat(output()).contains(saved.toString());
+    }
+  }
+
+  @Test
+  void a_file_that_differs_from_its_checksums_is_named_damaged() throws Exception {
+    try (var sql =
+        new Statements(DriverManager.getConnection("jdbc:sqlite:" + data.resolve("chat.db")))) {
+      sql.update("UPDATE chat_file_part SET bytes = CAST('the End' AS BLOB) WHERE number = 1");
+    }
+    try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
+      recover(data, chat.url());
+
+      assertThat(find("plan.txt").getFirst().getFileName().toString()).startsWith("damaged-");
     }
   }
 

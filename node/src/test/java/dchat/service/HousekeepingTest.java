@@ -8,6 +8,7 @@ import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand.ChecksumFiles;
 import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.ModerationCommand.Verify;
 import dchat.chat.command.Policy;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
@@ -107,6 +108,8 @@ class HousekeepingTest implements Housekeeping.Log {
     assertThat(lookAfter(Duration.ZERO)).isFalse();
     assertThat(lookAfter(Duration.ZERO)).isTrue();
     assertThat(lookAfter(Duration.ZERO)).isTrue();
-    assertThat(committed).hasSize(3).containsOnly(new ChecksumFiles());
+    assertThat(committed)
+        .containsExactly(
+            new ChecksumFiles(), new ChecksumFiles(), new ChecksumFiles(), new Verify(false));
   }
 }

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,6 +40,8 @@ final class BackupCommand implements Callable<Integer> {
       "dchat backup: warning: this copy couldn't be compared with a majority of the nodes, so it"
           + " may contain damage from that node's disk. Keep your earlier backups, check 'dchat"
           + " cluster status', and make another one when the nodes are up and upgraded.";
+
+  private static final Duration LOOK = Duration.ofSeconds(2);
 
   @Spec private CommandSpec spec;
 
@@ -82,7 +85,12 @@ final class BackupCommand implements Callable<Integer> {
       if (result.download() instanceof Download.Whole) {
         partial.publish();
       }
-      return tell(result);
+      int code = tell(result);
+      if (code == ExitCode.OK) {
+        // For example, the backup lacks a part of a file that is damaged on all nodes.
+        client.survey(LOOK).warnings().forEach(text -> Answers.note(spec, "warning: " + text));
+      }
+      return code;
     }
   }
 
