@@ -301,7 +301,8 @@ final class NodeParts {
             status,
             () -> stateMachine.view().appliedIndex(),
             settings.clients().proposeTimeout(),
-            settings.clients().readTimeout());
+            settings.clients().readTimeout(),
+            () -> Housekeeping.foundation(stateMachine.view(), settings.accounts().firstPolicy()));
     Authenticator authenticator =
         new Authenticator(
             stateMachine::view,

@@ -49,6 +49,7 @@ public final class Consensus {
   private final LongSupplier appliedIndex;
   private final Duration proposeTimeout;
   private final Duration readTimeout;
+  private final Supplier<Optional<LogCommand>> foundation;
 
   /**
    * @param status what this node knows now; cheap
@@ -63,6 +64,21 @@ public final class Consensus {
       LongSupplier appliedIndex,
       Duration proposeTimeout,
       Duration readTimeout) {
+    this(system, raft, status, appliedIndex, proposeTimeout, readTimeout, Optional::empty);
+  }
+
+  /**
+   * @param foundation a command that has to precede all others, as long as it isn't applied; cheap
+   */
+  public Consensus(
+      ActorSystem<?> system,
+      ActorRef<RaftActor.Command> raft,
+      Supplier<RaftStatus> status,
+      LongSupplier appliedIndex,
+      Duration proposeTimeout,
+      Duration readTimeout,
+      Supplier<Optional<LogCommand>> foundation) {
+    this.foundation = foundation;
     this.system = system;
     this.raft = raft;
     this.status = status;
@@ -80,6 +96,28 @@ public final class Consensus {
    *     Outcome.NotLeader}
    */
   public CompletionStage<Outcome> submit(LogCommand command, boolean forward) {
+    return afterFoundation(forward, () -> proposeOrEarlier(command, forward), refused -> refused);
+  }
+
+  /**
+   * Lets a new chat begin with its policy. A command before it would follow the rules of 0.2.0. An
+   * old chat that can't have a policy during its upgrade goes on without one.
+   */
+  private <T> CompletionStage<T> afterFoundation(
+      boolean forward, Supplier<CompletionStage<T>> proposal, Function<Outcome, T> refused) {
+    Optional<LogCommand> first = foundation.get();
+    if (first.isEmpty()) {
+      return proposal.get();
+    }
+    return propose(first.get(), forward)
+        .thenCompose(
+            outcome ->
+                outcome instanceof Outcome.Applied || outcome instanceof Outcome.UpgradeUnderWay
+                    ? proposal.get()
+                    : CompletableFuture.completedFuture(refused.apply(outcome)));
+  }
+
+  private CompletionStage<Outcome> proposeOrEarlier(LogCommand command, boolean forward) {
     return propose(command, forward)
         .thenCompose(
             outcome ->
@@ -108,6 +146,14 @@ public final class Consensus {
    * @return the outcome of each, in the same order
    */
   public CompletionStage<List<Outcome>> submitAll(
+      List<? extends LogCommand> commands, boolean forward) {
+    return afterFoundation(
+        forward,
+        () -> proposeAll(commands, forward),
+        refused -> Collections.nCopies(commands.size(), refused));
+  }
+
+  private CompletionStage<List<Outcome>> proposeAll(
       List<? extends LogCommand> commands, boolean forward) {
     List<byte[]> encoded;
     try {

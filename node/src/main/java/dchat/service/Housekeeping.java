@@ -80,6 +80,13 @@ public final class Housekeeping {
     new Housekeeping(log, chat, firstPolicy, System::nanoTime).lookAgain(system, SOON);
   }
 
+  /** Returns the command that gives a chat its policy, unless it has one. */
+  public static Optional<LogCommand> foundation(ChatView chat, Policy firstPolicy) {
+    return chat.moderation().founded().isPresent()
+        ? Optional.empty()
+        : Optional.of(new FoundPolicy(firstPolicy.stored()));
+  }
+
   private void lookAgain(ActorSystem<?> system, Duration pause) {
     Runnable task =
         () ->
@@ -92,13 +99,13 @@ public final class Housekeeping {
   /** Does the next thing that is due, and returns whether nothing else is. */
   CompletionStage<Boolean> look() {
     warnOfGap();
-    boolean hasPolicy = chat.get().moderation().founded().isPresent();
+    Optional<LogCommand> foundation = foundation(chat.get(), firstPolicy);
     RaftStatus status = log.status();
     if (!status.isLeader()) {
-      return CompletableFuture.completedFuture(hasPolicy);
+      return CompletableFuture.completedFuture(foundation.isEmpty());
     }
-    if (!hasPolicy) {
-      return submit(new FoundPolicy(firstPolicy.stored())).thenApply(this::founded);
+    if (foundation.isPresent()) {
+      return submit(foundation.get()).thenApply(this::founded);
     }
     if (nanos.getAsLong() - cleanedUpAtNanos >= CLEAN_UP_EVERY.toNanos()) {
       long passedMillis = stopwatch.lapMillis(status.term(), nanos.getAsLong());
