@@ -162,18 +162,25 @@ public final class Housekeeping {
     return outcome instanceof Outcome.Applied(ChatResult.Accepted accepted) && !accepted.replayed();
   }
 
+  /** Returns what an owner has to decide about the chat's time, if anything. */
+  static Optional<String> warning(ChatView chat) {
+    return chat.unconfirmedGap()
+        .map(
+            gap ->
+                ("The clocks have jumped ahead by %d hours, or the cluster was off for that long."
+                     + " Erasure lags behind by as much. If the clocks are wrong, set them right."
+                     + " Otherwise run: dchat clock --confirm")
+                    .formatted(gap.toHours()));
+  }
+
   private void warnOfGap() {
-    Optional<Duration> gap = chat.get().unconfirmedGap();
+    Optional<String> warning = warning(chat.get());
     long now = nanos.getAsLong();
-    if (gap.isEmpty()) {
+    if (warning.isEmpty()) {
       warnedAtNanos = OptionalLong.empty();
     } else if (warnedAtNanos.isEmpty() || now - warnedAtNanos.getAsLong() >= WARN_EVERY.toNanos()) {
       warnedAtNanos = OptionalLong.of(now);
-      LOG.warn(
-          "the clocks have jumped ahead by {} hours, or the cluster was off for that long. Erasure"
-              + " lags behind by as much. If the clocks are wrong, set them right. Otherwise run"
-              + " 'dchat clock --confirm'",
-          gap.get().toHours());
+      LOG.warn("{}", warning.get());
     }
   }
 }

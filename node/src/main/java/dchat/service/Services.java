@@ -79,6 +79,7 @@ public record Services(
     return Stream.of(
             view.warnings(),
             files.health().warnings(),
+            Housekeeping.warning(chat.get()).stream().toList(),
             verification.get().differences().stream().map(Difference::describe).toList())
         .flatMap(List::stream)
         .toList();

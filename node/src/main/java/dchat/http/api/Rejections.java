@@ -123,7 +123,8 @@ public final class Rejections {
           Problem.of(
               ProblemType.LAST_OWNER,
               "This is the last owner. Make another account an owner first.");
-      case MALFORMED -> Problem.of(ProblemType.INTERNAL, "The cluster couldn't read the command.");
+      case MALFORMED ->
+          Problem.of(ProblemType.INTERNAL, "The cluster couldn't read or store the command.");
     };
   }
 
