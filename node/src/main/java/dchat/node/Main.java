@@ -250,14 +250,13 @@ final class Main implements Callable<Integer> {
 
   private static void setAside(NodeSettings settings) {
     String aside = settings.data().setAside();
-    log.warn(
-        "{} keeps its data in {} and starts again without. Messages that only this node had"
-            + " can be brought back with: dchat recover --data {} --node {}",
-        settings.id(),
-        aside,
-        aside,
-        settings.clientUrl());
+    log.warn("{} keeps its data in {} and starts again without", settings.id(), aside);
     if (settings.data() instanceof DataPlace.Folder(Path folder)) {
+      log.warn(
+          "Messages that only {} had can be brought back with: dchat recover --data {} --node {}",
+          settings.id(),
+          aside,
+          settings.clientUrl());
       Thread.ofPlatform()
           .daemon()
           .name("loss-report")

@@ -25,9 +25,6 @@ public final class Downloads {
   /** How long a node may search before it sends the first part. */
   private static final Duration LONGEST_PREPARATION = Duration.ofSeconds(30);
 
-  /** Before a backup begins, the nodes compare their tables, for up to ten minutes. */
-  private static final Duration LONGEST_COMPARISON = Duration.ofMinutes(11);
-
   /** A node that sends no data for this long hangs or is unreachable. */
   private static final Duration LONGEST_PAUSE = Duration.ofSeconds(30);
 
@@ -81,7 +78,7 @@ public final class Downloads {
   public BackupResult backup(boolean fresh, FileChannel file, LongConsumer progress)
       throws IOException, InterruptedException {
     String path = "/v1/cluster/backup?consistency=" + (fresh ? "linearizable" : "local");
-    Request request = new Request("GET", path).waiting(LONGEST_COMPARISON);
+    Request request = new Request("GET", path).waiting(LONGEST_PREPARATION);
     AtomicBoolean isUnverified = new AtomicBoolean();
     Download download =
         fromFirst(

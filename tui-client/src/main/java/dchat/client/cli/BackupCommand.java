@@ -4,6 +4,7 @@ import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Download;
 import dchat.client.api.Downloads;
+import dchat.client.api.Survey;
 import dchat.client.tui.terminal.Shell;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -85,10 +86,9 @@ final class BackupCommand implements Callable<Integer> {
       if (result.download() instanceof Download.Whole) {
         partial.publish();
       }
-      int code = tell(result);
+      int code = tell(result.download());
       if (code == ExitCode.OK) {
-        // For example, the backup lacks a part of a file that is damaged on all nodes.
-        client.survey(LOOK).warnings().forEach(text -> Answers.note(spec, "warning: " + text));
+        warn(result, client.survey(LOOK));
       }
       return code;
     }
@@ -122,18 +122,26 @@ final class BackupCommand implements Callable<Integer> {
         : bytes -> {};
   }
 
-  private int tell(Downloads.BackupResult result) {
+  /** The node of a large chat answers before it has a verdict, so its status has to tell. */
+  private void warn(Downloads.BackupResult result, Survey survey) {
+    boolean foundNoMajority =
+        survey.best().flatMap(best -> best.status().verification().latest()).stream()
+            .anyMatch(latest -> latest.complete() && latest.agreeing().isEmpty());
+    if (result.isUnverified() || foundNoMajority) {
+      Answers.note(spec, UNVERIFIED);
+    }
+    // For example, the backup lacks a part of a file that is damaged on all nodes.
+    survey.warnings().forEach(text -> Answers.note(spec, "warning: " + text));
+  }
+
+  private int tell(Download download) {
     if (showsProgress) {
       spec.commandLine().getErr().print("\r\u001b[K");
     }
-    return switch (result.download()) {
+    return switch (download) {
       case Download.Whole(long bytes) -> {
         String size = String.format(Locale.ROOT, "%,d bytes", bytes);
         spec.commandLine().getOut().println("backed up to " + file + ", " + size);
-        if (result.isUnverified()) {
-          spec.commandLine().getErr().println(UNVERIFIED);
-          spec.commandLine().getErr().flush();
-        }
         yield ExitCode.OK;
       }
       case Download.Refused(String code, String detail) -> Answers.refused(spec, code, detail);
