@@ -39,7 +39,8 @@ final class MixedLoad implements AutoCloseable {
       PUT /v1/rooms/general/messages/OLD/reactions/%F0%9F%91%8D
       PUT /v1/rooms/general/messages/OLD/pin
       PUT /v1/dms/NAME/messages/NEW {"text":"hello"}
-      PATCH /v1/dms/NAME/messages/OLD {"text":"edited"}
+      PUT /v1/dms/ann/messages/NEW {"text":"hello"}
+      PATCH /v1/dms/ann/messages/OLD {"text":"edited"}
       PUT /v1/files/NEW?name=a.txt&size=SIZE CONTENT
       PUT /v1/rooms/general/messages/NEW {"files":["OLD"]}
       PUT /v1/reports/NEW {"room":"general","message":"OLD","reason":"spam"}
