@@ -240,8 +240,7 @@ final class NodeParts {
         new Verification.Setup(
             status,
             new VerificationCommands(consensus),
-            data.chat().snapshots(),
-            data.chat().schemaVersion(),
+            data.chat(),
             settings.config().getDuration("dchat.node.verify-every"),
             clock,
             files::checkAll,

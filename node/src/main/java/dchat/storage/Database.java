@@ -32,6 +32,15 @@ public sealed interface Database permits SqliteDatabase, PostgresDatabase {
   DataSource snapshots();
 
   /**
+   * Writes the write-ahead log to the disk, and returns its size in bytes; 0 if that is up to a
+   * server. A long read prevents the checkpoints that usually do this. The kernel would then write
+   * hundreds of megabytes at once, and the journal's next fsync would wait for them.
+   */
+  default long flushLog() {
+    return 0;
+  }
+
+  /**
    * Returns the version of the last migration. The same version has the same tables on SQLite and
    * PostgreSQL.
    */

@@ -6,6 +6,7 @@ import dchat.chat.command.ModerationCommand.ReportHashes;
 import dchat.chat.command.ModerationCommand.Verify;
 import dchat.raft.StateMachine;
 import dchat.raft.cluster.RaftStatus;
+import dchat.storage.Database;
 import dchat.storage.RootCause;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -18,7 +19,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javax.sql.DataSource;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.slf4j.Logger;
@@ -38,8 +38,7 @@ public final class Verification {
   /**
    * What verifications work with.
    *
-   * @param database connections for long reads of the chat's tables
-   * @param schema the version of these tables
+   * @param database the chat's
    * @param every how often a leader starts a verification
    * @param checkFiles starts a check of all files in the background
    * @param onOutvoted stops the node, so that it can heal; receives the reason
@@ -47,8 +46,7 @@ public final class Verification {
   public record Setup(
       Supplier<RaftStatus> status,
       VerificationLog log,
-      DataSource database,
-      String schema,
+      Database database,
       Duration every,
       InstantSource clock,
       Runnable checkFiles,
@@ -117,7 +115,10 @@ public final class Verification {
     try {
       verifier.tell(
           new Verifier.Begun(
-              index, verify.indexes(), unverifiedCopy, Hashing.at(index, setup.database())));
+              index,
+              verify.indexes(),
+              unverifiedCopy,
+              Hashing.at(index, setup.database().snapshots())));
     } catch (SQLException e) {
       LOG.warn("The tables can't be hashed at index {}: {}", index, RootCause.describe(e));
     }

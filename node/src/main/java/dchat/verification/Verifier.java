@@ -172,7 +172,10 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
     var begun = new Begun(next.index(), indexes, next.unverifiedCopy(), next.hashing());
     hashing = Optional.of(begun);
     begunNanos = System.nanoTime();
-    round = Optional.of(new Round(setup.status().get().self(), setup.schema(), begun.index()));
+    round =
+        Optional.of(
+            new Round(
+                setup.status().get().self(), setup.database().schemaVersion(), begun.index()));
     getContext()
         .pipeToSelf(
             CompletableFuture.supplyAsync(
@@ -187,7 +190,9 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
     try {
       return begun
           .hashing()
-          .run(begun.indexes(), new Pace(() -> setup.status().get().appliedIndex()));
+          .run(
+              begun.indexes(),
+              new Pace(() -> setup.status().get().appliedIndex(), setup.database()::flushLog));
     } catch (SQLException e) {
       throw new CompletionException(e);
     }
@@ -204,7 +209,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
         new ReportHashes(
             begun.index(),
             setup.status().get().self().value(),
-            setup.schema(),
+            setup.database().schemaVersion(),
             begun.unverifiedCopy(),
             damagedTable.map(table -> Map.of(table, Comparison.DAMAGED)).orElse(hashes));
     getContext()

@@ -140,7 +140,7 @@ class HashingTest {
   }
 
   private static Pace idle() {
-    return new Pace(() -> 0);
+    return new Pace(() -> 0, () -> 0);
   }
 
   private void update(String statement) throws SQLException {
