@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import dchat.process.Await;
+import dchat.process.CapturedLog;
 import dchat.process.FreePorts;
 import dchat.tls.Credentials;
 import dchat.tls.TlsFiles;
@@ -27,8 +28,11 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Sets up the first node of a cluster and the next one, and makes some mistakes. */
+@ResourceLock(value = CapturedLog.TLS, mode = ResourceAccessMode.READ)
 class SetupCommandTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();

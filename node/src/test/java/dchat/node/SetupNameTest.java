@@ -2,6 +2,7 @@ package dchat.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.process.CapturedLog;
 import dchat.process.FreePorts;
 import dchat.tls.Authority;
 import dchat.tls.Authority.Options;
@@ -19,8 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceAccessMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Gives a chat one name for all its machines. */
+@ResourceLock(value = CapturedLog.TLS, mode = ResourceAccessMode.READ)
 class SetupNameTest {
   private static final String NAME = "chat.example.org";
 
