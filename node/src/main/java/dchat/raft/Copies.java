@@ -13,13 +13,13 @@ import java.util.Optional;
 import org.slf4j.Logger;
 
 /**
- * Tells a copy of a member from a member that has moved. Both have its id and its disk, but only a
- * copy runs while the member still answers at the recorded address. If a copy took the member's
- * place, each of the two would lack what the other has acknowledged.
+ * Distinguishes a copy of a member from a member that has moved. Both have its id and its disk, but
+ * only a copy runs while the member still answers at the recorded address. If a copy took the
+ * member's place, each of the two would lack what the other has acknowledged.
  *
  * <p>So whoever hears a member from another address asks at the recorded one. If that keeps
- * answering, all members and the copy are told, and the copy never takes part again. Used only on
- * the RaftActor's thread.
+ * answering, all members and the copy are notified, and the copy never takes part again. Used only
+ * on the RaftActor's thread.
  */
 final class Copies {
   /**
@@ -28,7 +28,7 @@ final class Copies {
    */
   private static final int PROOFS = 2;
 
-  /** A copy falls silent when it is told, so the warning has to outlast its messages. */
+  /** A copy falls silent when it is notified, so the warning has to outlast its messages. */
   private static final Duration WARN_FOR = Duration.ofHours(1);
 
   /** A member that was heard from another address than the recorded one. */

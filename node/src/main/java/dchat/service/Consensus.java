@@ -56,18 +56,6 @@ public final class Consensus {
    * @param appliedIndex the last index applied to the chat that readers see; cheap
    * @param proposeTimeout after which the outcome of a command counts as unknown
    * @param readTimeout how long a read may wait until it is fresh
-   */
-  public Consensus(
-      ActorSystem<?> system,
-      ActorRef<RaftActor.Command> raft,
-      Supplier<RaftStatus> status,
-      LongSupplier appliedIndex,
-      Duration proposeTimeout,
-      Duration readTimeout) {
-    this(system, raft, status, appliedIndex, proposeTimeout, readTimeout, Optional::empty);
-  }
-
-  /**
    * @param foundation a command that has to precede all others, as long as it isn't applied; cheap
    */
   public Consensus(

@@ -90,7 +90,8 @@ public final class DataFolder implements NodeData {
       chat.prepare(owner);
       renewIfDamaged(search, owner, () -> search.prepare(owner));
       syncDirectory(root);
-      if (wasEmpty) {
+      // A folder with data that was set aside is mounted.
+      if (wasEmpty && SetAside.foldersIn(root).isEmpty()) {
         log.info(
             "{} was empty, so {} starts without data. If it had any, its disk isn't mounted: stop"
                 + " the node, mount the disk and start the node again",

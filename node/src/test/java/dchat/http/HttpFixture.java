@@ -159,7 +159,8 @@ final class HttpFixture implements AutoCloseable {
             status::get,
             () -> chat.view().appliedIndex(),
             settings.proposeTimeout(),
-            settings.readTimeout());
+            settings.readTimeout(),
+            Optional::empty);
     AccountSettings accountSettings = accounts(overrides);
     InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
     services =

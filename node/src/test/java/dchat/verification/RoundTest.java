@@ -1,6 +1,7 @@
 package dchat.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.entry;
 
 import dchat.chat.command.ModerationCommand.ReportHashes;
@@ -13,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Who is right, as node {@code a} decides it. */
+/** The verdicts of node {@code a} for different reports. */
 class RoundTest {
 
   private static final long INDEX = 40;
@@ -138,6 +139,13 @@ class RoundTest {
     reports(B, GOOD);
     reports(C, GOOD);
     assertThat(verdict()).isEmpty();
+  }
+
+  /** Every node would fail on it, each time that it applies the entry. */
+  @Test
+  void a_report_cannot_name_an_impossible_node() {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> new ReportHashes(INDEX, "no id", "26", false, GOOD));
   }
 
   private void reports(NodeId node, Map<String, String> hashes) {

@@ -657,6 +657,7 @@ public sealed interface ModerationCommand extends LogCommand {
       long index, String node, String schema, boolean unverifiedCopy, Map<String, String> hashes)
       implements ModerationCommand, ByNode {
     private static final int MAX_TABLES = 256;
+    private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
     private static final Pattern WORD = Pattern.compile("[a-z0-9_]{1,64}");
 
     /**
@@ -664,10 +665,11 @@ public sealed interface ModerationCommand extends LogCommand {
      */
     public ReportHashes {
       hashes = Collections.unmodifiableMap(new TreeMap<>(hashes));
-      if (hashes.size() > MAX_TABLES
+      if (!NODE.matcher(node).matches()
+          || hashes.size() > MAX_TABLES
           || !hashes.keySet().stream().allMatch(WORD.asMatchPredicate())
           || !hashes.values().stream().allMatch(WORD.asMatchPredicate())) {
-        throw new IllegalArgumentException("hashes aren't valid");
+        throw new IllegalArgumentException("the node or the hashes aren't valid");
       }
     }
   }
