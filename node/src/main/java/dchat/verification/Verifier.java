@@ -59,9 +59,11 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
 
   private record NotBegun(Await waiter) implements Command {}
 
+  private record Overdue(Await waiter) implements Command {}
+
   private record Proposed(boolean committed) implements Command {}
 
-  private enum Reminder implements Command {
+  enum Reminder implements Command {
     /** Time for a verification of this node, if the cluster can commit one. */
     DUE,
     REGULAR
@@ -75,6 +77,12 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
 
   /** How long other nodes may take, in addition to twice the time that this one took. */
   private static final Duration SLOWER_BY = Duration.ofSeconds(10);
+
+  /**
+   * Verifications may replace each other before any ends. After this time, a snapshot or backup
+   * waits only for the one under way.
+   */
+  private static final Duration OVERDUE_AFTER = Duration.ofMinutes(2);
 
   /**
    * @param onStatus receives every change, on the actor's thread
@@ -94,6 +102,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
   private final LongConsumer onVerified;
   private final Differences differences = new Differences();
   private final List<Await> waiting = new ArrayList<>();
+  private final List<Await> overdue = new ArrayList<>();
   private Optional<Round> round = Optional.empty();
 
   /** The hashing under way. */
@@ -134,7 +143,9 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
       case Await waiter -> {
         waiting.add(waiter);
         timers.startSingleTimer(new NotBegun(waiter), SLOWER_BY);
+        timers.startSingleTimer(new Overdue(waiter), OVERDUE_AFTER);
       }
+      case Overdue(var waiter) -> overdue.add(waiter);
       case NotBegun(var waiter) -> {
         if (round.filter(current -> current.index() >= waiter.index()).isEmpty()) {
           waiter.verdict().complete(Verdict.UNVERIFIED);
@@ -150,7 +161,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
       }
       case Reminder.DUE -> proposeIfPossible();
       case Reminder.REGULAR -> {
-        if (setup.status().get().isLeader() && hashing.isEmpty()) {
+        if (setup.status().get().isLeader() && !isUnderWay()) {
           proposeIfPossible();
         }
       }
@@ -162,6 +173,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
     }
     round.ifPresent(this::evaluate);
     waiting.removeIf(waiter -> waiter.verdict().isDone());
+    overdue.retainAll(waiting);
     return this;
   }
 
@@ -169,6 +181,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
     // A quick verification must not cancel the check of the indexes for good.
     boolean indexes = next.indexes() || hashing.filter(Begun::indexes).isPresent();
     cancelHashing();
+    overdue.forEach(waiter -> waiter.verdict().complete(Verdict.UNVERIFIED));
     var begun = new Begun(next.index(), indexes, next.unverifiedCopy(), next.hashing());
     hashing = Optional.of(begun);
     begunNanos = System.nanoTime();
@@ -290,6 +303,12 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
     } else {
       remindSoon();
     }
+  }
+
+  /** This node may be done long before a slower one. */
+  private boolean isUnderWay() {
+    Membership membership = setup.status().get().membership();
+    return round.filter(current -> !current.compare(membership).complete()).isPresent();
   }
 
   private void remindSoon() {

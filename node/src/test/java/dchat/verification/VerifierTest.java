@@ -1,0 +1,135 @@
+package dchat.verification;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.chat.command.ModerationCommand.ReportHashes;
+import dchat.process.Await;
+import dchat.raft.cluster.Member;
+import dchat.raft.cluster.Membership;
+import dchat.raft.cluster.NodeId;
+import dchat.raft.cluster.RaftStatus;
+import dchat.storage.DataFolder;
+import dchat.storage.NewData;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.ManualTime;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A leader with two followers that are too slow to report before the next verification. */
+class VerifierTest implements VerificationLog {
+
+  private static final Duration DEADLINE = Duration.ofMinutes(1);
+  private static final Member SELF = Member.voter(new NodeId("a"), "a:1");
+  private static final Membership MEMBERS =
+      Membership.of(
+          SELF, Member.voter(new NodeId("b"), "b:1"), Member.voter(new NodeId("c"), "c:1"));
+
+  @TempDir Path folder;
+  private final ActorTestKit kit = ActorTestKit.create(ManualTime.config());
+  private final AtomicInteger proposed = new AtomicInteger();
+  private final AtomicReference<VerificationStatus> status =
+      new AtomicReference<>(VerificationStatus.NONE);
+  private volatile CompletableFuture<Void> reportSent = CompletableFuture.completedFuture(null);
+  private DataFolder data;
+  private ActorRef<Verifier.Command> verifier;
+
+  @BeforeEach
+  void start() {
+    data = NewData.in(folder);
+    var leading =
+        new RaftStatus(
+            SELF.id(),
+            RaftStatus.Role.LEADER,
+            1,
+            Optional.of(SELF),
+            1,
+            1,
+            1,
+            1,
+            MEMBERS,
+            true,
+            false,
+            Optional.empty());
+    var setup =
+        new Verification.Setup(
+            () -> leading,
+            this,
+            data.chat(),
+            Duration.ofHours(1),
+            InstantSource.system(),
+            () -> {},
+            why -> {});
+    verifier = kit.spawn(Verifier.create(setup, status::set, index -> {}));
+  }
+
+  @AfterEach
+  void stop() {
+    kit.shutdownTestKit();
+    data.close();
+  }
+
+  @Test
+  void a_regular_verification_does_not_replace_one_that_others_are_working_on() throws Exception {
+    begin(10);
+    Await.until(
+        "this node has reported",
+        DEADLINE,
+        () -> status.get().latest().flatMap(VerificationStatus.Latest::hashingTime).isPresent());
+    verifier.tell(Verifier.Reminder.REGULAR);
+    begin(20);
+    assertThat(proposed).hasValue(0);
+  }
+
+  @Test
+  void a_snapshot_does_not_wait_for_ever_while_verifications_replace_each_other() throws Exception {
+    // No round of this test can expire, because that time counts from this node's report.
+    reportSent = new CompletableFuture<>();
+    var verdict = new CompletableFuture<Verdict>();
+    verifier.tell(new Verifier.Await(10, verdict));
+    begin(10);
+    begin(20);
+    assertThat(verdict).isNotDone();
+
+    ManualTime.get(kit.system()).timePasses(Duration.ofMinutes(3));
+    begin(30);
+    assertThat(verdict).succeedsWithin(DEADLINE).isEqualTo(Verdict.UNVERIFIED);
+  }
+
+  /** Returns when the verifier has handled this and all earlier messages. */
+  private void begin(long index) throws SQLException {
+    verifier.tell(new Verifier.Begun(index, false, false, Hashing.at(0, data.chat().snapshots())));
+    Await.until(
+        "the verification has begun",
+        DEADLINE,
+        () -> status.get().latest().filter(latest -> latest.index() == index).isPresent());
+  }
+
+  @Override
+  public CompletionStage<OptionalLong> verify(boolean indexes) {
+    proposed.incrementAndGet();
+    return new CompletableFuture<>();
+  }
+
+  @Override
+  public CompletionStage<?> report(ReportHashes report) {
+    return reportSent;
+  }
+
+  @Override
+  public void requireSnapshots() {
+    throw new AssertionError("no node differs");
+  }
+}
