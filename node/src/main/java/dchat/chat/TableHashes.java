@@ -29,6 +29,9 @@ public final class TableHashes {
   /** Reading gigabytes of files would take too long, so their checksums stand in for them. */
   public static final String CONTENT_OF_FILES = "chat_file_part";
 
+  /** The hash of a table without rows. */
+  public static final String EMPTY = "0".repeat(32);
+
   private static final byte NULL = 0;
   private static final byte NUMBER = 1;
   private static final byte BYTES = 2;

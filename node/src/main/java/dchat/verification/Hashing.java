@@ -48,7 +48,8 @@ final class Hashing {
   }
 
   /**
-   * Returns the hashes and ends the transaction. If a table is damaged, returns only that.
+   * Returns the hashes of the tables that have rows, and ends the transaction. If a table is
+   * damaged, returns only that.
    *
    * @param indexes whether to check that the indexes match the tables, too
    * @throws SQLException if the database can't be read for a reason that may pass
@@ -81,6 +82,8 @@ final class Hashing {
           return damaged(table, RootCause.describe(e));
         }
       }
+      // Reports go through the log, and many tables of a chat are empty.
+      hashes.values().removeIf(TableHashes.EMPTY::equals);
       return hashes;
     }
   }

@@ -20,6 +20,12 @@ final class SnapshotGate {
   /** Peers that need the state at about the same time share one verification. */
   static final Duration OPEN_FOR = Duration.ofSeconds(5);
 
+  /**
+   * A slow verification counts for this many times its duration. A peer may need several snapshots
+   * in a row under load, and would hardly catch up if it waited before each.
+   */
+  private static final int OPEN_PER_WAIT = 5;
+
   /** Asking again at once would keep all nodes hashing until an administrator has acted. */
   static final Duration CLOSED_FOR = Duration.ofSeconds(30);
 
@@ -41,7 +47,10 @@ final class SnapshotGate {
     Optional<Decision> valid =
         latest.map(CompletableFuture::join).filter(made -> made.untilNanos - nanos.getAsLong() > 0);
     if (valid.isEmpty()) {
-      latest = Optional.of(verify.get().thenApply(this::decide).toCompletableFuture());
+      long begunNanos = nanos.getAsLong();
+      latest =
+          Optional.of(
+              verify.get().thenApply(verdict -> decide(verdict, begunNanos)).toCompletableFuture());
     }
     return valid.filter(Decision::open).isPresent();
   }
@@ -51,7 +60,7 @@ final class SnapshotGate {
    * one again. So an unverified state is sent. Its copy can't outvote anyone, see {@link
    * Comparison}.
    */
-  private Decision decide(Verdict verdict) {
+  private Decision decide(Verdict verdict, long begunNanos) {
     boolean open =
         switch (verdict) {
           case VERIFIED, UNVERIFIED -> true;
@@ -60,6 +69,8 @@ final class SnapshotGate {
     if (!open) {
       LOG.warn("A peer needs this node's state, but doesn't get it while the replicas differ");
     }
-    return new Decision(open, nanos.getAsLong() + (open ? OPEN_FOR : CLOSED_FOR).toNanos());
+    long now = nanos.getAsLong();
+    long openNanos = Math.max(OPEN_FOR.toNanos(), OPEN_PER_WAIT * (now - begunNanos));
+    return new Decision(open, now + (open ? openNanos : CLOSED_FOR.toNanos()));
   }
 }

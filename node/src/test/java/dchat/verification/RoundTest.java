@@ -50,6 +50,14 @@ class RoundTest {
   }
 
   @Test
+  void a_table_that_is_empty_on_one_node_differs() {
+    reports(A, Map.of("chat_event", "1"));
+    reports(B, GOOD);
+    reports(C, GOOD);
+    assertThat(comparison().differing()).containsExactly(entry(A, List.of("chat_room")));
+  }
+
+  @Test
   void a_majority_for_each_table_is_not_a_majority_for_one_state() {
     reports(A, BAD_ROOM);
     reports(B, BAD_EVENT);

@@ -32,6 +32,15 @@ class SnapshotGateTest {
   }
 
   @Test
+  void a_peer_that_needs_one_snapshot_after_another_does_not_wait_before_each() {
+    gate.isOpen();
+    nanos += 3 * SnapshotGate.OPEN_FOR.toNanos();
+    verifications.getFirst().complete(Verdict.UNVERIFIED);
+    nanos += 3 * SnapshotGate.OPEN_FOR.toNanos();
+    assertThat(gate.isOpen()).isTrue();
+  }
+
+  @Test
   void a_later_snapshot_needs_another_verification() {
     gate.isOpen();
     verifications.getFirst().complete(Verdict.VERIFIED);

@@ -650,7 +650,7 @@ public sealed interface ModerationCommand extends LogCommand {
    * @param schema version of the node's tables; hashes of different versions can't be compared
    * @param unverifiedCopy whether the node has its state from a snapshot, and no verification has
    *     confirmed it since
-   * @param hashes by table
+   * @param hashes by table, without empty tables
    */
   @Stored(name = "report_hashes", format = 8)
   record ReportHashes(
