@@ -56,7 +56,13 @@ public final class DataFolder implements NodeData {
     chat.holdLog();
     files =
         new PresentFiles(
-            root, List.of("lock", "journal.db", "chat.db", "journal.db-wal", "chat.db-wal"));
+            root,
+            List.of(
+                "lock",
+                "journal.db",
+                "chat.db",
+                WriteAheadLog.fileOf(root.resolve("journal.db")).toString(),
+                WriteAheadLog.fileOf(root.resolve("chat.db")).toString()));
   }
 
   /**

@@ -26,7 +26,7 @@ public final class PresentFiles {
   private final Map<Path, Optional<Object>> files = new LinkedHashMap<>();
 
   /**
-   * @param names of files that exist in {@code folder}
+   * @param names of files that exist in {@code folder}, or their absolute paths
    */
   PresentFiles(Path folder, List<String> names) throws IOException {
     this.folder = folder;

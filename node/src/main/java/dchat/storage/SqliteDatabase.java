@@ -81,7 +81,7 @@ public final class SqliteDatabase implements Database {
   /** SQLite has no locks on this file, so closing it here releases none. */
   @Override
   public long flushLog() {
-    try (var log = FileChannel.open(Path.of(file + "-wal"), StandardOpenOption.WRITE)) {
+    try (var log = FileChannel.open(WriteAheadLog.fileOf(file), StandardOpenOption.WRITE)) {
       log.force(false);
       return log.size();
     } catch (IOException e) {

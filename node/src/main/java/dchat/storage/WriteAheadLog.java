@@ -37,15 +37,23 @@ final class WriteAheadLog implements AutoCloseable {
     sql.exists("SELECT 1 FROM sqlite_master");
   }
 
+  /** Returns the log of a database. If that is a link, SQLite keeps the log beside its target. */
+  static Path fileOf(Path database) throws IOException {
+    return Path.of((Files.isSymbolicLink(database) ? database.toRealPath() : database) + "-wal");
+  }
+
   /**
    * Refuses a journal whose log was deleted after its node was killed. SQLite would silently open
    * an older state, and the node would forget entries that it has acknowledged. Call this before
    * any connection is opened, because that resets the {@code -shm} file.
    */
   static void refuseIfDeleted(Path journal) throws IOException {
-    Path wal = Path.of(journal + "-wal");
-    Path shm = Path.of(journal + "-shm");
-    if (Files.exists(journal) && Files.notExists(wal) && Files.exists(shm) && listsCommits(shm)) {
+    if (!Files.exists(journal)) {
+      return;
+    }
+    Path wal = fileOf(journal);
+    Path shm = Path.of(journal.toRealPath() + "-shm");
+    if (Files.notExists(wal) && Files.exists(shm) && listsCommits(shm)) {
       throw new StorageException(
           wal
               + " was deleted, so this node's latest votes and log entries are lost. If the other"
