@@ -58,7 +58,8 @@ public record Comparison(
 
   /**
    * An unverified copy repeats the mistakes of the node that it came from. If it counted, one bad
-   * disk could outvote a good one. So it counts only when no voter contradicts it or is silent.
+   * disk could outvote a good one. So it counts only when no voter contradicts it or is silent. A
+   * voter that reports its own damage does neither.
    */
   private static boolean hasMajority(
       ReportHashes candidate, Membership membership, Map<NodeId, ReportHashes> reports) {
@@ -70,7 +71,11 @@ public record Comparison(
             .filter(membership::isVoter)
             .filter(id -> reports.get(id).hashes().equals(candidate.hashes()))
             .toList();
-    return same.size() == membership.voters().size()
+    long damaged =
+        reports.keySet().stream()
+            .filter(id -> membership.isVoter(id) && !damagedTables(reports.get(id)).isEmpty())
+            .count();
+    return same.size() + damaged == membership.voters().size() && membership.isMajority(same)
         || membership.isMajority(
             same.stream().filter(id -> !reports.get(id).unverifiedCopy()).toList());
   }

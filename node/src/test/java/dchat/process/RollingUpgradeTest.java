@@ -75,7 +75,8 @@ class RollingUpgradeTest {
         load.awaitMore(100);
       }
       NodeProcess joiner = cluster.node(3);
-      joiner.join(members.getFirst());
+      // With so short a log, a follower may need one snapshot after the other and answer no read.
+      joiner.join(cluster.awaitLeader());
       cluster.awaitReady(joiner);
       load.awaitMore(50);
       load.stop();

@@ -9,6 +9,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Damages stored files as a failing disk does. A SQLite database must not be open in this process.
@@ -20,13 +22,18 @@ public final class DiskDamage {
 
   /** Changes a byte where the database holds {@code content} from this offset on. */
   public static void changeByte(Path database, byte[] content, int offset) throws Exception {
-    write(database, find(database, content, offset), new byte[] {(byte) (content[offset] ^ 8)});
+    for (int at : find(database, content, offset)) {
+      write(database, at, new byte[] {(byte) (content[offset] ^ 8)});
+    }
+    dropCaches(database);
   }
 
   /** Fills the page with zeros on which the database holds {@code content} from this offset on. */
   public static void zeroPage(Path database, byte[] content, int offset) throws Exception {
-    int page = find(database, content, offset) / PAGE_BYTES;
-    write(database, page * PAGE_BYTES, new byte[PAGE_BYTES]);
+    for (int at : find(database, content, offset)) {
+      write(database, at / PAGE_BYTES * PAGE_BYTES, new byte[PAGE_BYTES]);
+    }
+    dropCaches(database);
   }
 
   /** Removes a piece of each large part of a file, so that reading it fails. */
@@ -44,16 +51,30 @@ public final class DiskDamage {
         """);
   }
 
-  private static int find(Path database, byte[] content, int offset)
+  /** Returns all places, because free pages keep an old copy after a snapshot was installed. */
+  private static List<Integer> find(Path database, byte[] content, int offset)
       throws SQLException, IOException {
+    execute(database, "PRAGMA wal_checkpoint(TRUNCATE)");
+    String stored = Files.readString(database, ISO_8859_1);
+    String wanted = new String(content, offset, 6, ISO_8859_1);
+    List<Integer> places = new ArrayList<>();
+    for (int at = stored.indexOf(wanted); at >= 0; at = stored.indexOf(wanted, at + 1)) {
+      places.add(at);
+    }
+    assertThat(places).as("the places of the content in the database").isNotEmpty();
+    return places;
+  }
+
+  /** After a commit of another connection, a running node reads its pages from the file again. */
+  private static void dropCaches(Path database) throws SQLException {
+    execute(database, "PRAGMA user_version = 0");
+  }
+
+  private static void execute(Path database, String statement) throws SQLException {
     String url = "jdbc:sqlite:" + database + "?busy_timeout=30000";
     try (var sql = new Statements(DriverManager.getConnection(url))) {
-      sql.execute("PRAGMA wal_checkpoint(TRUNCATE)");
+      sql.execute(statement);
     }
-    String stored = Files.readString(database, ISO_8859_1);
-    int at = stored.indexOf(new String(content, offset, 6, ISO_8859_1));
-    assertThat(at).as("the place of the content in the database").isPositive();
-    return at;
   }
 
   private static void write(Path database, int at, byte[] bytes) throws IOException {

@@ -100,6 +100,14 @@ class RoundTest {
   }
 
   @Test
+  void a_damaged_node_does_not_keep_a_copy_from_counting() {
+    reports(A, DAMAGED);
+    reports(B, GOOD);
+    round.addFromLog(new ReportHashes(INDEX, "c", "26", true, GOOD));
+    assertThat(verdict()).contains(Verdict.OUTVOTED);
+  }
+
+  @Test
   void damaged_nodes_are_no_majority() {
     reports(A, GOOD);
     reports(B, DAMAGED);
