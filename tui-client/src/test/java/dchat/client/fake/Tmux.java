@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** A real terminal for tests: one window of a separate tmux server. */
@@ -131,8 +132,18 @@ public final class Tmux implements AutoCloseable {
     }
   }
 
+  /** Waits for the programs, because they save files when their terminal goes away. */
   @Override
   public void close() {
+    CompletableFuture<?>[] ends =
+        run(List.of("list-panes", "-a", "-F", "#{pane_pid}"))
+            .lines()
+            .filter(line -> line.matches("[0-9]+"))
+            .flatMap(pid -> ProcessHandle.of(Long.parseLong(pid)).stream())
+            .flatMap(ProcessHandle::descendants)
+            .map(ProcessHandle::onExit)
+            .toArray(CompletableFuture<?>[]::new);
     run(List.of("kill-server"));
+    CompletableFuture.allOf(ends).completeOnTimeout(null, 5, TimeUnit.SECONDS).join();
   }
 }
