@@ -306,6 +306,18 @@
               <arg>-parameters</arg>
             </compilerArgs>
           </configuration>
+          <executions>
+            <execution>
+              <id>default-compile</id>
+              <configuration>
+                <compileSourceRoots>
+                  <compileSourceRoot>${project.build.sourceDirectory}</compileSourceRoot>
+                  <!-- Compiled into the node and the client, so that either builds without the other. -->
+                  <compileSourceRoot>${project.basedir}/../node/src/shared/java</compileSourceRoot>
+                </compileSourceRoots>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>

@@ -42,7 +42,8 @@ class ArchitectureTest {
           "dchat.raft.cluster",
           "dchat.storage.journal",
           "dchat.storage",
-          "dchat.tls");
+          "dchat.tls",
+          "dchat.slack");
 
   @ArchTest
   static void each_package_uses_only_those_below_it(JavaClasses classes) {
@@ -157,6 +158,15 @@ class ArchitectureTest {
           .doNotHaveFullyQualifiedName("dchat.node.NodeMetrics")
           .should()
           .dependOnClassesThat(resideInAnyPackage("io.micrometer..", "io.prometheus.."));
+
+  @ArchTest
+  static final ArchRule what_the_client_compiles_too_needs_only_jackson =
+      classes()
+          .that()
+          .resideInAPackage("dchat.slack")
+          .should()
+          .onlyDependOnClassesThat()
+          .resideInAnyPackage("dchat.slack", "java..", "com.fasterxml.jackson.databind..");
 
   @ArchTest
   static final ArchRule the_server_knows_no_client =
