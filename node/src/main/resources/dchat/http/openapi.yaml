@@ -533,7 +533,7 @@ paths:
       description: >-
         `dchat import` uses it. The id identifies the room in the other chat. If there is already a room with this
         name, the import gets another one. Nobody sees the room until the import ends. `general` takes old messages
-        only as long as nobody has written there.
+        only as long as nobody has written there, and never those of a private room.
       security: [{session: []}, {admin: []}]
       requestBody:
         required: true
@@ -547,6 +547,12 @@ paths:
                 room: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
                 topic: {type: string}
                 retention: {type: string, description: "how long messages are kept there, as in the policy; a known room only takes forever"}
+                members:
+                  type: array
+                  description: >-
+                    who may read a private room. If an earlier import has shown the room and others can read it, the
+                    request is refused with `room-exists`
+                  items: {type: string}
                 preview: {type: boolean, description: Only tell the name that the room would get}
       responses:
         "200":
@@ -560,6 +566,8 @@ paths:
                   room: {type: string}
                   known: {type: boolean, description: whether an earlier request has begun this import}
                   visible: {type: boolean, description: whether people see the room already}
+                  otherReaders: {type: boolean, description: whether others than `members` can read the room}
+                  fileAllowance: {type: integer, format: int64, description: "in a preview, how many bytes of files the account may still send today"}
         default: {$ref: "#/components/responses/Problem"}
   /v1/imports/{id}/messages:
     parameters: [{$ref: "#/components/parameters/path-id"}]
@@ -579,6 +587,7 @@ paths:
               additionalProperties: false
               properties:
                 messages: {type: array, items: {$ref: "#/components/schemas/ImportedMessage"}}
+                preview: {type: boolean, description: Only report what is missing}
       responses:
         "200":
           description: How many messages are new here, were there without all details, and were there completely
@@ -587,7 +596,13 @@ paths:
               schema:
                 type: object
                 required: [added, updated, known]
-                properties: {added: {type: integer}, updated: {type: integer}, known: {type: integer}}
+                properties:
+                  added: {type: integer}
+                  updated: {type: integer}
+                  known: {type: integer}
+                  missing: {type: array, items: {type: string}, description: "in a preview, the ids of the new messages"}
+                  incomplete: {type: array, items: {type: string}, description: "in a preview, the ids of the messages that would be updated"}
+                  missingFiles: {type: array, items: {type: string}, description: "in a preview, the ids of the files to store first"}
         default: {$ref: "#/components/responses/Problem"}
   /v1/imports/{id}/end:
     parameters: [{$ref: "#/components/parameters/path-id"}]
@@ -605,7 +620,7 @@ paths:
               properties:
                 members:
                   type: array
-                  description: who sees the room; everybody if this is missing
+                  description: who sees the room; everybody if this is missing. Refused with `room-public` if the room is public already
                   items: {type: string}
       responses:
         "200": {$ref: "#/components/responses/Index", description: The room is visible}

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.http.HttpFixture.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -92,6 +93,60 @@ class ImportsTest extends HttpTest {
     String longest = "a".repeat(32);
     assertThat(begin("C4", "\"room\":\"" + longest + "\"")).contains(longest);
     assertThat(begin("C5", "\"room\":\"" + longest + "\"")).contains("a".repeat(23) + "-imported");
+  }
+
+  @Test
+  void a_private_room_never_goes_into_general() {
+    String fields = "\"room\":\"general\",\"members\":[\"ann\"]";
+    assertThat(begin("C1", fields + ",\"preview\":true")).contains("\"general-imported\"");
+    assertThat(begin("C1", fields)).contains("\"general-imported\"");
+  }
+
+  @Test
+  void a_room_with_other_readers_takes_no_private_messages() {
+    begin("C1", "\"room\":\"ops\"");
+    send("POST", "C1/end", "");
+    begin("C2", "\"room\":\"board\"");
+    send("POST", "C2/end", "{\"members\":[\"ann\",\"bob\"]}");
+
+    String forAnn = "\"room\":\"x\",\"members\":[\"ann\"]";
+    for (String id : List.of("C1", "C2")) {
+      assertThat(begin(id, forAnn + ",\"preview\":true")).contains("\"otherReaders\":true");
+      assertProblem(send("PUT", id, "{" + forAnn + "}"), 409, "room-exists");
+    }
+    assertProblem(send("POST", "C1/end", "{\"members\":[\"ann\"]}"), 409, "room-public");
+    assertThat(begin("C2", "\"room\":\"x\",\"members\":[\"ANN\",\"bob\",\"carol\"]"))
+        .contains("\"otherReaders\":false");
+  }
+
+  @Test
+  void a_preview_of_messages_names_what_is_missing_and_changes_nothing() {
+    begin("C1", "\"room\":\"ops\"");
+    send("POST", "C1/messages", MESSAGES);
+    String newer =
+        """
+        {"preview":true,"messages":[
+          {"id":"m1","user":"ann","account":"ann","text":"first","at":1},
+          {"id":"m2","user":"bob","account":"bob","text":"second","at":2},
+          {"id":"m3","user":"ann","text":"third","at":3,"files":["f1"]}]}
+        """;
+
+    for (int i = 0; i < 2; i++) {
+      assertThat(send("POST", "C1/messages", newer).body())
+          .isEqualTo(
+              "{\"added\":1,\"updated\":1,\"known\":1,\"missing\":[\"m3\"],"
+                  + "\"incomplete\":[\"m2\"],\"missingFiles\":[\"f1\"]}");
+    }
+  }
+
+  @Test
+  void a_preview_reports_what_is_left_of_the_daily_file_allowance() {
+    administer("PUT", "/v1/accounts/ann/role", "{\"role\":\"owner\"}");
+    assertThat(ann.put("/v1/files/f1?name=a.txt", "content").status()).isEqualTo(200);
+
+    Reply preview = ann.put("/v1/imports/C1", "{\"room\":\"ops\",\"preview\":true}");
+
+    assertThat(preview.json().path("fileAllowance").asLong()).isEqualTo((500L << 20) - 7);
   }
 
   @Test

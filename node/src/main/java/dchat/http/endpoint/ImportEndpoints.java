@@ -52,6 +52,7 @@ public final class ImportEndpoints extends Endpoint {
   private static final int MAX_TEXT = 16_384;
 
   private static final int MAX_MEMBERS = 10_000;
+  private static final long DAY_MILLIS = 24L * 60 * 60_000;
 
   private final ImportHistory history;
   private final FileHistory files;
@@ -79,52 +80,99 @@ public final class ImportEndpoints extends Endpoint {
   private CompletionStage<HttpResponse> begin(Request request, Authority by, String given) {
     String id = Valid.id("id", given);
     return request
-        .fields("room", "topic", "retention", "preview")
+        .fields("room", "topic", "retention", "members", "preview")
         .thenCompose(
             fields -> {
               require(Role.OWNER, by);
-              String wanted = fields.name("room");
-              String topic = fields.optionalText("topic", MAX_TEXT);
-              Optional<String> retention =
-                  fields.optional("retention").map(RoomSettingEndpoints::retention);
+              var wanted =
+                  new ImportRoom(
+                      by.origin(),
+                      id,
+                      fields.name("room"),
+                      fields.optionalText("topic", MAX_TEXT),
+                      fields.optional("retention").map(RoomSettingEndpoints::retention));
+              boolean isPreview = fields.flag("preview");
               return consensus
                   .awaitLatest()
-                  .thenApplyAsync(latest -> history.knows(id), blocking)
                   .thenComposeAsync(
-                      known -> {
-                        boolean changes =
-                            retention.equals(Optional.of(Policy.FOREVER))
-                                && !fields.flag("preview");
-                        if (known && !changes) {
-                          return begun(id, true);
-                        }
-                        String name = freeName(wanted);
-                        return fields.flag("preview")
-                            ? CompletableFuture.completedFuture(state(name, false, false))
-                            : proposals
-                                .submit(
-                                    request,
-                                    new ImportRoom(by.origin(), id, name, topic, retention),
-                                    name,
-                                    Responses::ok)
-                                .thenCompose(
-                                    done ->
-                                        done.status().isSuccess()
-                                            ? begun(id, known)
-                                            : CompletableFuture.completedFuture(done));
-                      },
+                      latest ->
+                          isPreview
+                              ? preview(by, wanted, members(fields))
+                              : begin(request, wanted, members(fields)),
                       blocking);
             });
   }
 
+  /** Returns the accounts that may read the room, or empty if it is public. */
+  private Optional<List<Long>> members(JsonFields fields) {
+    return fields.has("members") ? Optional.of(accounts(fields, "members")) : Optional.empty();
+  }
+
+  private CompletionStage<HttpResponse> preview(
+      Authority by, ImportRoom wanted, Optional<List<Long>> members) {
+    requireSpace();
+    ObjectNode allowance = Json.object();
+    if (by.member().isPresent()) {
+      long sent = files.sent(by.id(), services.clock().millis() - DAY_MILLIS, "");
+      allowance.put("fileAllowance", Math.max(0, services.policy().fileBytesPerDay() - sent));
+    }
+    CompletionStage<ObjectNode> state =
+        history.knows(wanted.id())
+            ? room(wanted.id()).thenApply(room -> state(room, true, members))
+            : CompletableFuture.completedFuture(
+                state(freeName(wanted.room(), members.isPresent()), false, false));
+    return state.thenApply(body -> Json.response(body.setAll(allowance)));
+  }
+
+  private CompletionStage<HttpResponse> begin(
+      Request request, ImportRoom wanted, Optional<List<Long>> members) {
+    if (!history.knows(wanted.id())) {
+      return propose(request, wanted, false, members);
+    }
+    return room(wanted.id())
+        .thenComposeAsync(
+            room -> {
+              if (hasOtherReaders(room, members)) {
+                throw ProblemType.ROOM_EXISTS.exception(
+                    "members",
+                    "This import uses the room %s, which has other readers than these members."
+                        .formatted(room.name()));
+              }
+              return wanted.retention().equals(Optional.of(Policy.FOREVER))
+                  ? propose(request, wanted, true, members)
+                  : answer(state(room, true, members));
+            },
+            blocking);
+  }
+
+  private CompletionStage<HttpResponse> propose(
+      Request request, ImportRoom wanted, boolean known, Optional<List<Long>> members) {
+    String name = freeName(wanted.room(), members.isPresent());
+    var command =
+        new ImportRoom(wanted.origin(), wanted.id(), name, wanted.topic(), wanted.retention());
+    return proposals
+        .submit(request, command, name, Responses::ok)
+        .thenCompose(
+            done ->
+                done.status().isSuccess()
+                    ? room(wanted.id()).thenCompose(room -> answer(state(room, known, members)))
+                    : CompletableFuture.completedFuture(done));
+  }
+
+  private static boolean hasOtherReaders(Room room, Optional<List<Long>> members) {
+    return members.isPresent()
+        && room.settings().members().filter(Set.copyOf(members.get())::containsAll).isEmpty();
+  }
+
   /** An existing room stays as it is, but the messages have to go somewhere. */
-  private String freeName(String wanted) {
+  private String freeName(String wanted, boolean isPrivate) {
     Map<String, Room> rooms = services.chat().get().rooms();
     Predicate<String> isFree =
         name ->
             rooms.keySet().stream().noneMatch(name::equalsIgnoreCase)
                 && !ChatSyntax.isDotSegment(name);
-    if (isFree.test(wanted) || wanted.equals(Room.GENERAL) && !history.hasMessages(wanted)) {
+    if (isFree.test(wanted)
+        || !isPrivate && wanted.equals(Room.GENERAL) && !history.hasMessages(wanted)) {
       return wanted;
     }
     return Stream.concat(
@@ -140,17 +188,14 @@ public final class ImportEndpoints extends Endpoint {
         .orElseThrow();
   }
 
-  private CompletionStage<HttpResponse> begun(String id, boolean known) {
-    return room(id)
-        .thenApply(
-            room ->
-                state(
-                    room.name(), known, room.settings().members().filter(Set::isEmpty).isEmpty()));
+  private static ObjectNode state(Room room, boolean known, Optional<List<Long>> members) {
+    ObjectNode body =
+        state(room.name(), known, room.settings().members().filter(Set::isEmpty).isEmpty());
+    return members.isPresent() ? body.put("otherReaders", hasOtherReaders(room, members)) : body;
   }
 
-  private static HttpResponse state(String room, boolean known, boolean visible) {
-    return Json.response(
-        Json.object().put("room", room).put("known", known).put("visible", visible));
+  private static ObjectNode state(String room, boolean known, boolean visible) {
+    return Json.object().put("room", room).put("known", known).put("visible", visible);
   }
 
   private CompletionStage<Room> room(String id) {
@@ -166,14 +211,12 @@ public final class ImportEndpoints extends Endpoint {
   private CompletionStage<HttpResponse> add(Request request, Authority by, String given) {
     String id = Valid.id("id", given);
     return request
-        .fields("messages")
+        .fields("messages", "preview")
         .thenCompose(
             fields -> {
               require(Role.OWNER, by);
-              if (services.diskIsAlmostFull()) {
-                throw ProblemType.STORAGE_FULL.exception(
-                    "The server's disk is almost full. Make room, then repeat the import.");
-              }
+              requireSpace();
+              boolean isPreview = fields.flag("preview");
               List<JsonFields> messages =
                   fields.objects(
                       "messages",
@@ -188,30 +231,61 @@ public final class ImportEndpoints extends Endpoint {
                       "reactions",
                       "files");
               return room(id)
-                  .thenApplyAsync(
-                      room ->
-                          missing(
-                              by, messages.stream().map(each -> message(by, room, each)).toList()),
-                      blocking)
-                  .thenCompose(missing -> add(request, messages.size(), missing));
+                  .thenComposeAsync(
+                      room -> {
+                        Missing missing =
+                            missing(
+                                messages.stream().map(each -> message(by, room, each)).toList());
+                        return isPreview ? answer(preview(by, missing)) : add(request, by, missing);
+                      },
+                      blocking);
             });
+  }
+
+  private void requireSpace() {
+    if (services.diskIsAlmostFull()) {
+      throw ProblemType.STORAGE_FULL.exception(
+          "The server's disk is almost full. Make room, then repeat the import.");
+    }
   }
 
   /**
    * What the chat doesn't have yet.
    *
-   * @param updated how many of the messages are there, but without all accounts, reactions or files
+   * @param incomplete the ids of messages that are there, but without all accounts, reactions or
+   *     files
+   * @param known how many other messages were sent
    */
-  private record Missing(List<ImportMessage> messages, int updated) {}
+  private record Missing(List<ImportMessage> messages, List<String> incomplete, int known) {
+    ObjectNode counts() {
+      return Json.object()
+          .put("added", messages.size() - incomplete.size())
+          .put("updated", incomplete.size())
+          .put("known", known);
+    }
+  }
 
-  private CompletionStage<HttpResponse> add(Request request, int sent, Missing missing) {
-    ObjectNode body = Json.object();
-    body.put("added", missing.messages().size() - missing.updated());
-    body.put("updated", missing.updated());
-    body.put("known", sent - missing.messages().size());
+  private ObjectNode preview(Authority by, Missing missing) {
+    ObjectNode body = missing.counts();
+    missing.messages().stream()
+        .map(ImportMessage::id)
+        .filter(Predicate.not(Set.copyOf(missing.incomplete())::contains))
+        .forEach(body.putArray("missing")::add);
+    missing.incomplete().forEach(body.putArray("incomplete")::add);
+    missingFiles(by, missing).forEach(body.putArray("missingFiles")::add);
+    return body;
+  }
+
+  private CompletionStage<HttpResponse> add(Request request, Authority by, Missing missing) {
+    // If a file is missing, nothing is imported. Otherwise the client would have to send a message
+    // after later ones.
+    Optional<String> file = missingFiles(by, missing).findFirst();
+    if (file.isPresent()) {
+      throw Rejections.of(Reason.UNKNOWN_FILE, file.get()).asException();
+    }
     return missing.messages().isEmpty()
-        ? answer(body)
-        : proposals.submitAsOne(request, missing.messages(), () -> answer(body));
+        ? answer(missing.counts())
+        : proposals.submitAsOne(request, missing.messages(), () -> answer(missing.counts()));
   }
 
   private ImportMessage message(Authority by, Room room, JsonFields fields) {
@@ -246,22 +320,21 @@ public final class ImportEndpoints extends Endpoint {
         .toList();
   }
 
-  private Missing missing(Authority by, List<ImportMessage> messages) {
+  private Missing missing(List<ImportMessage> messages) {
     Map<String, ImportHistory.Known> known =
         history.messages(messages.stream().map(ImportMessage::id).toList());
     List<ImportMessage> missing = new ArrayList<>();
-    int updated = 0;
+    List<String> incomplete = new ArrayList<>();
     for (ImportMessage message : messages) {
       ImportHistory.Known there = known.get(message.id());
       if (there == null) {
         missing.add(message);
       } else if (isIncomplete(there, message)) {
         missing.add(there.files() > 0 ? message.withoutFiles() : message);
-        updated++;
+        incomplete.add(message.id());
       }
     }
-    requireFiles(by, missing);
-    return new Missing(missing, updated);
+    return new Missing(missing, incomplete, messages.size() - missing.size());
   }
 
   private static boolean isIncomplete(ImportHistory.Known there, ImportMessage message) {
@@ -272,18 +345,11 @@ public final class ImportEndpoints extends Endpoint {
             || there.files() == 0 && !message.files().isEmpty());
   }
 
-  /**
-   * If a file is missing, nothing is imported. Otherwise the client would have to send a message
-   * after later ones.
-   */
-  private void requireFiles(Authority by, List<ImportMessage> messages) {
-    for (ImportMessage message : messages) {
-      for (String file : message.files()) {
-        if (files.find(file, OptionalLong.of(by.id())).filter(Found::isComplete).isEmpty()) {
-          throw Rejections.of(Reason.UNKNOWN_FILE, file).asException();
-        }
-      }
-    }
+  private Stream<String> missingFiles(Authority by, Missing missing) {
+    return missing.messages().stream()
+        .flatMap(message -> message.files().stream())
+        .filter(
+            file -> files.find(file, OptionalLong.of(by.id())).filter(Found::isComplete).isEmpty());
   }
 
   private CompletionStage<HttpResponse> end(Request request, Authority by, String given) {
@@ -293,22 +359,30 @@ public final class ImportEndpoints extends Endpoint {
         .thenCompose(
             fields -> {
               require(Role.OWNER, by);
-              Optional<List<Long>> members =
-                  fields.has("members")
-                      ? Optional.of(accounts(fields, "members"))
-                      : Optional.empty();
-              return proposals.submit(
-                  request,
-                  new EndImport(by.origin(), id, members),
-                  Responses::ok,
-                  reason ->
-                      reason == Reason.UNKNOWN_ACCOUNT
-                          ? Problem.ofField(
-                                  ProblemType.UNKNOWN_ACCOUNT,
-                                  "members",
-                                  "A private room needs at least one member with an account.")
-                              .response()
-                          : Rejections.of(reason, "").response());
+              var command = new EndImport(by.origin(), id, members(fields));
+              return room(id).thenCompose(room -> end(request, room, command));
             });
+  }
+
+  private CompletionStage<HttpResponse> end(Request request, Room room, EndImport command) {
+    if (command.members().isPresent() && !room.isPrivate()) {
+      // Clients of 0.3.0 name the members only now. They must not believe that the room is private.
+      throw ProblemType.ROOM_PUBLIC.exception(
+          "members",
+          "The room %s is public, so everybody can read the imported messages."
+              .formatted(room.name()));
+    }
+    return proposals.submit(
+        request,
+        command,
+        Responses::ok,
+        reason ->
+            reason == Reason.UNKNOWN_ACCOUNT
+                ? Problem.ofField(
+                        ProblemType.UNKNOWN_ACCOUNT,
+                        "members",
+                        "A private room needs at least one member with an account.")
+                    .response()
+                : Rejections.of(reason, "").response());
   }
 }
