@@ -35,7 +35,7 @@ function browser() {
   };
   const clients = { matchAll: async () => pages, openWindow: async (url) => opened.push(url) };
   return {
-    shown, heard, pages, opened,
+    shown, heard, pages, opened, caches, clients, registration,
     /** Starts a worker. Returns how to send it an event, and waits until it is done. */
     start() {
       const listeners = {};
@@ -62,23 +62,63 @@ test('a repeated push notifies once, although the worker was restarted', async (
   assert.equal(phone.shown.size, 1);
 });
 
-test('a repetition never brings back what was dismissed', async () => {
+test('every push shows a notification, because Safari ends the subscription otherwise', async () => {
+  const fail = () => {
+    throw new Error('not now');
+  };
+  const troubles = {
+    none() {},
+    focus: (phone) => phone.pages.push({ focused: true }),
+    windows: (phone) => (phone.clients.matchAll = fail),
+    notifications: (phone) => (phone.registration.getNotifications = fail),
+    disk: (phone) => (phone.caches.open = fail),
+  };
+  const unreadable = [{ data: null }, { data: { json: fail } }, { data: { json: () => null } }, { data: { json: () => ({}) } }];
+  for (const [name, cause] of Object.entries(troubles)) {
+    const phone = browser();
+    cause(phone);
+    const send = phone.start();
+    await send('message', { data: { news: news('m2') } }).catch(() => {});
+    for (const push of [pushed('m1'), pushed('m1'), pushed('m2'), ...unreadable]) {
+      phone.shown.clear();
+      await send('push', push);
+      assert.equal(phone.shown.size, 1, name);
+    }
+  }
+});
+
+test('a repetition makes no sound, and leaves a newer message on the screen', async () => {
   const phone = browser();
   const send = phone.start();
   await send('push', pushed('m1'));
   phone.shown.clear();
   await send('push', pushed('m1'));
-  assert.equal(phone.shown.size, 0);
+  await send('push', pushed('m2'));
+  await send('push', pushed('m1'));
+  assert.deepEqual(phone.heard, ['ann: text of m1', 'ann: text of m2']);
+  assert.equal(phone.shown.get('@ann').body, 'text of m2');
 });
 
-test('nothing appears while the chat is being read', async () => {
+test('while the chat is being read, a tab shows nothing and a push makes no sound', async () => {
   const laptop = browser();
   laptop.pages.push({ focused: true });
   const send = laptop.start();
+  await send('message', { data: { news: news('m0') } });
+  assert.equal(laptop.shown.size, 0);
   await send('push', pushed('m1'));
+  await send('push', pushed('m2'));
+  assert.equal(laptop.shown.get('@ann').body, 'text of m2');
   laptop.pages.length = 0;
   await send('push', pushed('m1'));
   assert.deepEqual(laptop.heard, []);
+});
+
+test('a tap on an unreadable push opens the chat', async () => {
+  const phone = browser();
+  const send = phone.start();
+  await send('push', { data: null });
+  await send('notificationclick', { notification: [...phone.shown.values()][0] });
+  assert.deepEqual(phone.opened, ['/']);
 });
 
 test('without the text, a notification says who wrote where', async () => {

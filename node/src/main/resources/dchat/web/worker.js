@@ -2,6 +2,7 @@
 
 const VERSION = '{{version}}';
 const FILES = '{{files}}'.split(' ');
+const ICON = FILES.find((file) => file.endsWith('/icon.png'));
 /** A node that takes longer to answer is treated as down. */
 const PATIENCE = 1000;
 
@@ -44,7 +45,16 @@ async function page(request) {
 addEventListener('message', (event) => {
   if (event.data.news) event.waitUntil(notify(event.data.news, false));
 });
-addEventListener('push', (event) => event.waitUntil(notify(event.data.json(), true)));
+// Every push must show a notification. Safari ends the subscription after three that don't.
+addEventListener('push', (event) => event.waitUntil(receive(event.data)));
+
+async function receive(data) {
+  try {
+    await notify(data.json(), true);
+  } catch {
+    await registration.showNotification('DChat', { body: 'New message', tag: 'dchat', icon: ICON, data: {} });
+  }
+}
 
 /** Browsers stop a worker that has nothing to do, so it can't remember what it has shown. */
 const SHOWN = 'shown';
@@ -75,16 +85,16 @@ function notify(news, pushed) {
 async function show({ chat, user, text = 'New message', id, index }, pushed) {
   const fresh = await isNew(`${chat} ${id}`);
   const pages = await clients.matchAll({ type: 'window' });
-  if (pages.some((page) => page.focused)) return;
-  const icon = FILES.find((file) => file.endsWith('/icon.png'));
-  if (fresh) {
-    const title = chat.startsWith('#') ? `${user} in ${chat}` : user;
-    await registration.showNotification(title, { body: text.slice(0, 200), tag: chat, renotify: true, icon, data: { chat, line: { id, index } } });
-  } else if (pushed) {
-    // Browsers want to see something for every push. Nobody notices that the same notification appears again.
-    const [shown] = await registration.getNotifications({ tag: chat });
-    if (shown) await registration.showNotification(shown.title, { body: shown.body, tag: chat, silent: true, icon, data: shown.data });
-  }
+  const silent = !fresh || pages.some((page) => page.focused);
+  if (silent && !pushed) return;
+  // A repetition must not replace a newer message, so it shows the present notification again.
+  const [shown] = fresh ? [] : await registration.getNotifications({ tag: chat });
+  const { title, body, data } = shown ?? {
+    title: chat.startsWith('#') ? `${user} in ${chat}` : user,
+    body: text.slice(0, 200),
+    data: { chat, line: { id, index } },
+  };
+  await registration.showNotification(title, { body, tag: chat, icon: ICON, data, ...(silent ? { silent } : { renotify: true }) });
 }
 
 addEventListener('notificationclick', (event) => {
@@ -92,6 +102,7 @@ addEventListener('notificationclick', (event) => {
   event.notification.close();
   event.waitUntil((async () => {
     const [open] = await clients.matchAll({ type: 'window' });
+    if (!chat) return open ? open.focus() : clients.openWindow('/');
     if (!open) return clients.openWindow(`/#/${chat.replace('#', '')}/${line.index}-${encodeURIComponent(line.id)}`);
     open.postMessage({ open: chat, line });
     return open.focus();
