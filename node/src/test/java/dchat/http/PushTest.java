@@ -12,11 +12,18 @@ import dchat.chat.command.MemberCommand.LogOut;
 import dchat.chat.command.MemberCommand.MoveMarker;
 import dchat.chat.command.MemberCommand.SendDirect;
 import dchat.http.HttpFixture.Reply;
+import dchat.http.api.AllowedTargets;
 import dchat.http.push.FakePushService;
+import dchat.http.push.PushSender;
 import dchat.process.Await;
+import dchat.process.CapturedLog;
+import dchat.service.Tokens;
+import java.net.URI;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,12 +33,17 @@ class PushTest extends HttpTest {
   private static final Duration SOON = Duration.ofSeconds(20);
 
   private FakePushService service;
+  private FakePushService otherService;
   private PopulatedChat chat;
 
   @BeforeEach
   void open() throws Exception {
     service = new FakePushService();
-    start("push.allowed-services = [\"" + service.origin() + "\"]");
+    otherService = new FakePushService();
+    start(
+        "push.allowed-services = [\"%s\", \"%s\"]"
+            .formatted(service.origin(), otherService.origin()),
+        "push.contact = \"mailto:ops@example.org\"");
     chat = new PopulatedChat(node);
     for (String name : List.of("olga", "ann", "bob")) {
       chat.join(name);
@@ -44,6 +56,7 @@ class PushTest extends HttpTest {
   @AfterEach
   void stopService() {
     service.close();
+    otherService.close();
   }
 
   private JsonNode state(String name) {
@@ -219,5 +232,79 @@ class PushTest extends HttpTest {
     String broken = body.replaceAll("\"key\":\"....", "\"key\":\"AAAA");
     assertProblem(
         chat.ask("bob", "PUT", "/v1/session/push", broken), 400, "wrong-field-type", "key");
+  }
+
+  @Test
+  void the_services_of_all_common_browsers_are_allowed() {
+    AllowedTargets allowed = HttpFixture.settings().pushServices();
+    assertThat(List.of("fcm.googleapis.com", "jmt17.google.com", "web.push.apple.com"))
+        .allMatch(host -> allowed.refusal(URI.create("https://" + host + "/a")).isEmpty());
+  }
+
+  @Test
+  void a_topic_stays_the_same_but_differs_between_devices() throws Exception {
+    subscribe("olga", "tablet");
+    chat.post("ann", "ops", "@bob @olga one");
+    textsUpTo("phone", "@bob @olga one");
+    textsUpTo("tablet", "@bob @olga one");
+    chat.post("ann", "ops", "@bob two");
+    Await.until(
+        "the pause is over",
+        SOON,
+        () -> {
+          node.nowMillis += 1_000;
+          return texts("phone").size() == 2;
+        });
+
+    assertThat(headers("phone", "Topic").distinct())
+        .hasSize(1)
+        .doesNotContainAnyElementsOf(headers("tablet", "Topic").toList())
+        .doesNotContain(Tokens.hash("#ops").substring(0, 32));
+    assertThat(headers("phone", "Authorization").distinct()).as("one token").hasSize(1);
+  }
+
+  private Stream<String> headers(String device, String name) {
+    return service.received.stream()
+        .filter(one -> one.device().equals(device))
+        .map(one -> one.headers().getFirst(name));
+  }
+
+  @Test
+  void the_token_names_the_configured_contact() {
+    write("ann", "bob", "hello");
+    textsUpTo("phone", "hello");
+
+    String claims = headers("phone", "Authorization").findFirst().orElseThrow().split("\\.")[1];
+    assertThat(new String(Base64.getUrlDecoder().decode(claims), ISO_8859_1))
+        .contains("\"sub\":\"mailto:ops@example.org\"");
+  }
+
+  @Test
+  void the_log_gives_the_reason_for_a_refusal_in_one_short_line() {
+    try (var log = new CapturedLog(PushSender.class.getName())) {
+      String reason = "{\"reason\":\"BadJwtToken\"}\r\n\u001b[2J for /phone ";
+      service.refuse("phone", 403, reason + "x".repeat(100_000));
+      write("ann", "bob", "hello");
+      Await.until("it is logged", SOON, () -> log.lines().toString().contains("HTTP 403"));
+
+      assertThat(log.lines())
+          .anyMatch(line -> line.contains("HTTP 403: {\"reason\":\"BadJwtToken\"} [2J for ... x"))
+          .allMatch(line -> line.length() < 400);
+    }
+  }
+
+  @Test
+  void a_service_that_hangs_does_not_delay_the_others() throws Exception {
+    chat.ask("olga", "PUT", "/v1/session/push", otherService.subscribe("tablet"));
+    otherService.answer("tablet", new int[100]);
+    for (int i = 0; i < 40; i++) {
+      chat.createRoom("olga", "room" + i);
+      chat.post("ann", "room" + i, "@olga hello");
+    }
+    write("ann", "bob", "hello");
+
+    textsUpTo("phone", "hello");
+    Await.until("the other one was asked", SOON, () -> !otherService.received.isEmpty());
+    assertThat(otherService.received).as("none has timed out to make room").hasSizeLessThan(40);
   }
 }

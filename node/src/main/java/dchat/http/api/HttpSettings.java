@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  * @param pageConnectsTo where the browser client may send requests to besides the members
  * @param hookTargets where webhooks may send messages
  * @param pushServices where notifications for closed browsers may be sent
+ * @param pushContact a {@code mailto:} or {@code https:} address for the operators of push services
  * @param readyMaxLag in log entries
  */
 public record HttpSettings(
@@ -46,6 +47,7 @@ public record HttpSettings(
     List<String> pageConnectsTo,
     AllowedTargets hookTargets,
     AllowedTargets pushServices,
+    Optional<String> pushContact,
     List<Subnet> trustedProxies,
     RequestRate limits,
     PersonRate personLimits,
@@ -110,6 +112,7 @@ public record HttpSettings(
         origins(config, "page-connects-to"),
         targets(config, "hooks.allowed-targets"),
         targets(config, "push.allowed-services"),
+        pushContact(config),
         networks(config, "trusted-proxies"),
         new RequestRate(
             range(config, "limits.requests-per-second", 0, 1_000_000),
@@ -203,6 +206,18 @@ public record HttpSettings(
               + "'");
     }
     return Optional.of(host);
+  }
+
+  private static Optional<String> pushContact(Config config) {
+    String contact = config.getString("push.contact").strip();
+    if (!contact.matches("|(mailto:[!-~&&[^@]]+@|https://)[\\w-]+\\.[!-~&&[^@]]+")) {
+      throw new IllegalArgumentException(
+          "dchat.http.push.contact must be an address such as mailto:ops@example.org or"
+              + " https://example.org, not '"
+              + contact
+              + "'");
+    }
+    return Optional.of(contact).filter(given -> !given.isEmpty());
   }
 
   private static int range(Config config, String key, int min, int max) {

@@ -3,25 +3,36 @@ package dchat.http.push;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
  * The notifications that wait or are being sent: at most one per device and conversation, however
- * many messages there are. Thread-safe.
+ * many messages there are. Each push service has its own queue, so one that hangs doesn't delay the
+ * others. Thread-safe.
  */
 final class Notices {
-  /** The leader reads no further messages while more than this wait. */
+  /** The leader reads no further messages while this many wait for a service that works. */
   static final int MAX = 10_000;
+
+  /** For all services together. The settings may allow any number of them. */
+  private static final int MAX_CONNECTIONS = 256;
 
   /** Several messages in a row are one notification. */
   static final Duration PAUSE = Duration.ofSeconds(5);
 
   private static final int MOST_EARLIER = 5;
 
-  /** Where a notification appears. A conversation is {@code #ops} or {@code @bob}. */
-  record Place(long session, String conversation) {}
+  /**
+   * Where a notification appears.
+   *
+   * @param service see {@link PushClient#serviceOf}
+   * @param conversation {@code #ops} or {@code @bob}
+   */
+  record Place(String service, long session, String conversation) {}
 
   /**
    * A notification.
@@ -68,35 +79,70 @@ final class Notices {
     }
   }
 
-  private final Map<Place, Notice> waiting = new HashMap<>();
+  /** By service. */
+  private final Map<String, Map<Place, Notice>> waiting = new HashMap<>();
+
   private final Map<Place, Notice> sending = new HashMap<>();
   private final Map<Place, Long> rests = new HashMap<>();
+  private final Set<String> failing = new HashSet<>();
 
   synchronized boolean areTooMany() {
-    return waiting.size() >= MAX;
+    return waiting.entrySet().stream()
+        .anyMatch(queue -> queue.getValue().size() >= MAX && !failing.contains(queue.getKey()));
   }
 
-  synchronized void add(Notice notice) {
-    waiting.merge(notice.place(), notice, Notice::with);
+  /** Records whether the last request to a service has failed. */
+  synchronized void setFailing(String service, boolean isFailing) {
+    if (isFailing) {
+      failing.add(service);
+    } else {
+      failing.remove(service);
+    }
+  }
+
+  /** Returns false if the notification is dropped, because its service fails and has no room. */
+  synchronized boolean add(Notice notice) {
+    Place place = notice.place();
+    Map<Place, Notice> queue = queueOf(place);
+    if (queue.size() >= MAX && failing.contains(place.service()) && !queue.containsKey(place)) {
+      return false;
+    }
+    queue.merge(place, notice, Notice::with);
+    return true;
+  }
+
+  private Map<Place, Notice> queueOf(Place place) {
+    return waiting.computeIfAbsent(place.service(), service -> new HashMap<>());
   }
 
   /** Returns notifications that are due. Each must be {@link #finished} or {@link #failed}. */
-  synchronized List<Notice> take(long nowMillis, int maxAtOnce) {
+  synchronized List<Notice> take(long nowMillis, int maxPerService) {
     rests.values().removeIf(until -> until <= nowMillis);
+    waiting.values().removeIf(Map::isEmpty);
     List<Notice> due =
-        waiting.values().stream()
-            .filter(notice -> notice.dueMillis() <= nowMillis)
-            .filter(notice -> !sending.containsKey(notice.place()))
-            .filter(notice -> !rests.containsKey(notice.place()))
-            .sorted(Comparator.comparingLong(Notice::dueMillis).thenComparing(Notice::first))
-            .limit(Math.max(0, maxAtOnce - sending.size()))
+        waiting.keySet().stream()
+            .flatMap(service -> due(service, nowMillis, maxPerService))
+            .limit(MAX_CONNECTIONS - sending.size())
             .toList();
     due.forEach(
         notice -> {
-          waiting.remove(notice.place());
+          queueOf(notice.place()).remove(notice.place());
           sending.put(notice.place(), notice);
         });
     return due;
+  }
+
+  private Stream<Notice> due(String service, long nowMillis, int maxAtOnce) {
+    long busy = sending.keySet().stream().filter(place -> place.service().equals(service)).count();
+    if (busy >= maxAtOnce) {
+      return Stream.empty();
+    }
+    return waiting.get(service).values().stream()
+        .filter(notice -> notice.dueMillis() <= nowMillis)
+        .filter(notice -> !sending.containsKey(notice.place()))
+        .filter(notice -> !rests.containsKey(notice.place()))
+        .sorted(Comparator.comparingLong(Notice::dueMillis).thenComparing(Notice::first))
+        .limit(maxAtOnce - busy);
   }
 
   /** A notification was sent, or it isn't needed any more. */
@@ -110,7 +156,7 @@ final class Notices {
   synchronized void failed(Notice notice, long againAtMillis) {
     if (sending.remove(notice.place(), notice)) {
       Notice again = notice.again(againAtMillis);
-      waiting.merge(notice.place(), again, (newer, older) -> older.with(newer));
+      queueOf(notice.place()).merge(notice.place(), again, (newer, older) -> older.with(newer));
     }
   }
 
@@ -120,7 +166,8 @@ final class Notices {
    * @param readUpTo the last message that was looked at
    */
   synchronized long sentUpTo(long readUpTo) {
-    return Stream.concat(waiting.values().stream(), sending.values().stream())
+    return Stream.concat(waiting.values().stream(), Stream.of(sending))
+        .flatMap(queue -> queue.values().stream())
         .mapToLong(notice -> notice.first() - 1)
         .min()
         .orElse(readUpTo);
@@ -131,5 +178,6 @@ final class Notices {
     waiting.clear();
     sending.clear();
     rests.clear();
+    failing.clear();
   }
 }

@@ -15,16 +15,17 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.RaftStatus;
 import dchat.service.Outcome;
 import dchat.service.Services;
-import dchat.service.Tokens;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -54,7 +55,7 @@ public final class PushSender {
   static final Duration TO_READ = Duration.ofSeconds(35);
 
   private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
-  private static final int MAX_CONNECTIONS = 8;
+  private static final int MAX_CONNECTIONS_PER_SERVICE = 32;
 
   /** The part of the log that is read at once. */
   private static final int PART = 500;
@@ -69,7 +70,13 @@ public final class PushSender {
   private final Notices notices = new Notices();
   private final Queue<String> ended = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean busy = new AtomicBoolean();
-  private final Optional<String> publicUrl;
+  private final SenderContact contact;
+
+  /** Whether a connection has become free since the last look. */
+  private final AtomicBoolean hasRoom = new AtomicBoolean();
+
+  /** How many notifications were dropped since the last warning, by service. */
+  private final Map<String, Integer> dropped = new ConcurrentHashMap<>();
 
   /** The term in which this node began to send, and how far it has read the log since. */
   private volatile long term;
@@ -83,12 +90,12 @@ public final class PushSender {
     this.services = services;
     this.blocking = blocking;
     history = new PushHistory(services.history());
-    client = new PushClient(system, settings.pushServices(), blocking);
-    publicUrl = settings.publicHost().map(host -> settings.publicScheme() + "://" + host);
+    client = new PushClient(system, settings.pushServices());
+    contact = new SenderContact(settings);
   }
 
   /**
-   * @param blocking runs queries and looks up addresses
+   * @param blocking runs queries
    */
   public static Cancellable start(
       ActorSystem<?> system, HttpSettings settings, Services services, Executor blocking) {
@@ -107,6 +114,7 @@ public final class PushSender {
     if (term == status.term() && isIdle() || !busy.compareAndSet(false, true)) {
       return;
     }
+    hasRoom.set(false);
     CompletionStage<?> begun =
         term == status.term()
             ? CompletableFuture.completedFuture(true)
@@ -118,8 +126,16 @@ public final class PushSender {
               busy.set(false);
               if (failure != null) {
                 LOG.debug("notifications will be sent later", failure);
+              } else if (hasRoom.get()) {
+                look();
               }
             });
+  }
+
+  /** Uses a free connection at once. Otherwise the timer would limit the rate. */
+  private void sendNext() {
+    hasRoom.set(true);
+    look();
   }
 
   /** Returns whether nothing was posted, waits or must be recorded. */
@@ -152,7 +168,7 @@ public final class PushSender {
       read(chat.appliedIndex());
     }
     long now = services.clock().millis();
-    for (Notice notice : notices.take(now, MAX_CONNECTIONS)) {
+    for (Notice notice : notices.take(now, MAX_CONNECTIONS_PER_SERVICE)) {
       try {
         send(notice);
       } catch (RuntimeException e) {
@@ -173,6 +189,10 @@ public final class PushSender {
       history.posted(position, next).forEach(this::note);
       position = next;
     }
+    dropped.forEach(
+        (service, count) ->
+            LOG.warn("{} fails and its queue is full: dropped {} notifications", service, count));
+    dropped.clear();
   }
 
   private void note(Posted message) {
@@ -207,16 +227,20 @@ public final class PushSender {
     long due = connected ? now + TO_READ.toMillis() : now;
     for (Device device : history.devicesOf(account.id())) {
       if (device.since() < message.index() && !device.muted().contains(chat)) {
-        notices.add(
+        var place = new Place(PushClient.serviceOf(device), device.session(), chat);
+        var notice =
             new Notice(
-                new Place(device.session(), chat),
+                place,
                 account.id(),
                 message.index(),
                 List.of(),
                 message.index(),
                 message.atMillis(),
                 due,
-                0));
+                0);
+        if (!notices.add(notice)) {
+          dropped.merge(place.service(), 1, Integer::sum);
+        }
       }
     }
   }
@@ -229,19 +253,25 @@ public final class PushSender {
         history.sender().map(found -> new SenderKeys(found.publicKey(), found.privateKey()));
     Optional<Device> device = device(notice, now);
     Optional<PushMessage> message = device.isEmpty() ? Optional.empty() : unread(notice);
-    if (message.isEmpty() || keys.isEmpty()) {
+    boolean isTooOld = now - notice.atMillis() > TOO_OLD.toMillis();
+    if (message.isPresent() && isTooOld) {
+      LOG.warn("dropped a notification for {}: its message is too old by now", host(device.get()));
+    }
+    if (message.isEmpty() || keys.isEmpty() || isTooOld) {
       notices.finished(notice, now);
+      sendNext();
       return;
     }
     client
         .send(
             device.get(),
             message.get().json(services.policy().pushesTexts()),
-            Tokens.hash(notice.place().conversation()).substring(0, 32),
+            notice.place().conversation(),
             keys.get(),
-            contact(),
+            contact.address(clientUrl()),
             now)
-        .thenAccept(result -> finish(notice, device.get(), result));
+        .thenAccept(result -> finish(notice, device.get(), result))
+        .thenRun(this::sendNext);
   }
 
   /** Returns the device if its session still lasts. */
@@ -273,6 +303,7 @@ public final class PushSender {
 
   private void finish(Notice notice, Device device, Result result) {
     long now = services.clock().millis();
+    notices.setFailing(notice.place().service(), result instanceof Result.Later);
     switch (result) {
       case Result.Taken taken -> hasSent = true;
       case Result.Ended gone -> {
@@ -299,13 +330,9 @@ public final class PushSender {
     return URI.create(device.address()).getHost();
   }
 
-  /** Push services want to know whom they can ask. Some refuse an address of another kind. */
-  private String contact() {
+  private Optional<String> clientUrl() {
     RaftStatus status = services.consensus().status();
-    return publicUrl
-        .or(() -> status.membership().find(status.self()).flatMap(Member::clientUrl))
-        .filter(url -> url.startsWith("https:"))
-        .orElse("mailto:nobody@dchat.invalid");
+    return status.membership().find(status.self()).flatMap(Member::clientUrl);
   }
 
   private void record() {

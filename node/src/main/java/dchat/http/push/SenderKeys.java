@@ -18,7 +18,7 @@ import java.time.Duration;
  */
 public record SenderKeys(String publicKey, String privateKey) {
   /** Push services accept at most 24 hours. */
-  private static final Duration VALID = Duration.ofHours(12);
+  static final Duration VALID = Duration.ofHours(12);
 
   private static final String HEADER = "{\"typ\":\"JWT\",\"alg\":\"ES256\"}";
 
@@ -41,10 +41,9 @@ public record SenderKeys(String publicKey, String privateKey) {
    */
   String authorization(URI service, String contact, long nowMillis)
       throws GeneralSecurityException {
-    String port = service.getPort() >= 0 ? ":" + service.getPort() : "";
     String claims =
         Json.object()
-            .put("aud", service.getScheme() + "://" + service.getHost() + port)
+            .put("aud", audience(service))
             .put("exp", (nowMillis + VALID.toMillis()) / 1_000)
             .put("sub", contact)
             .toString();
@@ -53,6 +52,12 @@ public record SenderKeys(String publicKey, String privateKey) {
     signature.initSign(Curve.privateKey(Curve.bytes(privateKey)));
     signature.update(signed.getBytes(StandardCharsets.US_ASCII));
     return "vapid t=" + signed + "." + Curve.text(signature.sign()) + ", k=" + publicKey;
+  }
+
+  /** Returns the origin for which a token is valid. */
+  static String audience(URI service) {
+    String port = service.getPort() >= 0 ? ":" + service.getPort() : "";
+    return service.getScheme() + "://" + service.getHost() + port;
   }
 
   private static String encoded(String text) {

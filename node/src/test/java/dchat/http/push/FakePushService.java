@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.SecureRandom;
@@ -47,6 +48,7 @@ public final class FakePushService implements AutoCloseable {
   private final HttpServer server;
   private final Map<String, Browser> browsers = new ConcurrentHashMap<>();
   private final Map<String, int[]> statuses = new ConcurrentHashMap<>();
+  private final Map<String, String> reasons = new ConcurrentHashMap<>();
 
   /** Everything that arrived, including what was refused. */
   public final List<Received> received = new CopyOnWriteArrayList<>();
@@ -91,6 +93,12 @@ public final class FakePushService implements AutoCloseable {
     statuses.put(name, next);
   }
 
+  /** Refuses the next request for a browser with this body. */
+  public void refuse(String name, int status, String reason) {
+    reasons.put(name, reason);
+    answer(name, status);
+  }
+
   private synchronized void answer(HttpExchange exchange) throws IOException {
     String name = exchange.getRequestURI().getPath().substring(1);
     byte[] body = exchange.getRequestBody().readAllBytes();
@@ -99,7 +107,10 @@ public final class FakePushService implements AutoCloseable {
     statuses.put(name, next.length == 0 ? next : Arrays.copyOfRange(next, 1, next.length));
     received.add(new Received(name, exchange.getRequestHeaders(), body));
     if (status > 0) {
-      exchange.sendResponseHeaders(status, -1);
+      byte[] reason = reasons.getOrDefault(name, "").getBytes(StandardCharsets.UTF_8);
+      reasons.remove(name);
+      exchange.sendResponseHeaders(status, reason.length == 0 ? -1 : reason.length);
+      exchange.getResponseBody().write(reason);
       exchange.close();
     }
   }
