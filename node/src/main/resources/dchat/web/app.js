@@ -155,6 +155,9 @@ function dispatch(message) {
   if (model !== before) {
     keeper.follow(before, model);
     push.follow(before, model);
+    // On a slow device, the next key comes before the next frame, and it already belongs to the new dialog or conversation.
+    if (takesKeysElsewhere(before, model)) queueMicrotask(paint);
+    else paintSoon();
   }
   commands.forEach(run);
   if (model.started && route.line) {
@@ -162,8 +165,12 @@ function dispatch(message) {
     route.line = null;
     dispatch({ type: 'open', chat, line });
   }
-  if (model !== before) paintSoon();
 }
+
+/** Whether typing goes to another place now, or means something else. @param {typeof model} before @param {typeof model} after */
+const takesKeysElsewhere = (before, after) =>
+  before.dialog !== after.dialog || before.current !== after.current || before.panel !== after.panel || before.me !== after.me
+  || draftOf(before).about !== draftOf(after).about;
 
 let painting = false;
 
@@ -235,11 +242,8 @@ addEventListener('popstate', () => {
 addEventListener('keydown', (event) => {
   if (isComposing(event)) return;
   const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
-  if ((event.ctrlKey || event.metaKey) && event.key === 'k') {
-    actions.dialog({ kind: 'switch' });
-    // At once, because the next key already belongs to the dialog.
-    paint();
-  } else if (event.altKey && step) actions.open(neighbour(step));
+  if ((event.ctrlKey || event.metaKey) && event.key === 'k') actions.dialog({ kind: 'switch' });
+  else if (event.altKey && step) actions.open(neighbour(step));
   else return;
   event.preventDefault();
 });

@@ -103,7 +103,9 @@ export class Composer extends Component {
   componentDidUpdate(old) {
     const { model, chat } = this.props;
     const { text } = draftOf(model, chat.key);
-    if (this.input && text !== draftOf(old.model, old.chat.key).text && text !== this.input.value) this.input.value = text;
+    // The old draft may lack the last keys, which must not follow into another conversation or to another person.
+    const replaced = old.chat.key !== chat.key || old.model.me !== model.me || text !== draftOf(old.model, old.chat.key).text;
+    if (this.input && replaced && text !== this.input.value) this.input.value = text;
     if (old.chat.key !== chat.key || Boolean(old.model.me) !== Boolean(model.me)) {
       this.setState({ choices: [], problem: '' });
       this.componentDidMount();
@@ -246,6 +248,7 @@ export class Composer extends Component {
       if (problem) return;
       actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
     }
+    this.setState({ choices: [] });
     this.input.value = actions.draft(chat.key);
     this.input.focus();
   }

@@ -44,17 +44,25 @@ class Dialog extends Component {
   /** Gives the focus back to where it was before. */
   componentWillUnmount() {
     this.box?.close();
+    // Chromium returns the focus to a text field without its cursor, and ignores what is typed next.
+    const field = document.activeElement;
+    if (field instanceof HTMLTextAreaElement || field instanceof HTMLInputElement) {
+      field.blur();
+      field.focus({ preventScroll: true });
+    }
   }
 
   render() {
     const { children, actions } = this.props;
     return h('dialog', {
       ref: (/** @type {HTMLDialogElement | null} */ box) => { this.box = box; },
+      // The browser reports "close" only with its next frame. By then, the reader may have opened this dialog again.
+      onCancel: (/** @type {Event} */ event) => event.target === this.box && actions.dialog(null),
       // Also called after the dialog was removed, when the next one may be open.
       onClose: () => this.box && actions.dialog(null),
       // Somebody who selects a text may let go of the mouse outside.
       onPointerDown: (/** @type {Event} */ event) => { this.outside = event.target === this.box; },
-      onClick: (/** @type {Event} */ event) => this.outside && event.target === this.box && this.box?.close(),
+      onClick: (/** @type {Event} */ event) => this.outside && event.target === this.box && actions.dialog(null),
     }, h('div', { class: 'inside' }, children));
   }
 }

@@ -181,7 +181,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
       dispatch({ type: 'become', me: left, id: newId(Date.now()) });
       restart();
     },
-    focus: () => setTimeout(() => /** @type {HTMLElement | null} */ (document.querySelector('#line'))?.focus()),
+    focus: () => queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('#line'))?.focus()),
 
     notify: notifier((chat, line) => dispatch({ type: 'open', chat, line })),
   };

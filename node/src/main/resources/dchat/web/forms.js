@@ -33,7 +33,7 @@ export const form = ({ title, submit, done, problem, busy }, ...fields) =>
     problem && h('p', { class: 'problem', role: 'alert' }, problem),
     h('p', { class: 'buttons' },
       h('button', { class: 'main', disabled: busy }, busy ? 'One moment …' : done),
-      h('button', { type: 'button', onClick: (/** @type {any} */ event) => event.target.closest('dialog').close() }, 'Cancel')));
+      h('button', { type: 'button', onClick: (/** @type {any} */ event) => event.target.closest('dialog').dispatchEvent(new Event('cancel')) }, 'Cancel')));
 
 /**
  * The value is only the first one. With "value", each new rendering of the page would replace what the reader has typed.

@@ -79,6 +79,34 @@ class BrowserTextsIT {
     assertThat(lines(hana).last()).containsText("the end");
   }
 
+  /** On a slow device, several keys arrive between two frames. Here, no frame comes at all. */
+  @Test
+  void keys_go_to_the_right_place_without_waiting_for_a_frame() {
+    Page ivy = demo.member("ivy");
+    say(ivy, "/create launch");
+    button(ivy, "Create room").click();
+    assertThat(ivy.locator("h1")).hasText("#launch");
+    button(ivy, "Emoji").click();
+    ivy.locator(".emoji-picker input").fill("rocket");
+    assertThat(ivy.locator("#emojis li").first()).hasText("🚀");
+
+    ivy.evaluate("() => { window.requestAnimationFrame = () => 0; }");
+    ivy.keyboard().press("Enter");
+    ivy.keyboard().type(" today");
+    assertThat(input(ivy).inputValue()).isEqualTo("🚀 today");
+
+    ivy.keyboard().press("Alt+ArrowUp");
+    assertThat(input(ivy).inputValue()).isEmpty();
+    ivy.keyboard().type("elsewhere");
+    ivy.keyboard().press("Control+k");
+    ivy.keyboard().press("Escape");
+    ivy.keyboard().press("Control+k");
+    ivy.keyboard().type("launch");
+    ivy.keyboard().press("Enter");
+    ivy.keyboard().type("!");
+    assertThat(input(ivy).inputValue()).isEqualTo("🚀 today!");
+  }
+
   private static Locator.LocatorOptions containing(String text) {
     return new Locator.LocatorOptions().setHasText(text);
   }
