@@ -271,6 +271,36 @@ class PrivateRoomsTest extends HttpTest {
   }
 
   @Test
+  void a_stream_that_does_not_follow_ends_after_the_last_event_that_its_reader_may_see()
+      throws Exception {
+    var chat = new PopulatedChat(start());
+    PEOPLE.forEach(chat::join);
+    chat.createPrivateRoom("ann", "plans");
+    String resume = "/v1/events?follow=false&after=" + node.chat.lastAppliedIndex();
+    List<String> all = new ArrayList<>();
+    for (int i = 0; i < 70; i++) {
+      chat.post("ann", "general", "public " + i);
+      chat.post("ann", "plans", "private " + i);
+      all.addAll(List.of("public " + i, "private " + i));
+    }
+    all.add("end");
+    String last = "event: end\ndata: {\"cursor\":" + node.chat.lastAppliedIndex() + "}\n\n";
+
+    try (EventReader ann = node.events(resume, "Authorization", "Bearer token-ann")) {
+      assertThat(read(ann)).isEqualTo(all);
+    }
+    assertThat(chat.ask("bob", "GET", resume, "").body())
+        .contains("public 69")
+        .doesNotContain("private")
+        .endsWith(last);
+    assertThat(chat.ask("ann", "GET", "/v1/events?follow=false", "").body())
+        .contains("event: snapshot", "private 69")
+        .endsWith(last);
+    assertThat(chat.ask("ann", "GET", "/v1/events?follow=no", "").code())
+        .isEqualTo("invalid-parameter");
+  }
+
+  @Test
   void a_ban_ends_the_session_at_once() throws Exception {
     start();
     var chat = new PopulatedChat(node);

@@ -58,7 +58,7 @@ public final class EventFeed<F> implements ChatListener {
   /**
    * The events after the reader's position, up to {@code cursor}.
    *
-   * @param frames in order, at least one
+   * @param frames in order; at least one if the reader waits
    * @param cursor the position to ask for next
    */
   public record Batch<F>(List<F> frames, long cursor) {}
@@ -79,9 +79,11 @@ public final class EventFeed<F> implements ChatListener {
     final CompletableFuture<Batch<F>> answer = new CompletableFuture<>();
     final int max;
     final OptionalLong account;
+    final boolean waits;
     long after;
 
-    Waiter(long after, int max, OptionalLong account) {
+    Waiter(long after, int max, OptionalLong account, boolean waits) {
+      this.waits = waits;
       this.after = after;
       this.max = max;
       this.account = account;
@@ -131,7 +133,22 @@ public final class EventFeed<F> implements ChatListener {
    * @param account empty for public events only
    */
   public CompletableFuture<Batch<F>> after(long after, int max, OptionalLong account) {
-    var waiter = new Waiter<F>(after, max, account);
+    return request(new Waiter<>(after, max, account, true));
+  }
+
+  /** Same as {@link #after}, but answers with an empty batch instead of waiting for an event. */
+  public CompletableFuture<Batch<F>> poll(long after, int max, OptionalLong account) {
+    return request(new Waiter<>(after, max, account, false));
+  }
+
+  /** Returns a position that no event so far comes after. */
+  public long last() {
+    synchronized (lock) {
+      return ring.last();
+    }
+  }
+
+  private CompletableFuture<Batch<F>> request(Waiter<F> waiter) {
     waiter.answer.whenComplete((batch, failure) -> forget(waiter));
     serve(waiter);
     return waiter.answer;
@@ -234,12 +251,16 @@ public final class EventFeed<F> implements ChatListener {
         if (slice.isEmpty()) {
           // The reader may not see the remaining events.
           waiter.after = Math.max(waiter.after, ring.last());
-          waiters.add(waiter);
-          return;
+          if (waiter.waits) {
+            waiters.add(waiter);
+            return;
+          }
         }
       }
     }
-    if (slice.isEmpty()) {
+    if (slice.isEmpty() && waiter.after >= floor) {
+      waiter.answer.complete(new Batch<>(List.of(), waiter.after));
+    } else if (slice.isEmpty()) {
       readTables(waiter, floor);
     } else {
       answer(waiter, slice.stream().map(EventRing.Slot::frame), slice.getLast().index());

@@ -41,6 +41,11 @@ public final class EventFrames {
     return frame(Optional.empty(), "session-ended", Json.bytes(body));
   }
 
+  /** Marks a complete answer, because a stream also ends when its node stops. */
+  static ByteString end(long cursor) {
+    return frame(Optional.of(cursor), "end", Json.bytes(Json.object().put("cursor", cursor)));
+  }
+
   private static ByteString publicEvent(ChatEvent event) {
     return frame(
         Optional.of(event.index()),

@@ -31,9 +31,17 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
   /** A snapshot event and the position after which to continue. */
   record SnapshotFrame(ByteString frame, long cursor) {}
 
+  /**
+   * The part of the history that a stream sends.
+   *
+   * @param after position to resume from; empty to begin with a snapshot
+   * @param until position at which the stream ends; empty to wait for new events
+   */
+  record Range(OptionalLong after, OptionalLong until) {}
+
   private final Outlet<ByteString> out = Outlet.create("EventStream.out");
   private final SourceShape<ByteString> shape = SourceShape.of(out);
-  private final OptionalLong after;
+  private final Range range;
   private final EventFeed<ByteString> feed;
   private final ClusterEvents clusterEvents;
   private final TypingEvents typingEvents;
@@ -70,11 +78,10 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
   }
 
   /**
-   * @param after position to resume from; empty to begin with a snapshot
    * @param snapshots creates a snapshot
    */
   EventStream(
-      OptionalLong after,
+      Range range,
       EventFeed<ByteString> feed,
       ClusterEvents clusterEvents,
       TypingEvents typingEvents,
@@ -82,7 +89,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
       Duration stallTimeout,
       Reader reader) {
     this.reader = reader;
-    this.after = after;
+    this.range = range;
     this.feed = feed;
     this.clusterEvents = clusterEvents;
     this.typingEvents = typingEvents;
@@ -119,7 +126,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
     private final AsyncCallback<Message> callback = createAsyncCallback(this::on);
 
     /** The reader has received everything up to this position. Empty until the snapshot is sent. */
-    private OptionalLong cursor = after;
+    private OptionalLong cursor = range.after();
 
     private Optional<ByteString> frames = Optional.empty();
     private Optional<ByteString> clusterFrame = Optional.empty();
@@ -244,10 +251,18 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
       } else if (cursor.isPresent() && typingFrame.isPresent()) {
         push(out, typingFrame.get());
         typingFrame = Optional.empty();
+      } else if (isComplete()) {
+        push(out, EventFrames.end(cursor.getAsLong()));
+        completeStage();
       } else if (!asked) {
         asked = true;
         ask();
       }
+    }
+
+    private boolean isComplete() {
+      return cursor.isPresent()
+          && range.until().stream().anyMatch(until -> cursor.getAsLong() >= until);
     }
 
     private void ask() {
@@ -255,7 +270,10 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
         receive(snapshots.get().thenApply(SnapshotTaken::new));
         return;
       }
-      var answer = feed.after(cursor.getAsLong(), BATCH_EVENTS, reader.account());
+      var answer =
+          range.until().isPresent()
+              ? feed.poll(cursor.getAsLong(), BATCH_EVENTS, reader.account())
+              : feed.after(cursor.getAsLong(), BATCH_EVENTS, reader.account());
       withdraw = () -> answer.cancel(false);
       receive(answer.thenApply(Answer::new));
     }

@@ -17,6 +17,7 @@ import dchat.http.api.Request;
 import dchat.http.message.Numbers;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
+import dchat.http.message.QueryParameters;
 import dchat.service.Caller;
 import dchat.service.Services;
 import java.net.InetAddress;
@@ -86,14 +87,14 @@ public final class EventsEndpoint {
     if (address.filter(a -> streams.of(a) >= mostPerAddress).isPresent()) {
       throw AddressCounts.tooMany("event streams").asException();
     }
-    return CompletableFuture.completedFuture(response(stream(position(request), reader, address)));
+    return CompletableFuture.completedFuture(response(stream(range(request), reader, address)));
   }
 
   private EventStream stream(
-      OptionalLong position, Optional<Caller> caller, Optional<InetAddress> address) {
+      EventStream.Range range, Optional<Caller> caller, Optional<InetAddress> address) {
     Supplier<Optional<Problem>> ban = banOf(address, Caller.idOf(caller));
     return new EventStream(
-        position,
+        range,
         feed,
         clusterEvents,
         typingEvents,
@@ -158,11 +159,21 @@ public final class EventsEndpoint {
                 MediaTypes.TEXT_EVENT_STREAM.toContentType(), Source.fromGraph(stream)));
   }
 
+  private EventStream.Range range(Request request) {
+    QueryParameters parameters = request.parameters("after", "follow");
+    OptionalLong until =
+        switch (parameters.text("follow").orElse("true")) {
+          case "true" -> OptionalLong.empty();
+          case "false" -> OptionalLong.of(feed.last());
+          default -> throw QueryParameters.invalid("follow", "follow must be true or false.");
+        };
+    return new EventStream.Range(position(request, parameters.number("after")), until);
+  }
+
   /**
    * The header takes precedence over the URL, because a reconnecting browser repeats its first URL.
    */
-  private static OptionalLong position(Request request) {
-    Optional<Long> parameter = request.parameters("after").number("after");
+  private static OptionalLong position(Request request, Optional<Long> parameter) {
     return request
         .header("Last-Event-ID")
         .map(EventsEndpoint::index)

@@ -148,7 +148,7 @@ class EventStreamTest {
     var general = new Room(Room.GENERAL, 0, 0);
     var chat = new ChatView(0, 0, Map.of(Room.GENERAL, general), null);
     return new EventStream(
-        OptionalLong.of(0),
+        new EventStream.Range(OptionalLong.of(0), OptionalLong.empty()),
         feed,
         new ClusterEvents(KIT.system(), () -> status, () -> chat, Duration.ofHours(1)),
         new TypingEvents(presence, () -> chat),

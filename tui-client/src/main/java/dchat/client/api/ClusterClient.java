@@ -350,9 +350,9 @@ public final class ClusterClient implements AutoCloseable {
         this, addresses, EventStream.Settings.standard(), after, records, listener);
   }
 
-  /** Returns what a record of a room means, or empty if this client doesn't know its type. */
-  public static Optional<ChatEvent> event(JsonNode record) {
-    return Json.event(record, "");
+  /** Returns what a record means, or empty if this client doesn't know its type. */
+  public Optional<ChatEvent> event(JsonNode record) {
+    return Json.event(record, session().map(Session::name).orElse(""));
   }
 
   /**

@@ -112,8 +112,8 @@ public final class Downloads {
   }
 
   /**
-   * Passes committed events to {@code each}, in log order and as nodes send them. If a node is
-   * lost, continues at the next.
+   * Passes public events to {@code each}, in log order and as nodes send them. If a node is lost,
+   * continues at the next.
    *
    * @param after returns the index of the last event that the reader has
    */

@@ -286,7 +286,8 @@ public final class EventStream implements AutoCloseable {
       case "people" -> onEvent(data, new StreamEvent.PeopleChanged());
       case "role" -> onEvent(data, new StreamEvent.RoleChanged(Json.text(data, "role")));
       default -> {
-        if (data.has("room") && data.path("index").asLong(NOTHING) > lastSeen) {
+        if (Records.isRecord(frame.event(), data)
+            && data.path("index").asLong(NOTHING) > lastSeen) {
           records.happened(data);
         }
         Json.event(data, reader.map(Session::name).orElse(""))

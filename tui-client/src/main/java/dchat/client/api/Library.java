@@ -69,6 +69,11 @@ public final class Library {
     };
   }
 
+  /** Reads the newest messages of a conversation as the node sends them. */
+  public Outcome newest(String talk, int limit) {
+    return askForMessages(Talk.path(talk) + "/messages?limit=" + limit);
+  }
+
   private PartOutcome around(String talk, long index) {
     PartOutcome before = read(talk, new Part.Before(index + 1));
     if (!(before instanceof PartOutcome.Page earlier)) {

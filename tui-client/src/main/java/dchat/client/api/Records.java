@@ -3,7 +3,9 @@ package dchat.client.api;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 
-/** Receives the events of rooms as the node has sent them, each of them once and in order. */
+/**
+ * Receives the events of conversations as the node has sent them, each of them once and in order.
+ */
 public interface Records {
   /** Does nothing. */
   Records NONE =
@@ -19,4 +21,9 @@ public interface Records {
   void past(List<JsonNode> lines);
 
   void happened(JsonNode event);
+
+  /** Returns whether an event of the stream belongs to a room or a direct conversation. */
+  static boolean isRecord(String type, JsonNode event) {
+    return (event.has("room") || event.has("from")) && !"read".equals(type);
+  }
 }

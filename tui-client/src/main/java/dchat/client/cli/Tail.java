@@ -4,12 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Download;
 import dchat.client.api.EventStream;
+import dchat.client.api.PastEvents;
 import dchat.client.api.Records;
 import dchat.client.api.StreamEvent;
 import dchat.client.api.Talk;
-import dchat.client.tui.text.PlainFormat;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,6 +32,8 @@ import picocli.CommandLine.Spec;
     footer = {
       "",
       "Without --after or --all, starts with the last few messages.",
+      "Private rooms are included after 'dchat login'. Direct messages need --direct or --room"
+          + " @NAME.",
       "With -o json, each line is one event of the API.",
       "",
       "Examples:",
@@ -39,16 +41,20 @@ import picocli.CommandLine.Spec;
       "  dchat tail --all --no-follow -o json | jq -r .text"
     })
 final class Tail implements Callable<Integer> {
-  private static final int RECENT_LINES = 10;
-  private static final int FLUSH_EVERY = 256;
 
   @Spec private CommandSpec spec;
   @Mixin private NodesOption nodes;
 
   @Mixin private OutputOption output;
 
-  @Option(names = "--room", paramLabel = "ROOM", description = "Only events in this room.")
+  @Option(
+      names = "--room",
+      paramLabel = "ROOM",
+      description = "Only events in this room, or between you and @NAME.")
   private Optional<String> room = Optional.empty();
+
+  @Option(names = "--direct", description = "Print your direct messages, too.")
+  private boolean direct;
 
   @ArgGroup private From from = new From();
 
@@ -69,72 +75,117 @@ final class Tail implements Callable<Integer> {
 
   private final CountDownLatch readerGone = new CountDownLatch(1);
 
-  /** The newest events of the history, if only these are printed. */
-  private final Deque<JsonNode> recent = new ArrayDeque<>();
-
-  private PrintWriter out;
-  private boolean onlyRecent;
-  private long printed;
-  private long last;
   private volatile boolean refused;
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    out = spec.commandLine().getOut();
     if (from.after.filter(index -> index < 0).isPresent()) {
       throw new ParameterException(spec.commandLine(), "--after must be 0 or more");
     }
-    Optional<Long> start = from.all ? Optional.of(0L) : from.after;
+    OptionalLong start =
+        from.all
+            ? OptionalLong.of(0)
+            : from.after.map(OptionalLong::of).orElse(OptionalLong.empty());
     try (ClusterClient client = nodes.connectAsUser(Optional.empty(), Optional.empty())) {
-      if (start.isPresent() || noFollow) {
-        last = start.orElse(0L);
-        onlyRecent = start.isEmpty();
-        int code = catchUp(client);
-        if (code != ExitCode.OK) {
-          return code;
-        }
-        recent.forEach(this::print);
-        if (noFollow) {
-          out.flush();
-          return ExitCode.OK;
-        }
+      Optional<String> talk = room.map(Talk::ofLabel);
+      if (client.session().isEmpty() && (direct || talk.filter(Talk::isDirect).isPresent())) {
+        return Answers.fail(spec, "direct messages need 'dchat login'", ExitCode.REJECTED);
       }
-      follow(client, start.isPresent() ? OptionalLong.of(last) : OptionalLong.empty());
-      return refused ? ExitCode.REJECTED : ExitCode.OK;
+      var printer =
+          new TailPrinter(spec, client, talk, direct, output.isJson(), readerGone::countDown);
+      return start.isEmpty() && !noFollow
+          ? follow(client, start, printer)
+          : catchUp(client, start, printer);
+    } catch (ClosedPipe e) {
+      return ExitCode.OK;
+    } finally {
+      spec.commandLine().getOut().flush();
     }
   }
 
-  /** Reads the history, and returns the exit code. */
-  private int catchUp(ClusterClient client) throws IOException, InterruptedException {
-    try {
-      return switch (client.downloads().history(() -> last, this::printHistory)) {
-        case Download.Whole whole -> ExitCode.OK;
-        case Download.Refused refusal ->
-            Answers.fail(spec, "refused: " + refusal.detail(), ExitCode.REJECTED);
-        case Download.Failed failed ->
-            Answers.fail(spec, "can't read the history: " + failed.detail(), ExitCode.NO_LEADER);
-      };
-    } catch (ClosedPipe e) {
-      return ExitCode.OK;
+  /** Prints the history before following, so that a chat that can't be read gives an exit code. */
+  private int catchUp(ClusterClient client, OptionalLong start, TailPrinter printer)
+      throws IOException, InterruptedException {
+    var past = new PastEvents(client.downloads(), start, untilClosed(printer));
+    Download result = past.read();
+    if (result instanceof Download.NotThere && past.metOldNode()) {
+      // The stream of an older node has all events, but doesn't mark where the history ends.
+      result = noFollow ? publicHistory(client, past.position(), printer) : new Download.Whole(0);
     }
+    return switch (result) {
+      case Download.Whole whole -> {
+        if (start.isPresent()) {
+          printer.warnIfUnreadable();
+        }
+        yield noFollow ? ExitCode.OK : follow(client, past.position(), printer);
+      }
+      case Download.Refused refusal ->
+          Answers.fail(spec, "refused: " + refusal.detail(), ExitCode.REJECTED);
+      case Download.Failed failed ->
+          Answers.fail(spec, "can't read the history: " + failed.detail(), ExitCode.NO_LEADER);
+    };
+  }
+
+  private Download publicHistory(ClusterClient client, OptionalLong start, TailPrinter printer)
+      throws IOException, InterruptedException {
+    Answers.complain(spec, "the nodes are older than 0.4.0, so only public rooms are printed");
+    var last = new AtomicLong(start.orElse(0));
+    Deque<JsonNode> recent = new ArrayDeque<>();
+    Records records = untilClosed(printer);
+    Download result =
+        client
+            .downloads()
+            .history(
+                last::get,
+                event -> {
+                  last.set(event.path("index").asLong());
+                  if (start.isPresent()) {
+                    records.happened(event);
+                  } else if (recent.add(event) && recent.size() > TailPrinter.RECENT_LINES) {
+                    recent.removeFirst();
+                  }
+                });
+    if (start.isEmpty()) {
+      records.past(List.copyOf(recent));
+    }
+    return result;
+  }
+
+  /** Stops reading the history, which may be long, once nobody reads the output. */
+  private Records untilClosed(TailPrinter printer) {
+    return new Records() {
+      @Override
+      public void past(List<JsonNode> lines) {
+        printer.past(lines);
+      }
+
+      @Override
+      public void happened(JsonNode event) {
+        printer.happened(event);
+        if (readerGone.getCount() == 0) {
+          throw new ClosedPipe();
+        }
+      }
+    };
   }
 
   @SuppressWarnings("try") // The stream only has to stay open.
-  private void follow(ClusterClient client, OptionalLong after) throws InterruptedException {
-    if (out.checkError()) {
-      return;
+  private int follow(ClusterClient client, OptionalLong after, TailPrinter printer)
+      throws InterruptedException {
+    if (spec.commandLine().getOut().checkError()) {
+      return ExitCode.OK;
     }
     Optional<Process> watch = PipeWatch.start(readerGone::countDown);
-    try (EventStream stream = client.events(after, new Printer(), this::onStream)) {
+    try (EventStream stream = client.events(after, printer, event -> onStream(event, printer))) {
       readerGone.await();
     } finally {
       watch.ifPresent(Process::destroy);
     }
+    return refused ? ExitCode.REJECTED : ExitCode.OK;
   }
 
-  private void onStream(StreamEvent event) {
+  private void onStream(StreamEvent event, TailPrinter printer) {
     switch (event) {
-      case StreamEvent.Snapshot snapshot -> last = Math.max(last, snapshot.cursor());
       case StreamEvent.SessionOver over -> {
         Answers.refused(spec, over.code(), over.detail());
         refused = true;
@@ -143,75 +194,12 @@ final class Tail implements Callable<Integer> {
       case StreamEvent.Offline offline -> Answers.complain(spec, "no node answers, retrying");
       case StreamEvent.OtherChat o -> {
         Answers.complain(spec, "there is a different chat at this address now");
-        last = 0;
+        printer.startOver();
       }
       default -> {}
     }
-    if (out.checkError()) {
+    if (spec.commandLine().getOut().checkError()) {
       readerGone.countDown();
-    }
-  }
-
-  /** Prints what comes from the stream. */
-  private final class Printer implements Records {
-    @Override
-    public void past(List<JsonNode> lines) {
-      List<JsonNode> wanted = lines.stream().filter(Tail.this::isWanted).toList();
-      int skipped = last == 0 ? Math.max(0, wanted.size() - RECENT_LINES) : 0;
-      wanted.stream().skip(skipped).filter(e -> index(e) > last).forEach(Tail.this::print);
-    }
-
-    @Override
-    public void happened(JsonNode event) {
-      print(event);
-      if (out.checkError()) {
-        readerGone.countDown();
-      }
-    }
-  }
-
-  private static long index(JsonNode event) {
-    return event.path("index").asLong();
-  }
-
-  private boolean isWanted(JsonNode event) {
-    return room.isEmpty() || Talk.ofLabel(room.get()).equals(event.path("room").asText());
-  }
-
-  private void print(JsonNode event) {
-    last = Math.max(last, index(event));
-    if (!isWanted(event)) {
-      return;
-    }
-    if (output.isJson()) {
-      out.println(event);
-    } else {
-      ClusterClient.event(event).map(PlainFormat::line).ifPresent(out::println);
-    }
-  }
-
-  /**
-   * Prints an event of the history. From time to time checks whether the output is still being
-   * read, because the history may be long.
-   */
-  private void printHistory(JsonNode event) {
-    if (onlyRecent) {
-      keepRecent(event);
-      return;
-    }
-    print(event);
-    if (++printed % FLUSH_EVERY == 0 && out.checkError()) {
-      throw new ClosedPipe();
-    }
-  }
-
-  private void keepRecent(JsonNode event) {
-    last = Math.max(last, index(event));
-    if (isWanted(event)) {
-      recent.add(event);
-      if (recent.size() > RECENT_LINES) {
-        recent.removeFirst();
-      }
     }
   }
 

@@ -3,6 +3,7 @@ package dchat.client.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ChatEvent;
+import dchat.client.fake.Examples;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
 import dchat.client.fake.FakeNode.Behavior;
@@ -308,12 +309,44 @@ class CommandLineTest {
         "{\"index\":5,\"type\":\"message_edit\",\"user\":\"ann\",\"text\":\"b\",\"room\":\"general\","
             + "\"message\":\"m1\",\"id\":\"e1\",\"at\":\"2026-12-22T09:00:00Z\"}";
     String later = "{\"index\":6,\"type\":\"room_change\",\"room\":\"general\",\"slowMode\":5}";
-    cluster.node(0).respond("/messages", "[" + edit + "," + later + "]");
+    cluster
+        .node(0)
+        .respond(
+            "/v1/events",
+            frame("message_edit", edit)
+                + frame("room_change", later)
+                + frame("end", "{\"cursor\":6}"));
     assertThat(dchat("tail", "--all", "-o", "json", "--no-follow", "--node", nodes())).isZero();
     assertThat(out.toString().lines()).containsExactly(edit, later);
     out.getBuffer().setLength(0);
     assertThat(dchat("tail", "--all", "--no-follow", "--node", nodes())).isZero();
     assertThat(out.toString().lines()).singleElement().asString().endsWith("ann edited: b");
+  }
+
+  private static String frame(String type, String data) {
+    return "event: " + type + "\ndata: " + data + "\n\n";
+  }
+
+  @Test
+  void tail_continues_on_the_next_node_if_the_history_breaks_off() {
+    cluster.say("ann", "one");
+    cluster.say("ann", "two");
+    String first = Examples.of(cluster.log().getFirst()).toString();
+    cluster.node(0).respond("/v1/events", frame("chat", first));
+    assertThat(dchat("tail", "--all", "--no-follow", "--node", nodes())).isZero();
+    assertThat(out.toString().lines().map(line -> line.substring(6)))
+        .containsExactly("#general ann: one", "#general ann: two");
+  }
+
+  @Test
+  void tail_warns_that_older_nodes_give_only_the_public_history() {
+    cluster.say("ann", "one");
+    var refusal = new FakeNode.Behavior.Refuses(400, "invalid-parameter", "Parameters are after.");
+    cluster.nodes().forEach(node -> node.setBehavior(refusal));
+    assertThat(dchat("tail", "--all", "--no-follow", "--node", nodes())).isZero();
+    assertThat(dchat("tail", "--no-follow", "--node", nodes())).isZero();
+    assertThat(out.toString().lines()).hasSize(2).allMatch(line -> line.endsWith("ann: one"));
+    assertThat(err.toString()).contains("only public rooms");
   }
 
   @Test

@@ -73,6 +73,37 @@ class SignedInTest {
   }
 
   @Test
+  void tail_resumes_with_private_rooms_and_prints_direct_messages_on_request() throws Exception {
+    cluster
+        .node(0)
+        .respond(
+            "/v1/events",
+            """
+            event: chat
+            data: {"index":33,"type":"chat","room":"secret","user":"bob","text":"one"}
+
+            event: read
+            data: {"index":34,"type":"read","room":"secret"}
+
+            event: dm
+            data: {"index":35,"type":"dm","from":"ann","to":"bob","text":"two"}
+
+            event: end
+            data: {"cursor":35}
+
+            """);
+    assertThat(dchat("tail", "--after", "32", "--no-follow"))
+        .contains("#secret bob: one", "add --direct")
+        .doesNotContain("two");
+    assertThat(dchat("tail", "--after", "32", "--no-follow", "--direct", "-o", "json"))
+        .contains("\"index\":33", "\"index\":35")
+        .doesNotContain("\"index\":34", "add --direct");
+    assertThat(dchat("tail", "--all", "--no-follow", "--room", "@Bob"))
+        .contains("@bob ann: two")
+        .doesNotContain("one");
+  }
+
+  @Test
   void a_user_whose_session_has_ended_can_read_as_a_guest() throws Exception {
     cluster.node(0).refuseToken(TOKEN);
     assertThat(dchat("cluster", "status")).startsWith("leader node0, term 3");

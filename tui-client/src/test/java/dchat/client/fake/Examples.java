@@ -55,7 +55,7 @@ public final class Examples {
   }
 
   /** Returns an event as a node would send it: the example of its type, with other values. */
-  static ObjectNode of(ChatEvent event) {
+  public static ObjectNode of(ChatEvent event) {
     ObjectNode node = event(event.type().wireName());
     node.remove(DETAILS);
     node.put("index", event.index()).put("user", event.user()).put("room", event.talk());

@@ -573,6 +573,11 @@ public final class FakeNode implements AutoCloseable {
   }
 
   private void events(HttpExchange exchange) throws IOException {
+    String query = Optional.ofNullable(exchange.getRequestURI().getQuery()).orElse("");
+    if (query.startsWith("follow=false")) {
+      pastEvents(exchange, query);
+      return;
+    }
     String resume =
         Optional.ofNullable(exchange.getRequestHeaders().getFirst("Last-Event-ID")).orElse("");
     resumedAfter.add(resume);
@@ -608,6 +613,28 @@ public final class FakeNode implements AutoCloseable {
       Thread.currentThread().interrupt();
     } finally {
       exchange.close();
+    }
+  }
+
+  private void pastEvents(HttpExchange exchange, String query) throws IOException {
+    if (refusesReader(exchange)) {
+      return;
+    }
+    if (behavior instanceof Behavior.Refuses(int status, String code, String detail)) {
+      problem(exchange, status, code, detail);
+      return;
+    }
+    exchange.sendResponseHeaders(200, 0);
+    try (OutputStream out = exchange.getResponseBody()) {
+      long cursor =
+          query.contains("after=")
+              ? Long.parseLong(query.replaceFirst(".*=", ""))
+              : sendSnapshot(out);
+      for (ChatEvent event : cluster.after(cursor)) {
+        cursor = event.index();
+        send(out, event.type().wireName(), "" + cursor, Examples.of(event).toString());
+      }
+      send(out, "end", "" + cursor, "{\"cursor\":" + cursor + "}");
     }
   }
 
