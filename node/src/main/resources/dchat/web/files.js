@@ -58,7 +58,9 @@ export async function prepared(file) {
   }
   if (!file.size) return `${file.name} is empty.`;
   const id = newId(Date.now());
-  const { content, name, width, height } = await drawn(file);
+  const ready = await drawn(file).catch(() => null);
+  if (!ready) return `${file.name} can’t be searched for the place where it was taken. To send it as it is, pack it into an archive.`;
+  const { content, name, width, height } = ready;
   remember(id, content);
   if (content.size > MOST_STORED || !(await write([[['file', id], content]]))) chosen.set(id, content);
   return { id, name: name || 'file', type: content.type || 'application/octet-stream', size: content.size, width, height };

@@ -1,54 +1,29 @@
 // @ts-check
 /** Prepares pictures for sending. */
 
+import { withoutLocation } from './location.js';
+
 /** More than that is too much for the canvas of some phones. */
 const MOST_PIXELS = 16e6;
 const QUALITY = 0.9;
 
-/** Cameras store the place in one of these. PNG and WebP can have it at their end. */
-const DESCRIPTIONS = /II\*\0|MM\0\*|GPSLatitude/g;
-const PLACE = 0x8825;
-
 const ENDINGS = { 'image/jpeg': 'jpg', 'image/png': 'png', 'image/webp': 'webp' };
 
 /**
- * Returns whether a picture says where it was taken: in Exif, which has the form of a TIFF file, or in XMP, which is text.
- *
- * @param {ArrayBuffer} content
- */
-export function hasPlace(content) {
-  const view = new DataView(content);
-  for (const { 0: found, index } of new TextDecoder('latin1').decode(content).matchAll(DESCRIPTIONS)) {
-    if (found === 'GPSLatitude' || tagsAt(view, index, found.startsWith('II')).includes(PLACE)) return true;
-  }
-  return false;
-}
-
-/** @param {DataView} view @param {number} start @param {boolean} little @returns {number[]} */
-function tagsAt(view, start, little) {
-  try {
-    const directory = start + view.getUint32(start + 4, little);
-    return Array.from({ length: view.getUint16(directory, little) }, (_, at) => view.getUint16(directory + 2 + 12 * at, little));
-  } catch {
-    // These bytes only looked like the beginning of a description.
-    return [];
-  }
-}
-
-/**
  * Draws a picture again, upright, if it says where it was taken, or if only some browsers can show it. Nothing but the picture
- * is left then.
+ * is left then. A photo that this browser can't draw loses only its coordinates.
  *
  * @param {File} file
  * @returns {Promise<{content: Blob, name: string, width?: number, height?: number}>} the size is missing if it isn't a picture
  */
 export async function drawn(file) {
-  const same = { content: file, name: file.name };
+  const cleared = await withoutLocation(file);
+  const same = { content: cleared, name: file.name };
   if (!/^image\/(jpeg|png|webp|gif|avif|hei[cf])$/.test(file.type)) return same;
   try {
     const photo = await createImageBitmap(file, { imageOrientation: 'from-image' });
     const { width, height } = photo;
-    const again = /hei[cf]$/.test(file.type) || (file.type !== 'image/gif' && hasPlace(await file.arrayBuffer()));
+    const again = /hei[cf]$/.test(file.type) || (file.type !== 'image/gif' && cleared !== file);
     const result = again ? await redrawn(file, photo) : { ...same, width, height };
     photo.close();
     return result;

@@ -64,6 +64,7 @@ final class WebFiles {
           "format.js",
           "attachments.js",
           "photos.js",
+          "location.js",
           "markers.js",
           "faces.js",
           "directory.js",

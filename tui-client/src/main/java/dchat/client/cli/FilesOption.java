@@ -36,6 +36,11 @@ final class FilesOption {
       })
   private List<String> files = List.of();
 
+  @Option(
+      names = "--keep-location",
+      description = "Send photos unchanged, with the place where they were taken.")
+  private boolean keepsLocation;
+
   private boolean begun;
 
   boolean isGiven() {
@@ -69,12 +74,16 @@ final class FilesOption {
     for (String file : files) {
       if (isInput(file)) {
         String name = file.equals(INPUT) ? UNNAMED : file.substring(0, file.length() - 2);
-        open.add(LocalFile.copy(name, "standard input", System.in));
+        open.add(prepared(LocalFile.copy(name, "standard input", System.in)));
       } else {
-        open.add(LocalFile.open(Path.of(file)));
+        open.add(prepared(LocalFile.open(Path.of(file))));
       }
     }
     return open;
+  }
+
+  private LocalFile prepared(LocalFile file) throws IOException {
+    return keepsLocation ? file : file.withoutLocation(note -> Answers.complain(spec, note));
   }
 
   /**

@@ -69,6 +69,8 @@ final class FileEffects {
           try {
             for (Path path : paths) {
               files.add(LocalFile.open(path));
+              files.set(
+                  files.size() - 1, files.getLast().withoutLocation(note -> tell(note, false)));
             }
             send(upload.id(), files);
           } finally {

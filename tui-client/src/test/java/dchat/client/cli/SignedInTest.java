@@ -163,6 +163,18 @@ class SignedInTest {
   }
 
   @Test
+  void a_photo_is_sent_without_its_location_unless_that_is_wanted() throws Exception {
+    Path photos = Path.of("../node/src/test/examples/photos");
+    String taken = photos.resolve("taken/photo.heic").toString();
+    assertThat(dchat("send", "ops", "--file", taken)).contains("without the place", "committed 1");
+    assertThat(cluster.files().values())
+        .containsExactly(Files.readAllBytes(photos.resolve("sent/photo.heic")));
+    cluster.files().clear();
+    assertThat(dchat("send", "ops", "--file", taken, "--keep-location")).contains("committed 2");
+    assertThat(cluster.files().values()).containsExactly(Files.readAllBytes(Path.of(taken)));
+  }
+
+  @Test
   void nothing_is_sent_if_a_file_is_missing_or_the_command_is_ambiguous() throws Exception {
     String log = Files.writeString(state.resolve("a.log"), "x").toString();
     assertThat(dchat("send", "ops", "--file", log, "--file", "no.txt", "hi"))

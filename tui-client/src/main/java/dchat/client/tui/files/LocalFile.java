@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 /**
  * A file to send. It stays open until it is sent, so that it may be moved meanwhile, as logs are.
@@ -65,13 +66,7 @@ public record LocalFile(String name, FileChannel content, long size) implements 
    * @throws IOException with a sentence for the user if it can't be sent
    */
   public static LocalFile copy(String name, String source, InputStream in) throws IOException {
-    Path copy = Files.createTempFile("dchat-", ".part");
-    FileChannel content =
-        FileChannel.open(
-            copy,
-            StandardOpenOption.READ,
-            StandardOpenOption.WRITE,
-            StandardOpenOption.DELETE_ON_CLOSE);
+    FileChannel content = temporary();
     try {
       byte[] buffer = new byte[64 * 1024];
       for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
@@ -91,6 +86,47 @@ public record LocalFile(String name, FileChannel content, long size) implements 
       content.close();
       throw e;
     }
+  }
+
+  private static FileChannel temporary() throws IOException {
+    return FileChannel.open(
+        Files.createTempFile("dchat-", ".part"),
+        StandardOpenOption.READ,
+        StandardOpenOption.WRITE,
+        StandardOpenOption.DELETE_ON_CLOSE);
+  }
+
+  /**
+   * Returns a copy without coordinates if this is a photo that has some, and closes this file then.
+   * The original stays as it is.
+   *
+   * @param notes receives a sentence for the user if something was removed
+   */
+  public LocalFile withoutLocation(Consumer<String> notes) throws IOException {
+    ByteBuffer head = ByteBuffer.allocate(PhotoLocation.HEAD_BYTES);
+    content.read(head, 0);
+    if (!PhotoLocation.isPhoto(head.flip())) {
+      return this;
+    }
+    if (size > Integer.MAX_VALUE) {
+      throw new IOException(name + " is too large to be searched for a location");
+    }
+    var copy = new LocalFile(name, temporary(), size);
+    try {
+      if (content.transferTo(0, size, copy.content) < size) {
+        throw new IOException(name + " has become shorter");
+      }
+      if (!PhotoLocation.removeFrom(copy.content.map(FileChannel.MapMode.READ_WRITE, 0, size))) {
+        copy.close();
+        return this;
+      }
+    } catch (IOException e) {
+      copy.close();
+      throw e;
+    }
+    close();
+    notes.accept(name + " is sent without the place where it was taken");
+    return copy;
   }
 
   /** Returns a text that is too long for a message as a file. See {@link #copy}. */
