@@ -208,6 +208,7 @@ final class AccountCommand implements Runnable {
       footer = {"", "Example:", "  dchat account role ann moderator"})
   static final class Role implements Callable<Integer> {
     @Mixin private ApiOptions api;
+    @Mixin private Agreement agreement;
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The name of the account.")
     private String name;
@@ -217,7 +218,8 @@ final class AccountCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return api.run(PeopleRequest.setRole(name, role.toString()));
+      PeopleRequest change = PeopleRequest.setRole(name, role.toString());
+      return agreement.givenIfAsked(change.exposes()) ? api.run(change) : ExitCode.FAILED;
     }
   }
 

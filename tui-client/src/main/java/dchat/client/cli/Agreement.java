@@ -1,12 +1,13 @@
 package dchat.client.cli;
 
 import dchat.client.tui.terminal.Shell;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** Asks for confirmation before something is lost. */
+/** Asks for confirmation before something is lost or exposed. */
 final class Agreement {
   @Spec(Spec.Target.MIXEE)
   private CommandSpec spec;
@@ -26,5 +27,11 @@ final class Agreement {
       throw new ParameterException(spec.commandLine(), warning + "; add --yes");
     }
     return word.equals(System.console().readLine("%s. Type %s: ", warning, word));
+  }
+
+  /** Asks only a person at a terminal, because scripts have always made this change unasked. */
+  boolean givenIfAsked(List<String> warnings) {
+    boolean isPerson = System.console() != null && Shell.isTyped();
+    return warnings.isEmpty() || !isPerson || given(String.join(", and ", warnings), "yes");
   }
 }

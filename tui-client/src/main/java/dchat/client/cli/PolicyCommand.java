@@ -80,7 +80,11 @@ final class PolicyCommand implements Callable<Integer> {
       if (!lost.isEmpty() && !agreement.given(String.join(", and ", lost), "yes")) {
         return ExitCode.FAILED;
       }
-      int code = api.run(PeopleRequest.changePolicy(changes));
+      PeopleRequest change = PeopleRequest.changePolicy(changes);
+      if (!agreement.givenIfAsked(change.exposes())) {
+        return ExitCode.FAILED;
+      }
+      int code = api.run(change);
       if (code == ExitCode.OK && !lost.isEmpty()) {
         Answers.note(spec, "To undo this within a day: dchat policy set " + Loss.undo(preview));
       }

@@ -43,7 +43,8 @@ final class PeopleEffects {
     if (answer.isEmpty()) {
       return;
     }
-    List<String> lost = loss.in(answer.get(), ZoneId.systemDefault());
+    List<String> lost = new ArrayList<>(loss.in(answer.get(), ZoneId.systemDefault()));
+    lost.addAll(change.exposes());
     if (lost.isEmpty()) {
       ask(change);
     } else {

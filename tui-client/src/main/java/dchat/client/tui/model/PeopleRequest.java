@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,26 @@ import java.util.stream.Collectors;
 public record PeopleRequest(String method, String path, Optional<JsonNode> body, String done) {
   public static PeopleRequest get(String path) {
     return new PeopleRequest("GET", path, Optional.empty(), "");
+  }
+
+  /** Returns how this opens the chat to more people or gives it away; empty if it doesn't. */
+  public List<String> exposes() {
+    List<String> warnings = new ArrayList<>();
+    if (sets("guests", "allow") || sets("guests", "read-only")) {
+      warnings.add("anyone who reaches a node can then read all public rooms without an account");
+    }
+    if (sets("registration", "open")) {
+      warnings.add("anyone who reaches a node can then register and read all public rooms");
+    }
+    if (sets("role", "owner")) {
+      warnings.add("an owner can change everything in this chat, and take your role away");
+    }
+    return warnings;
+  }
+
+  private boolean sets(String field, String value) {
+    return body.filter(json -> json.path(field).asText().strip().equalsIgnoreCase(value))
+        .isPresent();
   }
 
   private static PeopleRequest delete(String path, String done) {

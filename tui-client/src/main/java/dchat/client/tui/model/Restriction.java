@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -24,7 +25,8 @@ public record Restriction(
     Optional<String> room,
     Optional<String> duration,
     String reason) {
-  private static final Pattern TIME = Pattern.compile("\\d{1,6}[smhd]");
+  private static final Pattern TIME = Pattern.compile("([1-9]\\d{0,4})w|[1-9]\\d{0,5}[smhd]");
+  private static final int DAYS_PER_WEEK = 7;
 
   /** An IPv4 or IPv6 address, or a range. The cluster checks it thoroughly. */
   private static final Pattern ADDRESS =
@@ -50,7 +52,7 @@ public record Restriction(
 
   /**
    * Reads {@code NAME [here] [TIME] [REASON]}, with {@code ~NAME} for a guest or an address in
-   * place of the name.
+   * place of the name. "here" and the time may come in any order.
    *
    * @param here the room that is meant by "here"
    */
@@ -61,13 +63,16 @@ public record Restriction(
         name.startsWith("~")
             ? Subject.GUEST
             : ADDRESS.matcher(name).matches() ? Subject.ADDRESS : Subject.ACCOUNT;
-    boolean inRoom = "here".equals(words.peek());
-    if (inRoom) {
-      words.pop();
-    }
-    Optional<String> duration =
-        Optional.ofNullable(words.peek()).filter(word -> TIME.matcher(word).matches());
-    if (duration.isPresent()) {
+    boolean inRoom = false;
+    Optional<String> duration = Optional.empty();
+    while (!words.isEmpty()) {
+      if (!inRoom && "here".equalsIgnoreCase(words.peek())) {
+        inRoom = true;
+      } else if (duration.isEmpty() && duration(words.peek()).isPresent()) {
+        duration = duration(words.peek());
+      } else {
+        break;
+      }
       words.pop();
     }
     return new Restriction(
@@ -77,6 +82,25 @@ public record Restriction(
         inRoom ? Optional.of(here) : Optional.empty(),
         duration,
         String.join(" ", words));
+  }
+
+  /** Returns a duration in the form of the API, which has no weeks. */
+  private static Optional<String> duration(String word) {
+    Matcher time = TIME.matcher(word);
+    if (!time.matches()) {
+      return Optional.empty();
+    }
+    String weeks = time.group(1);
+    return Optional.of(weeks == null ? word : Integer.parseInt(weeks) * DAYS_PER_WEEK + "d");
+  }
+
+  /**
+   * Returns the first word of the reason if it was probably meant as a duration, such as {@code 1y}
+   * or the {@code 2} of "2 hours". Taking it as the reason would restrict for ever.
+   */
+  public Optional<String> unknownDuration() {
+    return Optional.of(reason.replaceFirst("(?i)^for (?=\\d)", "").split(" ")[0])
+        .filter(word -> word.matches("[-+.]?\\d.*"));
   }
 
   /** Returns whether the cluster can understand it. Only bans concern addresses. */
@@ -107,13 +131,15 @@ public record Restriction(
         switch (kind) {
           case "ban" -> "is banned";
           case "mute" -> "is muted";
-          default -> "was sent out" + (duration.isEmpty() ? " for a minute" : "");
+          default -> "was sent out";
         };
-    return shownName()
-        + " "
-        + what
-        + room.map(r -> " in #" + r).orElse("")
-        + duration.map(time -> " for " + time).orElse("");
+    String unlimited = "kick".equals(kind) ? "for a minute" : "permanently";
+    return "%s %s %s, %s"
+        .formatted(
+            shownName(),
+            what,
+            duration.map(time -> "for " + time).orElse(unlimited),
+            room.map(r -> "in #" + r).orElse("everywhere"));
   }
 
   public String lifted() {

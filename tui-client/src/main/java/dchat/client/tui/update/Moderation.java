@@ -6,6 +6,7 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.PeopleRequest;
+import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Restriction;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.text.Loss;
@@ -82,19 +83,32 @@ final class Moderation {
     }
     String[] words = argument.split("\\s+");
     String role = words.length == 1 ? "moderator" : words[1];
-    return Names.isValid(words[0]) && ROLES.contains(role)
-        ? ask(model, PeopleRequest.setRole(words[0], role))
+    return words.length <= 2 && Names.isValid(words[0]) && ROLES.contains(role)
+        ? confirm(model, PeopleRequest.setRole(words[0], role))
         : error(model, "/mod NAME makes a moderator; /mod NAME member removes the role");
   }
 
   private static Step restrict(Model model, String kind, String argument) {
     return of(model, kind, argument)
-        .map(restriction -> ask(model, PeopleRequest.restrict(restriction)))
+        .map(
+            restriction ->
+                restriction
+                    .unknownDuration()
+                    .map(
+                        word ->
+                            error(
+                                model,
+                                word
+                                    + " can't be the duration: write one such as 30m, 2h, 3d or 1w"
+                                    + " right after the name"))
+                    .orElseGet(() -> ask(model, PeopleRequest.restrict(restriction))))
         .orElseGet(() -> error(model, usage(kind)));
   }
 
   private static Step lift(Model model, String kind, String argument) {
     return of(model, kind, argument)
+        // A mistyped "here" would lift it in all rooms.
+        .filter(restriction -> restriction.reason().isEmpty() && restriction.duration().isEmpty())
         .map(restriction -> Step.of(model, new Cmd.Lift(restriction)))
         .orElseGet(() -> error(model, "/un" + kind + " NAME, or /un" + kind + " NAME here"));
   }
@@ -222,7 +236,16 @@ final class Moderation {
     PeopleRequest change = PeopleRequest.changePolicy(changes);
     return PeopleRequest.previewPolicy(changes)
         .map(preview -> Step.of(model, new Cmd.Weigh(preview, Loss.MESSAGES, change)))
-        .orElseGet(() -> ask(model, change));
+        .orElseGet(() -> confirm(model, change));
+  }
+
+  /** Asks first if a change opens the chat or gives it away. */
+  private static Step confirm(Model model, PeopleRequest change) {
+    List<String> warnings = change.exposes();
+    return warnings.isEmpty()
+        ? ask(model, change)
+        : Step.of(
+            Prompts.ask(model.note(String.join(", and ", warnings)), new Question.GoOn(change)));
   }
 
   private static Step weigh(Model model, Loss loss, PeopleRequest change) {

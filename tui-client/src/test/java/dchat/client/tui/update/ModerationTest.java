@@ -13,6 +13,7 @@ import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Secret;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,6 +83,55 @@ class ModerationTest {
     c.enter(typed);
     assertThat(requests()).isEmpty();
     assertThat(c.screen()).contains(typed.split(" ")[0] + " ");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "/ban carl 1w spam | carl is banned for 7d, everywhere | 7d | | spam",
+        "/mute bob 1h here | bob is muted for 1h, in #general | 1h | general |",
+        "/mute bob Here 1h loud | bob is muted for 1h, in #general | 1h | general | loud",
+        "/ban carl spam | carl is banned permanently, everywhere | | | spam",
+        "/kick carl | carl was sent out for a minute, everywhere | | |"
+      })
+  void duration_and_place_come_in_any_order_and_are_confirmed(
+      String typed, String done, String duration, String room, String reason) {
+    c.enter(typed);
+    assertThat(requests().getFirst().done()).isEqualTo(done);
+    var body = requests().getFirst().body().orElseThrow();
+    assertThat(Stream.of("duration", "room", "reason").map(field -> body.path(field).textValue()))
+        .containsExactly(duration, room, reason);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"1y", "2 hours", "1.5h", "0h", "1M", "here 1h 30m", "for 2h", "-1d"})
+  void a_duration_that_is_not_understood_restricts_nobody(String words) {
+    c.enter("/ban carl " + words);
+    assertThat(requests()).isEmpty();
+    assertThat(c.screen()).contains("can't be the duration");
+  }
+
+  @Test
+  void a_mistyped_place_lifts_nothing() {
+    c.enter("/unmute bob her");
+    assertThat(c.commands).noneMatch(Cmd.Lift.class::isInstance);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/policy guests=read-only, without an account",
+    "/policy guests=allow, without an account",
+    "/policy registration=open, register",
+    "/mod bob owner, your role"
+  })
+  void opening_the_chat_or_giving_it_away_asks_first(String typed, String warning) {
+    c.enter(typed);
+    assertThat(c.screen().replaceAll("[\\s│]+", " ")).contains(warning, "go on? y/n");
+    c.enter("n");
+    assertThat(requests()).isEmpty();
+    c.enter(typed).enter("y");
+    assertThat(requests()).hasSize(1);
   }
 
   @Test
