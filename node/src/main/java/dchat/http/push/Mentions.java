@@ -36,8 +36,13 @@ final class Mentions {
       Matcher part = PARTS.matcher(text);
       while (part.find()) {
         if (part.group(1) != null) {
-          // A full stop or dash at the end may belong to the sentence.
-          names.add(part.group(1).replaceAll("[.-]+$", "").toLowerCase(Locale.ROOT));
+          // A full stop or dash at the end may belong to the name or to the sentence.
+          String name = part.group(1).toLowerCase(Locale.ROOT);
+          names.add(name);
+          while (name.endsWith(".") || name.endsWith("-")) {
+            name = name.substring(0, name.length() - 1);
+            names.add(name);
+          }
         }
       }
     }

@@ -1,5 +1,6 @@
 package dchat.client.tui.text;
 
+import java.util.List;
 import java.util.Locale;
 
 /** Decides whether a message is addressed to somebody, by the same rule as the browser client. */
@@ -13,7 +14,21 @@ public final class Mentions {
     return lower.contains(name)
         && (lower.startsWith(name + ":")
             || lower.startsWith(name + ",")
-            || Token.in(lower).stream()
-                .anyMatch(t -> t.kind() == Token.Kind.MENTION && t.text().equals("@" + name)));
+            || calls(Token.in(lower), "@" + name));
+  }
+
+  /** A full stop or dash after a mention may belong to the name, as in {@code carl.}. */
+  private static boolean calls(List<Token> tokens, String mention) {
+    for (int i = 0; i < tokens.size(); i++) {
+      Token token = tokens.get(i);
+      if (token.kind() == Token.Kind.MENTION && mention.startsWith(token.text())) {
+        String rest = mention.substring(token.text().length());
+        String next = i + 1 < tokens.size() ? tokens.get(i + 1).typed() : "";
+        if (rest.matches("[.-]*") && next.startsWith(rest)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 }
