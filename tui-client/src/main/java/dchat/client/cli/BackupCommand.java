@@ -74,6 +74,7 @@ final class BackupCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException {
     showsProgress = Shell.isTerminal(2);
     List<URI> nodes = NodesOption.addresses(spec, from, trust);
+    PartialFile.refuseDash(spec, file);
     if (Files.exists(file)) {
       throw new ParameterException(
           spec.commandLine(), file + " already exists; choose another name");

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.nio.file.FileSystemException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -90,6 +91,13 @@ public final class Main implements Runnable {
   }
 
   static int run(PrintWriter out, PrintWriter err, String... args) {
+    // The JVM puts this character in place of bytes that it can't decode.
+    if (Stream.of(args).anyMatch(argument -> argument.indexOf('\uFFFD') >= 0)) {
+      err.println(
+          "dchat: an argument isn't valid UTF-8, or the locale doesn't use UTF-8, so letters would"
+              + " be lost. Convert it with iconv, or set LC_ALL=C.UTF-8.");
+      return ExitCode.USAGE;
+    }
     return commandLine(needed(args))
         .setOut(out)
         .setErr(err)

@@ -13,6 +13,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 
 /**
  * A private file that gets its name when it is complete. It is deleted if the program ends earlier,
@@ -98,5 +100,14 @@ final class PartialFile implements AutoCloseable {
       // The program is ending already.
     }
     channel.close();
+  }
+
+  /** Refuses "-", which people type for standard output. */
+  static void refuseDash(CommandSpec spec, Path target) {
+    if ("-".equals(target.toString())) {
+      throw new ParameterException(
+          spec.commandLine(),
+          "this command checks what it writes, so it needs a file instead of standard output (-)");
+    }
   }
 }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +68,7 @@ final class SaveCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    PartialFile.refuseDash(spec, to);
     try (ClusterClient client = nodes.connectAsUser(name.given(), Optional.empty())) {
       List<SharedFile> found = new ArrayList<>();
       int searched = find(client, Talk.ofLabel(room), found);
@@ -116,8 +118,13 @@ final class SaveCommand implements Callable<Integer> {
 
   private boolean fits(SharedFile file) {
     return wanted.isEmpty()
-        || file.name().equalsIgnoreCase(wanted.get())
+        || composed(file.name()).equalsIgnoreCase(composed(wanted.get()))
         || file.id().equals(wanted.get());
+  }
+
+  /** Names from macOS have their accents as separate characters. */
+  private static String composed(String name) {
+    return Normalizer.normalize(name, Normalizer.Form.NFC);
   }
 
   private int save(ClusterClient client, SharedFile file, boolean isFolder)

@@ -3,6 +3,8 @@ package dchat.client.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ChatEvent;
+import dchat.client.api.MessageDetails;
+import dchat.client.api.SharedFile;
 import dchat.client.fake.Examples;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
@@ -17,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -185,6 +188,8 @@ class CommandLineTest {
         "tail -o xml",
         "login ann!",
         "tail --after x",
+        "backup -",
+        "save ops --to -",
         "tail --after=-1",
         "tail --after 3 --all",
         "cluster",
@@ -277,6 +282,31 @@ class CommandLineTest {
     out.getBuffer().setLength(0);
     assertThat(dchat("cluster", "add", "--help")).isZero();
     assertThat(explained).isEqualTo(out.toString()).contains("--raft");
+  }
+
+  @Test
+  void arguments_that_java_could_not_decode_are_refused() {
+    assertThat(dchat("send", "general", "Gr\uFFFD\uFFFDe", "--name", "ann", "--node", nodes()))
+        .isEqualTo(2);
+    assertThat(err.toString()).contains("UTF-8");
+    assertThat(cluster.log()).isEmpty();
+  }
+
+  @Test
+  void a_file_is_saved_however_the_accents_of_its_name_are_encoded(@TempDir Path folder) {
+    var file = new SharedFile("f", "caf\u00e9.txt", "text/plain", 1, 0, 0);
+    cluster.files().put("f", new byte[] {'x'});
+    cluster.commit(
+        "m",
+        ChatEvent.Type.CHAT,
+        "bob",
+        "ops",
+        "menu",
+        MessageDetails.answering(Optional.empty(), List.of(file)));
+    Path saved = folder.resolve("menu");
+    assertThat(dchat("save", "ops", "cafe\u0301.txt", "--to", saved.toString(), "--node", nodes()))
+        .isZero();
+    assertThat(saved).hasContent("x");
   }
 
   @Test

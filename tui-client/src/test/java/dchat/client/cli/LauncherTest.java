@@ -22,6 +22,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the script {@code dchat} with jars that only print their arguments. */
 class LauncherTest {
@@ -93,6 +95,27 @@ class LauncherTest {
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
     assertThat(builder.start().waitFor(60, TimeUnit.SECONDS)).isTrue();
     assertThat(output).hasContent("read -1");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "LANG=C",
+        "LANG=xx_XX.UTF-8",
+        "LC_CTYPE=UTF-8",
+        "LANG=C.UTF-8 LC_TIME=xx_XX.UTF-8"
+      })
+  void arguments_keep_their_letters_if_the_locale_is_not_installed(String locale) throws Exception {
+    Path output = home.resolve("output");
+    String command = locale + " bash '" + home.resolve("dchat") + "' send $'Gr\\xc3\\xbcn'";
+    ProcessBuilder builder =
+        new ProcessBuilder("bash", "-c", command)
+            .redirectOutput(output.toFile())
+            .redirectError(ProcessBuilder.Redirect.DISCARD);
+    builder.environment().keySet().removeIf(name -> name.matches("LANG|LC_.*"));
+    builder.environment().put("DCHAT_JAVA_HOME", System.getProperty("java.home"));
+    assertThat(builder.start().waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(Files.readString(output)).isEqualTo("dchat.jar send Gr\u00fcn\n");
   }
 
   @Test
