@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.http.HttpFixture.Reply;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -124,5 +126,30 @@ class BotsTest extends HttpTest {
     chat.join("olga");
     assertThat(chat.ask("olga", "GET", "/v1/accounts/me", "").json().path("role").asText())
         .isEqualTo("owner");
+  }
+
+  @Test
+  void a_member_is_refused_before_anything_is_hashed_or_proposed() {
+    chat.join("olga");
+    chat.join("ann");
+    node.proposed.clear();
+
+    assertProblem(chat.ask("ann", "POST", "/v1/bots", "{\"name\":\"b1\"}"), 403, "not-allowed");
+    assertThat(node.proposed).isEmpty();
+  }
+
+  @Test
+  void a_new_bot_counts_once_towards_the_limit_of_its_maker() throws Exception {
+    chat.join("olga");
+    start("limits { commands-at-once = 1, commands-per-second = 1, exempt = [] }");
+    IntFunction<Reply> add = i -> askAsOlga("{\"name\":\"b" + i + "\"}");
+
+    assertThat(add.apply(0).status()).isEqualTo(201);
+    assertThat(IntStream.range(1, 100).mapToObj(add).anyMatch(reply -> reply.status() == 429))
+        .isTrue();
+  }
+
+  private Reply askAsOlga(String body) {
+    return Person.ask(node, "POST", "/v1/bots", body, "Authorization", "Bearer token-olga");
   }
 }

@@ -98,6 +98,27 @@ public final class Proposals {
   }
 
   /**
+   * Proposes a command that is expensive to prepare. The sender's limits apply before that work.
+   *
+   * @param draft counts towards the limits in place of the command
+   */
+  public CompletionStage<HttpResponse> prepareAndSubmit(
+      Request request,
+      LogCommand draft,
+      Supplier<CompletionStage<LogCommand>> prepare,
+      Function<ChatResult.Accepted, HttpResponse> accepted,
+      Function<ChatResult.Reason, HttpResponse> rejected) {
+    count(request, draft);
+    return prepare
+        .get()
+        .thenCompose(
+            command ->
+                proposeCounted(request, command)
+                    .thenCompose(
+                        outcome -> respond(request, command, outcome, accepted, rejected)));
+  }
+
+  /**
    * Proposes a message of a program, and tries again until the outcome is known. Programs don't
    * follow redirects, and many of them send a message only once.
    */
@@ -137,6 +158,10 @@ public final class Proposals {
 
   private CompletionStage<Outcome> proposeNow(Request request, LogCommand command) {
     count(request, List.of(command));
+    return proposeCounted(request, command);
+  }
+
+  private CompletionStage<Outcome> proposeCounted(Request request, LogCommand command) {
     boolean forward = redirects.forwards(request);
     if (forward && command instanceof MemberCommand.MoveMarker marker) {
       return markers.move(marker);

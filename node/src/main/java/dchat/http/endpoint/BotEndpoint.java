@@ -3,7 +3,9 @@ package dchat.http.endpoint;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import dchat.chat.command.ChatResult;
+import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand.AddBot;
+import dchat.chat.command.Role;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
@@ -15,6 +17,7 @@ import dchat.http.message.Valid;
 import dchat.service.Passwords;
 import dchat.service.Tokens;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -48,23 +51,18 @@ public final class BotEndpoint extends Endpoint {
 
   private CompletionStage<HttpResponse> add(
       Request request, Authority by, String id, String name, String token) {
-    return passwords
-        .hash(token, id, name)
-        .thenCompose(
-            phc ->
-                proposals.submit(
-                    request,
-                    new AddBot(
-                        by.origin(),
-                        id,
-                        name,
-                        phc,
-                        Tokens.hash(token),
-                        SessionEndpoints.OF_BOTS.toMillis()),
-                    accepted ->
-                        Json.response(Json.object().put("name", name).put("token", token))
-                            .withStatus(StatusCodes.CREATED),
-                    reason -> refusal(reason, name).response()));
+    require(Role.OWNER, by);
+    long validMillis = SessionEndpoints.OF_BOTS.toMillis();
+    Function<String, LogCommand> withPassword =
+        phc -> new AddBot(by.origin(), id, name, phc, Tokens.hash(token), validMillis);
+    return proposals.prepareAndSubmit(
+        request,
+        withPassword.apply(""),
+        () -> passwords.hash(token, id, name).thenApply(withPassword),
+        accepted ->
+            Json.response(Json.object().put("name", name).put("token", token))
+                .withStatus(StatusCodes.CREATED),
+        reason -> refusal(reason, name).response());
   }
 
   private static Problem refusal(ChatResult.Reason reason, String name) {

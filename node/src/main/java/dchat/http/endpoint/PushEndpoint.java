@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.MemberCommand.SetPush;
 import dchat.chat.history.PushHistory;
 import dchat.http.api.Context;
+import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
@@ -74,7 +75,13 @@ public final class PushEndpoint extends Endpoint {
         .fields("address", "key", "secret", "muted")
         .thenCompose(
             fields ->
-                proposals.submit(request, device(fields, member), member.name(), Responses::ok));
+                // Checking the browser's key takes a key agreement.
+                proposals.prepareAndSubmit(
+                    request,
+                    noDevice(member),
+                    () -> CompletableFuture.completedFuture(device(fields, member)),
+                    Responses::ok,
+                    reason -> Rejections.of(reason, member.name()).response()));
   }
 
   private SetPush device(JsonFields fields, Caller member) {
@@ -90,10 +97,10 @@ public final class PushEndpoint extends Endpoint {
   }
 
   private CompletionStage<HttpResponse> end(Request request, Caller member) {
-    return proposals.submit(
-        request,
-        new SetPush(member.session(), List.of(), "", "", ""),
-        member.name(),
-        Responses::ok);
+    return proposals.submit(request, noDevice(member), member.name(), Responses::ok);
+  }
+
+  private static SetPush noDevice(Caller member) {
+    return new SetPush(member.session(), List.of(), "", "", "");
   }
 }
