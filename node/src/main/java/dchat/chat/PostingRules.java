@@ -169,7 +169,9 @@ final class PostingRules {
     if (actor.account().isPresent()) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    var written = new Moment(now.index(), command.writtenAtMillis());
+    // Retention begins with a room's oldest message, and would wait for a time in the future.
+    long latest = batch.hasVerifiedReplicas() ? now.atMillis() : Long.MAX_VALUE;
+    var written = new Moment(now.index(), Math.min(command.writtenAtMillis(), latest));
     ChatResult result = recover(command, command.replyTo(), written);
     // The text is worth having even if the message that it answers is gone.
     return result instanceof Rejected && command.replyTo().isPresent()

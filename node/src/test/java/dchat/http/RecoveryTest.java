@@ -2,6 +2,7 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.http.HttpFixture.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
@@ -34,6 +35,25 @@ class RecoveryTest extends HttpTest {
     assertThat(node.get("/messages").body())
         .containsOnlyOnce("\"text\":\"lost\"")
         .contains("2023-11-14T22:13:20");
+  }
+
+  /** Retention waits for the oldest message of a room, whatever its time. */
+  @Test
+  void a_time_in_the_future_becomes_the_present() throws Exception {
+    start();
+    var chat = new PopulatedChat(node);
+    chat.join("ann");
+    chat.join("bob");
+    chat.apply(new CleanUp());
+    String message = "\"user\":\"ann\",\"member\":true,\"text\":\"x\",\"at\":4102444800000,";
+
+    recover("m1", message + "\"room\":\"general\"");
+    recover("d1", message + "\"to\":\"bob\"");
+
+    for (String path : List.of("/v1/rooms/general/messages", "/v1/dms/bob/messages")) {
+      assertThat(chat.ask("ann", "GET", path, "").json().at("/messages/0/at").asText())
+          .startsWith("2023-11-14");
+    }
   }
 
   @Test
