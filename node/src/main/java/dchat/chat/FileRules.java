@@ -38,11 +38,35 @@ final class FileRules {
     Optional<Stored> found = tables.find(command.file().id());
     if (found.isEmpty()) {
       tables.add(command.file(), author.id(), now);
+      if (batch.hasVerifiedReplicas()) {
+        tables.addUpload(command.file(), author.id(), now);
+      }
       return new Accepted(now.index(), false);
     }
-    boolean same =
-        found.get().account() == author.id() && found.get().file().equals(command.file());
-    return same ? new Accepted(found.get().index(), true) : new Rejected(Reason.ID_REUSED);
+    Stored stored = found.get();
+    if (stored.account() != author.id()) {
+      return new Rejected(Reason.ID_REUSED);
+    }
+    if (stored.file().equals(command.file())) {
+      return new Accepted(stored.index(), true);
+    }
+    return batch.hasVerifiedReplicas()
+        ? addDimensions(stored, command.file())
+        : new Rejected(Reason.ID_REUSED);
+  }
+
+  /**
+   * A picture is announced without dimensions if its first part doesn't contain them, and again
+   * with them after its last part. A repeated upload begins without them again.
+   */
+  private ChatResult addDimensions(Stored stored, SharedFile announced) throws SQLException {
+    if (stored.isFree() && stored.file().equals(announced.withDimensions(0, 0))) {
+      tables.setDimensions(stored.index(), announced);
+      return new Accepted(stored.index(), false);
+    }
+    return announced.equals(stored.file().withDimensions(0, 0))
+        ? new Accepted(stored.index(), true)
+        : new Rejected(Reason.ID_REUSED);
   }
 
   ChatResult addPart(AddFilePart command, Account author, Moment now) throws SQLException {

@@ -70,6 +70,24 @@ record FileTables(Statements sql) {
         file.height());
   }
 
+  /** Counts a new file towards the daily limit of its sender, even after it is erased. */
+  void addUpload(SharedFile file, long account, Moment now) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_file_upload (log_index, account, at, size) VALUES (?, ?, ?, ?)",
+        now.index(),
+        account,
+        now.atMillis(),
+        file.size());
+  }
+
+  void setDimensions(long index, SharedFile file) throws SQLException {
+    sql.update(
+        "UPDATE chat_file SET width = ?, height = ? WHERE log_index = ?",
+        file.width(),
+        file.height(),
+        index);
+  }
+
   boolean hasPart(PartKey part) throws SQLException {
     return sql.exists(
         "SELECT 1 FROM " + StoredParts.numbersOf("?") + " WHERE number = ?",
@@ -137,9 +155,10 @@ record FileTables(Statements sql) {
     erase(sql, "message IN (" + messages + ")", values);
   }
 
-  /** Erases files that this account has stored for a message, but not sent. */
+  /** Erases files that this account has stored but not sent, and the record of its uploads. */
   static void eraseUnsent(Statements sql, long account) throws SQLException {
     erase(sql, "message = 0 AND account = ?", account);
+    sql.update("DELETE FROM chat_file_upload WHERE account = ?", account);
   }
 
   private static void erase(Statements sql, String condition, Object... values)
@@ -174,11 +193,13 @@ record FileTables(Statements sql) {
   /**
    * Erases a part of what belongs to no message.
    *
-   * @param before files that were announced later may still get one
+   * @param before files that were announced later may still get one, and still count towards the
+   *     daily limit
    * @return whether there was anything
    */
   boolean proceed(long before) throws SQLException {
     erase(sql, "message = 0 AND at < ?", before);
+    sql.update("DELETE FROM chat_file_upload WHERE at < ?", before);
     Optional<Long> erased =
         sql.first(
             "SELECT log_index FROM chat_file WHERE message = ? ORDER BY log_index LIMIT 1",

@@ -181,6 +181,7 @@ record LogTime(Statements sql) {
             "chat_report at",
             "chat_audit at",
             "chat_file at",
+            "chat_file_upload at",
             "chat_hook made_at",
             "chat_hook used_at",
             "chat_hook_call at",

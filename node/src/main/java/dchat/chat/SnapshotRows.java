@@ -57,6 +57,7 @@ final class SnapshotRows {
           "chat_file_backfill",
           "chat_file_checksum",
           "chat_file_part",
+          "chat_file_upload",
           "chat_mark",
           "chat_hook",
           "chat_hook_delivery",

@@ -1311,7 +1311,7 @@ paths:
       operationId: readFile
       summary: Read a file of a message that you can read
       description: >-
-        Supports `Range`, `If-None-Match` and `Want-Repr-Digest: sha-256=1` (RFC 9530). Pictures (PNG, JPEG, GIF, WebP, AVIF) have their type, everything else
+        Supports `Range`, `If-Range`, `If-None-Match` and `Want-Repr-Digest: sha-256=1` (RFC 9530). Pictures (PNG, JPEG, GIF, WebP, AVIF) have their type, everything else
         is `application/octet-stream`, to be saved. `HEAD` tells the sender how much of an unfinished file has
         arrived.
       security: [{}, {session: []}, {admin: []}]
@@ -1873,6 +1873,7 @@ components:
             - body-too-large
             - text-too-long
             - file-too-large
+            - range-not-satisfiable
             - not-a-picture
             - empty-file
             - reserved-name

@@ -9,13 +9,18 @@ import dchat.chat.command.MemberCommand.AddFile;
 import dchat.chat.command.MemberCommand.AddFilePart;
 import dchat.chat.command.MemberCommand.DeleteDirect;
 import dchat.chat.command.MemberCommand.DeleteMessage;
+import dchat.chat.command.MemberCommand.LogIn;
 import dchat.chat.command.MemberCommand.PostFiles;
+import dchat.chat.command.MemberCommand.Register;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
 import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.EraseAccount;
+import dchat.chat.command.ModerationCommand.FoundPolicy;
+import dchat.chat.command.ModerationCommand.Recover;
 import dchat.chat.command.ModerationCommand.RestoreRoom;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.Restriction;
+import dchat.chat.command.SessionRef;
 import dchat.chat.command.SharedFile;
 import dchat.chat.files.CheckedFiles;
 import dchat.chat.history.FileHistory;
@@ -164,6 +169,78 @@ class FileRulesTest {
     assertThat(node.queries.eventsAfter(0, 100, OptionalLong.empty()))
         .as("readers who resume get what was announced")
         .contains(node.chatEvents.getLast());
+  }
+
+  @Test
+  void an_erased_file_counts_for_its_sender_until_a_day_has_passed() throws Exception {
+    cleanUp();
+    store("ann", "f1");
+    store("bob", "f2");
+    people.accepted(post("ann", "m1", new InRoom("general"), "f1"));
+    people.accepted(new DeleteMessage(people.session("ann"), "general", "m1"));
+    people.accepted(new EraseAccount(People.ADMINISTRATOR, people.account("bob"), true));
+    cleanUp();
+
+    assertThat(node.rows("chat_file")).isEmpty();
+    assertThat(node.rows("chat_file_upload")).as("nothing of an erased person").hasSize(1);
+    assertThat(new FileHistory(node.queries).sent(people.account("ann"), 0, "f1"))
+        .isEqualTo(PART + 9);
+    for (int i = 0; i < 2; i++) {
+      people.now += 2 * DAY;
+      cleanUp();
+    }
+    assertThat(node.rows("chat_file_upload")).isEmpty();
+  }
+
+  @Test
+  void the_sender_of_a_picture_can_add_its_dimensions_once() {
+    cleanUp();
+    AddFile first = file("ann", "f1", 1);
+    SharedFile measured = first.file().withDimensions(640, 480);
+    people.accepted(first);
+
+    assertThat(people.answer(new AddFile(people.session("bob"), measured))).isEqualTo("id-reused");
+    assertThat(people.answer(new AddFile(first.session(), measured))).isEqualTo("ok");
+    assertThat(people.answer(first)).isEqualTo("ok");
+    assertThat(people.answer(new AddFile(first.session(), measured.withDimensions(1, 1))))
+        .isEqualTo("id-reused");
+    assertThat(new FileHistory(node.queries).find("f1", OptionalLong.of(people.account("ann"))))
+        .map(FileHistory.Found::file)
+        .hasValue(measured);
+  }
+
+  @Test
+  void entries_of_the_previous_version_have_the_results_that_they_had_there() throws Exception {
+    try (var old = new ChatFixture(folder.resolve("old"))) {
+      old.commit(new FoundPolicy(Map.of(), 7), new Register("r1", "ann", "phc"));
+      old.commit(new LogIn("s1", 2, 2, "token", false, DAY, DAY, Optional.empty()));
+      var ann = new SessionRef(2, 3);
+      var picture = new SharedFile("f1", "a.jpg", "image/jpeg", 1, 0, 0);
+      long future = 4_102_444_800_000L;
+      var lost =
+          new Recover(
+              People.ADMINISTRATOR,
+              "m1",
+              "una",
+              false,
+              Optional.of("general"),
+              false,
+              Optional.empty(),
+              "lost",
+              future,
+              Optional.empty(),
+              List.of());
+
+      assertThat(
+              old.commit(
+                  new AddFile(ann, picture), new AddFile(ann, picture.withDimensions(9, 9)), lost))
+          .containsExactly(
+              new ChatResult.Accepted(4, false),
+              new ChatResult.Rejected(ChatResult.Reason.ID_REUSED),
+              new ChatResult.Accepted(6, false));
+      assertThat(old.rows("chat_file_upload")).isEmpty();
+      assertThat(old.rows("chat_event").toString()).contains(Long.toString(future));
+    }
   }
 
   @Test

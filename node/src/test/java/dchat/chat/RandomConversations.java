@@ -237,10 +237,20 @@ final class RandomConversations {
               r.isPrivate(),
               direct ? Optional.of(a.account().name()) : Optional.empty(),
               a.text(),
-              a.now() - a.duration(),
+              a.now() + a.oneOf(-1, -1, 1) * a.duration(),
               a.rarely(a.message().id()),
               a.accounts().map(Account::name).toList());
         });
+  }
+
+  private AddFile newPicture() {
+    var file = new SharedFile(a.newId(), "a cat.png", "image/png", 1 + a.below(9), 0, 0);
+    return withDimensions(new AddFile(a.session(), file));
+  }
+
+  private AddFile withDimensions(AddFile added) {
+    int side = a.oneOf(0, 640);
+    return new AddFile(added.session(), added.file().withDimensions(side, side));
   }
 
   private SessionRef uploader(AddFilePart part) {
@@ -251,10 +261,7 @@ final class RandomConversations {
     all.add(
         5,
         AddFile.class,
-        () ->
-            new AddFile(
-                a.session(),
-                new SharedFile(a.newId(), "a cat.png", "image/png", 1 + a.below(9), 640, 480)));
+        () -> a.below(4) == 0 ? withDimensions(a.earlier(AddFile.class)) : newPicture());
     all.add(
         7,
         AddFilePart.class,

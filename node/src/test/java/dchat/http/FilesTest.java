@@ -1,5 +1,6 @@
 package dchat.http;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,11 +13,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.sql.DriverManager;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -368,5 +372,108 @@ class FilesTest extends HttpTest {
 
     assertThatThrownBy(() -> download(ann, "f2")).isInstanceOf(IOException.class);
     assertThat(ann.get("/v1/files/f2").body()).as("known by now").contains("The file is damaged");
+  }
+
+  @Test
+  void a_range_after_the_end_is_answered_with_the_size() throws Exception {
+    upload("f1", "a.bin", bytes(10));
+
+    for (String range : List.of("bytes=10-", "bytes=11-20", "bytes=-0", "bytes=10-,12-")) {
+      Reply refused =
+          Person.ask(
+              node,
+              "GET",
+              "/v1/files/f1",
+              "",
+              "Authorization",
+              "Bearer " + ann.token(),
+              "Range",
+              range);
+      assertProblem(refused, 416, "range-not-satisfiable");
+      assertThat(refused.header("Content-Range")).hasValue("bytes */10");
+    }
+  }
+
+  @Test
+  void ranges_are_cut_to_the_file_and_ignored_if_they_make_no_sense() throws Exception {
+    upload("f1", "a.txt", "0123456789".getBytes(US_ASCII));
+
+    Map.of("-3", "789", "-30", "0123456789", "8-30", "89", "1-2,50-", "12")
+        .forEach((range, text) -> assertThat(ranges(range, 206)).as(range).isEqualTo(text));
+    assertThat(ranges("0-1,-2", 206))
+        .containsSubsequence("bytes 0-1/10\r\n\r\n01\r\n--", "bytes 8-9/10\r\n\r\n89\r\n--")
+        .endsWith("--\r\n");
+    for (String ignored : List.of("5-2", "x", "0-0,".repeat(30) + "1-1")) {
+      assertThat(ranges(ignored, 200)).isEqualTo("0123456789");
+    }
+    assertThat(download(ann, "f1", "Range", "bytes=2-", "If-Range", "\"another\"").statusCode())
+        .isEqualTo(200);
+  }
+
+  private String ranges(String ranges, int status) {
+    String[] headers = {"Authorization", "Bearer " + ann.token(), "Range", "bytes=" + ranges};
+    Reply reply = Person.ask(node, "GET", "/v1/files/f1", "", headers);
+    assertThat(reply.status()).as(ranges).isEqualTo(status);
+    assertThat(reply.header("Accept-Ranges")).hasValue("bytes");
+    return reply.body();
+  }
+
+  /** Reading a damaged part would fail, so an answer shows that the part wasn't read. */
+  @Test
+  void a_small_answer_does_not_read_the_whole_file() throws Exception {
+    String[] wantsDigest = {"Want-Repr-Digest", "sha-256=1", "Range", "bytes=-1"};
+    for (String id : List.of("f1", "f2", "f3")) {
+      upload(id, "a.bin", bytes(PART + 7));
+    }
+    var digest = download(ann, "f1", wantsDigest).headers().firstValue("Repr-Digest");
+    String tag = download(ann, "f2").headers().firstValue("ETag").orElseThrow();
+    try (var sql =
+        new Statements(DriverManager.getConnection("jdbc:sqlite:" + folder + "/chat.db"))) {
+      sql.execute("UPDATE chat_file_part SET bytes = zeroblob(length(bytes)) WHERE number = 0");
+    }
+
+    assertThat(download(ann, "f1", wantsDigest).headers().firstValue("Repr-Digest"))
+        .isPresent()
+        .isEqualTo(digest);
+    assertThat(
+            download(ann, "f2", "Want-Repr-Digest", "sha-256=1", "If-None-Match", tag).statusCode())
+        .isEqualTo(304);
+    assertThat(download(ann, "f3", "Range", "bytes=-1").statusCode()).isEqualTo(206);
+  }
+
+  @Test
+  void deleting_a_file_does_not_give_the_allowance_back() {
+    policy("files.mib-per-day", "1");
+    upload("f1", "a.bin", bytes(5 * PART));
+    ann.put("/v1/rooms/general/messages/m1", "{\"files\":[\"f1\"]}");
+    ann.delete("/v1/rooms/general/messages/m1");
+
+    for (String id : List.of("f1", "f2")) {
+      assertProblem(
+          send(ann, "PUT", "/v1/files/" + id + "?name=b", bytes(4 * PART)), 409, "file-limit");
+    }
+    upload("f2", "b.bin", bytes(3 * PART));
+    node.nowMillis += 25L * 60 * 60_000;
+    upload("f3", "c.bin", bytes(8 * PART));
+  }
+
+  @Test
+  void a_photo_with_much_metadata_has_its_size_however_it_is_sent() {
+    ByteBuffer photo = ByteBuffer.allocate(3 * PART).putShort((short) 0xffd8);
+    for (int i = 0; i < 5; i++) {
+      photo.putInt(0xffe2_0000 | 60_002).put(bytes(60_000));
+    }
+    byte[] content = photo.put(HexFormat.of().parseHex("ffc000110801e0028003")).array();
+
+    upload("f1", "a.jpg", content);
+    upload("f1", "a.jpg", content);
+    send(
+        ann, "PUT", "/v1/files/f2?name=b.jpg&size=" + content.length, Arrays.copyOf(content, PART));
+    send(ann, "PATCH", "/v1/files/f2?offset=" + PART, Arrays.copyOfRange(content, PART, 3 * PART));
+
+    ann.put("/v1/rooms/general/messages/m1", "{\"files\":[\"f1\",\"f2\"]}");
+    JsonNode files = bob.get("/v1/rooms/general/messages").json().at("/messages/0/files");
+    assertThat(files.findValuesAsText("width")).containsExactly("640", "640");
+    assertThat(files.findValuesAsText("height")).containsExactly("480", "480");
   }
 }

@@ -64,6 +64,10 @@ public record SharedFile(String id, String name, String type, long size, long wi
         && type.matches("[a-z0-9][a-z0-9!#$&^_.+-]*/[a-z0-9][a-z0-9!#$&^_.+-]*");
   }
 
+  public SharedFile withDimensions(long newWidth, long newHeight) {
+    return new SharedFile(id, name, type, size, newWidth, newHeight);
+  }
+
   /** Returns the number of parts. */
   public long parts() {
     return Math.ceilDiv(size, PART_BYTES);

@@ -87,7 +87,7 @@ public final class FileHistory {
   }
 
   /**
-   * Returns how many bytes an account has sent since then.
+   * Returns how many bytes an account has sent since then, including files that are erased.
    *
    * @param except the id of a file that doesn't count, because it may be sent again
    */
@@ -96,8 +96,12 @@ public final class FileHistory {
         handle ->
             handle
                 .createQuery(
-                    "SELECT coalesce(sum(size), 0) FROM chat_file"
-                        + " WHERE account = :account AND at > :since AND id <> :except")
+                    // Files from before 0.4.0 are only in chat_file.
+                    "SELECT coalesce(sum(size), 0) FROM (SELECT log_index, size FROM chat_file"
+                        + " WHERE account = :account AND at > :since"
+                        + " UNION SELECT log_index, size FROM chat_file_upload"
+                        + " WHERE account = :account AND at > :since) AS sent WHERE log_index"
+                        + " NOT IN (SELECT log_index FROM chat_file WHERE id = :except)")
                 .bind("account", account)
                 .bind("since", sinceMillis)
                 .bind("except", except)

@@ -4,12 +4,10 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.patch;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
-import static org.apache.pekko.http.javadsl.server.Directives.withRangeSupport;
 import static org.apache.pekko.http.javadsl.server.Directives.withoutRequestTimeout;
 
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.MemberCommand.AddFile;
-import dchat.chat.command.Sha256;
 import dchat.chat.command.SharedFile;
 import dchat.chat.files.DamagedFileException;
 import dchat.chat.history.FileHistory;
@@ -23,8 +21,6 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
-import java.security.MessageDigest;
-import java.util.Base64;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -34,16 +30,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.model.ContentTypes;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.MediaTypes;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
-import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 
 /** {@code /v1/files}: files of messages. They are stored and read in parts. */
@@ -51,18 +41,20 @@ public final class FileEndpoints extends Endpoint {
   private static final String UNKNOWN_TYPE = "application/octet-stream";
 
   /** Browsers may show these. They are recognized by their content, whatever the client says. */
-  private static final Set<String> PICTURES =
+  static final Set<String> PICTURES =
       Set.of("image/png", "image/jpeg", "image/gif", "image/webp", "image/avif");
 
   private static final long DAY_MILLIS = 24L * 60 * 60_000;
 
   private final ActorSystem<?> system;
   private final FileHistory history;
+  private final FileDownloads downloads;
 
   public FileEndpoints(ActorSystem<?> system, Context context) {
     super(context);
     this.system = system;
     history = new FileHistory(services.history());
+    downloads = new FileDownloads(history, services.files(), blocking);
   }
 
   @Override
@@ -71,12 +63,7 @@ public final class FileEndpoints extends Endpoint {
         "/v1/files/{id}",
         id ->
             concat(
-                get(
-                    () ->
-                        withRangeSupport(
-                            () ->
-                                api.readerOrAuthority(
-                                    (request, reader) -> read(request, reader, id)))),
+                get(() -> api.readerOrAuthority((request, reader) -> read(request, reader, id))),
                 // Large files take long, and the connection's idle timeout ends those that stall.
                 put(
                     () ->
@@ -108,11 +95,13 @@ public final class FileEndpoints extends Endpoint {
     return CompletableFuture.runAsync(() -> requireShare(member, id, size.get()), blocking)
         .thenRunAsync(() -> requireTotal(id, size.get()), blocking)
         .thenCompose(
-            allowed ->
-                store(
-                    request,
-                    upload(member)
-                        .begin(beginning -> described(id, name, type, size.get(), beginning))));
+            allowed -> {
+              Upload upload = upload(member);
+              return store(
+                  request,
+                  upload,
+                  upload.begin(beginning -> described(id, name, type, size.get(), beginning)));
+            });
   }
 
   private static SharedFile described(
@@ -141,7 +130,10 @@ public final class FileEndpoints extends Endpoint {
     long since = services.clock().millis() - DAY_MILLIS;
     if (history.sent(member.id(), since, id) + size > most) {
       throw ProblemType.FILE_LIMIT.exception(
-          "One person can send %s a day here. Send this file tomorrow.".formatted(readable(most)));
+          "One person can send "
+              + readable(most)
+              + " a day here, and deleted files count. Send this file tomorrow. An owner of the"
+              + " chat can allow more: the setting is files.mib-per-day.");
     }
   }
 
@@ -205,7 +197,8 @@ public final class FileEndpoints extends Endpoint {
         .thenCompose(
             file -> {
               requireEnd(offset + request.contentLength().orElse(0L), file.file().size());
-              return store(request, upload(member).proceed(file, offset / SharedFile.PART_BYTES));
+              Upload upload = upload(member);
+              return store(request, upload, upload.proceed(file, offset / SharedFile.PART_BYTES));
             });
   }
 
@@ -221,20 +214,21 @@ public final class FileEndpoints extends Endpoint {
   }
 
   private CompletionStage<HttpResponse> store(
-      Request request, Flow<ByteString, Found, NotUsed> upload) {
+      Request request, Upload upload, Flow<ByteString, Found, NotUsed> parts) {
     return request.stream()
-        .via(upload)
+        .via(parts)
         .runWith(Sink.lastOption(), system)
+        .thenApply(
+            stored ->
+                stored.orElseThrow(() -> ProblemType.EMPTY_FILE.exception("The body is empty.")))
+        .thenComposeAsync(upload::addDimensions, blocking)
         .thenApplyAsync(
-            stored -> {
-              Found file =
-                  stored.orElseThrow(() -> ProblemType.EMPTY_FILE.exception("The body is empty."));
-              return Json.response(
-                  Json.object()
-                      .put("id", file.file().id())
-                      .put("received", history.received(file))
-                      .put("size", file.file().size()));
-            },
+            file ->
+                Json.response(
+                    Json.object()
+                        .put("id", file.file().id())
+                        .put("received", history.received(file))
+                        .put("size", file.file().size())),
             blocking);
   }
 
@@ -254,7 +248,7 @@ public final class FileEndpoints extends Endpoint {
             () -> administrator ? history.find(id) : history.find(id, account),
             Reason.UNKNOWN_FILE,
             id)
-        .thenApplyAsync(found -> unlessDamaged(() -> content(request, found)), blocking);
+        .thenCompose(found -> downloads.answer(request, found));
   }
 
   static <T> T unlessDamaged(Supplier<T> read) {
@@ -265,74 +259,5 @@ public final class FileEndpoints extends Endpoint {
           "The file is damaged on this server, and no other server has supplied a good copy. Try"
               + " again later, and tell an administrator if that doesn't help.");
     }
-  }
-
-  private byte[] part(Found found, long number) {
-    return services.files().read(found.part(number)).orElseThrow(FileEndpoints::unknown);
-  }
-
-  /**
-   * Damage that is found after the headers were sent can only break off the download. So the first
-   * part is read before, and so are the parts that broke off an earlier download.
-   */
-  private Source<ByteString, NotUsed> bytes(Found found) {
-    services.files().requireRecoverable(found.index());
-    byte[] first = part(found, 0);
-    return Source.range(0, (int) found.file().parts() - 1)
-        .mapAsync(
-            1,
-            number ->
-                number == 0
-                    ? CompletableFuture.completedFuture(first)
-                    : CompletableFuture.supplyAsync(() -> part(found, number), blocking))
-        .map(ByteString::fromArrayUnsafe);
-  }
-
-  private String digest(Found found) {
-    MessageDigest digest = Sha256.newDigest();
-    for (long number = 0; number < found.file().parts(); number++) {
-      digest.update(part(found, number));
-    }
-    return Base64.getEncoder().encodeToString(digest.digest());
-  }
-
-  private HttpResponse content(Request request, Found found) {
-    SharedFile file = found.file();
-    if (!found.isComplete()) {
-      return HttpResponse.create()
-          .withStatus(StatusCodes.NO_CONTENT)
-          .addHeader(RawHeader.create("Upload-Offset", Long.toString(history.received(found))))
-          .addHeader(RawHeader.create("Upload-Length", Long.toString(file.size())));
-    }
-    boolean picture = PICTURES.contains(file.type());
-    String tag = "\"" + found.index() + "\"";
-    HttpResponse response =
-        HttpResponse.create()
-            .addHeader(RawHeader.create("ETag", tag))
-            // A browser may keep the file, but has to ask whether the reader may still see it.
-            .addHeader(RawHeader.create("Cache-Control", "private, no-cache"))
-            .addHeader(
-                RawHeader.create("Content-Disposition", FileName.disposition(file.name(), picture)))
-            .addHeader(
-                RawHeader.create(
-                    "Content-Security-Policy",
-                    "sandbox; default-src 'none'; frame-ancestors 'none'"));
-    if (request
-        .header("Want-Repr-Digest")
-        .filter(wanted -> wanted.contains("sha-256"))
-        .isPresent()) {
-      response =
-          response.addHeader(RawHeader.create("Repr-Digest", "sha-256=:" + digest(found) + ":"));
-    }
-    if (request.header("If-None-Match").filter(known -> known.contains(tag)).isPresent()) {
-      return response.withStatus(StatusCodes.NOT_MODIFIED);
-    }
-    return response.withEntity(
-        HttpEntities.create(
-            picture
-                ? MediaTypes.customBinary("image", file.type().substring(6), false).toContentType()
-                : ContentTypes.APPLICATION_OCTET_STREAM,
-            file.size(),
-            bytes(found)));
   }
 }

@@ -3,6 +3,7 @@ package dchat.http.endpoint;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
 
 /**
  * A picture that browsers may show, recognized by its first bytes. SVG isn't one, because it can
@@ -13,20 +14,33 @@ import java.util.Optional;
  * @param height in pixels; 0 if the beginning doesn't contain it
  */
 record Picture(String type, int width, int height) {
+  static final String JPEG = "image/jpeg";
+
   /** JPEG begins the description of the picture with one of these markers, except for three. */
   private static final int FIRST_FRAME = 0xc0;
 
   private static final int LAST_FRAME = 0xcf;
   private static final String NO_FRAMES = "\u00c4\u00c8\u00cc";
 
+  /** The compressed picture follows this marker. */
+  private static final int START_OF_SCAN = 0xda;
+
+  /** Far more than any camera writes. */
+  private static final int MAX_SEGMENTS = 10_000;
+
   private static final int APPLICATION_DATA = 0xe1;
   private static final int ORIENTATION = 0x0112;
+
+  /** The length and name of AVIF's boxes for the dimensions, and for turns by 90 degrees. */
+  private static final String EXTENT = "\0\0\0\u0014ispe";
+
+  private static final String ROTATION = "\0\0\0\tirot";
 
   /**
    * @param beginning of the file
    */
   static Optional<Picture> in(byte[] beginning) {
-    var bytes = new Bytes(beginning);
+    var bytes = new Bytes(beginning.length, at -> beginning[at]);
     if (bytes.has(0, "\u0089PNG\r\n\u001a\n")) {
       return Optional.of(new Picture("image/png", bytes.number(16, 4), bytes.number(20, 4)));
     } else if (bytes.has(0, "GIF87a") || bytes.has(0, "GIF89a")) {
@@ -41,22 +55,39 @@ record Picture(String type, int width, int height) {
     return Optional.empty();
   }
 
+  /**
+   * Reads a whole JPEG file as far as necessary. Colour profiles, previews and depth maps may fill
+   * megabytes before the dimensions.
+   *
+   * @param byteAt returns a byte of the file
+   */
+  static Picture ofJpeg(int size, IntUnaryOperator byteAt) {
+    return jpeg(new Bytes(size, byteAt));
+  }
+
   private static Picture jpeg(Bytes bytes) {
-    boolean lying = false;
+    int exif = 0;
     int at = 2;
-    while (bytes.number(at, 1) == 0xff) {
+    for (int i = 0; i < MAX_SEGMENTS && bytes.number(at, 1) == 0xff; i++) {
       int marker = bytes.number(at + 1, 1);
-      if (marker >= FIRST_FRAME && marker <= LAST_FRAME && NO_FRAMES.indexOf(marker) < 0) {
+      boolean isFrame =
+          marker >= FIRST_FRAME && marker <= LAST_FRAME && NO_FRAMES.indexOf(marker) < 0;
+      if (marker == START_OF_SCAN || isFrame && at + 9 > bytes.size()) {
+        break;
+      }
+      if (isFrame) {
         int height = bytes.number(at + 5, 2);
         int width = bytes.number(at + 7, 2);
-        return new Picture("image/jpeg", lying ? height : width, lying ? width : height);
+        boolean lying = exif > 0 && isLying(bytes, exif);
+        return new Picture(JPEG, lying ? height : width, lying ? width : height);
       }
-      if (marker == APPLICATION_DATA && bytes.has(at + 4, "Exif\0\0")) {
-        lying = isLying(bytes, at + 10);
+      if (exif == 0 && marker == APPLICATION_DATA && bytes.has(at + 4, "Exif\0\0")) {
+        exif = at + 10;
       }
-      at += 2 + Math.max(2, bytes.number(at + 2, 2));
+      // Any number of fill bytes may precede a marker.
+      at += marker == 0xff ? 1 : 2 + Math.max(2, bytes.number(at + 2, 2));
     }
-    return new Picture("image/jpeg", 0, 0);
+    return new Picture(JPEG, 0, 0);
   }
 
   /**
@@ -100,19 +131,21 @@ record Picture(String type, int width, int height) {
   private static Picture avif(Bytes bytes) {
     int width = 0;
     int height = 0;
-    for (int at = bytes.find("ispe", 0); at >= 0; at = bytes.find("ispe", at + 4)) {
-      width = Math.max(width, bytes.number(at + 8, 4));
-      height = Math.max(height, bytes.number(at + 12, 4));
+    for (int at = bytes.find(EXTENT, 0); at >= 0; at = bytes.find(EXTENT, at + 4)) {
+      width = Math.max(width, bytes.number(at + 12, 4));
+      height = Math.max(height, bytes.number(at + 16, 4));
     }
-    return new Picture("image/avif", width, height);
+    int rotation = bytes.find(ROTATION, 0);
+    boolean lying = rotation >= 0 && bytes.number(rotation + 8, 1) % 2 == 1;
+    return new Picture("image/avif", lying ? height : width, lying ? width : height);
   }
 
   /** Reads numbers, and 0 behind the end. */
-  private record Bytes(byte[] all) {
+  private record Bytes(int size, IntUnaryOperator byteAt) {
     boolean has(int at, String text) {
       byte[] wanted = text.getBytes(ISO_8859_1);
       for (int i = 0; i < wanted.length; i++) {
-        if (at < 0 || at + i >= all.length || all[at + i] != wanted[i]) {
+        if (at < 0 || at + i >= size || (byte) byteAt.applyAsInt(at + i) != wanted[i]) {
           return false;
         }
       }
@@ -120,7 +153,7 @@ record Picture(String type, int width, int height) {
     }
 
     int find(String text, int from) {
-      for (int at = from; at < all.length; at++) {
+      for (int at = from; at < size; at++) {
         if (has(at, text)) {
           return at;
         }
@@ -141,7 +174,7 @@ record Picture(String type, int width, int height) {
       int number = 0;
       for (int i = 0; i < length; i++) {
         int place = at + (little ? length - 1 - i : i);
-        number = number << 8 | (place >= 0 && place < all.length ? all[place] & 0xff : 0);
+        number = number << 8 | (place >= 0 && place < size ? byteAt.applyAsInt(place) & 0xff : 0);
       }
       return Math.max(0, number);
     }

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -54,6 +55,8 @@ final class Upload {
   /** Set by the first part, before the others arrive. */
   private CompletionStage<Found> announced = CompletableFuture.failedFuture(new AssertionError());
 
+  private volatile boolean hasAddedPart;
+
   Upload(
       Consensus consensus,
       FileHistory history,
@@ -79,6 +82,46 @@ final class Upload {
   /** Continues a file. */
   Flow<ByteString, Found, NotUsed> proceed(Found file, long firstPart) {
     return store(firstPart, bytes -> CompletableFuture.completedFuture(file));
+  }
+
+  /**
+   * Stores the dimensions of a JPEG picture whose first part didn't contain them, if this upload
+   * has completed it. Blocks on the disk.
+   */
+  CompletionStage<Found> addDimensions(Found found) {
+    SharedFile file = found.file();
+    if (!hasAddedPart
+        || !Picture.JPEG.equals(file.type())
+        || file.width() > 0
+        || history.received(found) < file.size()) {
+      return CompletableFuture.completedFuture(found);
+    }
+    int size = (int) Math.min(file.size(), Integer.MAX_VALUE);
+    Picture picture =
+        FileEndpoints.unlessDamaged(() -> Picture.ofJpeg(size, new StoredBytes(found)));
+    SharedFile measured = file.withDimensions(picture.width(), picture.height());
+    // The file is stored even if this fails, as it does while a node of 0.3.0 is a member.
+    return propose(new AddFile(member.session(), measured)).handle((done, failure) -> found);
+  }
+
+  /** Reads single bytes of a file, with one part in memory. */
+  private final class StoredBytes implements IntUnaryOperator {
+    private final Found file;
+    private int number = -1;
+    private byte[] part = {};
+
+    StoredBytes(Found file) {
+      this.file = file;
+    }
+
+    @Override
+    public int applyAsInt(int at) {
+      if (at / SharedFile.PART_BYTES != number) {
+        number = at / SharedFile.PART_BYTES;
+        part = files.read(file.part(number)).orElseThrow(FileEndpoints::unknown);
+      }
+      return part[at % SharedFile.PART_BYTES];
+    }
   }
 
   private CompletionStage<Found> announce(SharedFile file) {
@@ -161,7 +204,11 @@ final class Upload {
                 there
                     ? CompletableFuture.completedFuture(file)
                     : propose(new AddFilePart(member.session(), file.file().id(), number, bytes))
-                        .thenApply(stored -> file));
+                        .thenApply(
+                            stored -> {
+                              hasAddedPart = true;
+                              return file;
+                            }));
   }
 
   /** Repetitions needn't go through the log again. */

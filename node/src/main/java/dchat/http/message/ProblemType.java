@@ -57,6 +57,7 @@ public enum ProblemType {
   BODY_TOO_LARGE(413, "body-too-large", "The body is too large"),
   TEXT_TOO_LONG(413, "text-too-long", "The text is too long"),
   FILE_TOO_LARGE(413, "file-too-large", "The file is too large"),
+  RANGE_NOT_SATISFIABLE(416, "range-not-satisfiable", "The range lies outside the file"),
   NOT_A_PICTURE(422, "not-a-picture", "The file isn't a small picture"),
   EMPTY_FILE(422, "empty-file", "The file is empty"),
   RESERVED_NAME(422, "reserved-name", "The name is reserved"),

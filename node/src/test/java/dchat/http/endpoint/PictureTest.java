@@ -35,6 +35,21 @@ class PictureTest {
         .contains(new Picture("image/jpeg", 480, 640));
   }
 
+  @ParameterizedTest
+  @CsvSource({"00, 640, 480", "01, 480, 640", "02, 640, 480", "03, 480, 640"})
+  void an_avif_picture_is_turned_as_it_says(String quarters, int width, int height) {
+    String picture =
+        "00000010 66747970 61766966 00000000 00000014 69737065 00000000 00000280 000001e0";
+    assertThat(Picture.in(bytes(picture + "00000009 69726f74" + quarters)))
+        .contains(new Picture("image/avif", width, height));
+  }
+
+  @Test
+  void a_jpeg_may_have_fill_bytes_before_a_marker() {
+    assertThat(Picture.in(bytes("ffd8 ffff ffe0 0004 4a46 ff ffc0 0011 08 01e0 0280 03")))
+        .contains(new Picture("image/jpeg", 640, 480));
+  }
+
   @Test
   void what_can_contain_programs_is_no_picture() {
     for (String text : new String[] {"<svg xmlns=", "<html>", "%PDF-1.7", "GIF8", ""}) {
