@@ -316,22 +316,21 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   }
 
   /**
-   * Durably replaces the current state by a backup. All sessions end, because their tokens belong
-   * to the old cluster, which may still run. Invitations and reset codes end, too.
+   * Durably replaces the current state by a backup. Sessions, invitations and reset codes end; see
+   * {@link RestoredAccess}.
    *
-   * @return the number of invitations that have ended
    * @throws BackupFile.Unusable if the backup turns out to be unusable; the state is unchanged then
    */
-  public int restore(BackupFile backup) {
+  public RestoredAccess restore(BackupFile backup, RestoredAccess.Tokens tokens) {
     try (SnapshotWriter writer = receiveSnapshot()) {
       backup.writeTo(writer);
       writer.install(NO_RESULT);
     }
     long begunAtMillis = System.currentTimeMillis() - new Random().nextLong(1_800_000);
     try {
-      int invitations = reopenedTables().snapshots().beginAnew(begunAtMillis);
+      RestoredAccess access = reopenedTables().snapshots().beginAnew(begunAtMillis, tokens);
       reloadView();
-      return invitations;
+      return access;
     } catch (SQLException e) {
       throw failed(e);
     }

@@ -94,6 +94,7 @@ final class Rules {
   private final ErasureRules erasures;
   private final ImportRules imports;
   private final HookRules hooks;
+  private final RestoredHooks restoredHooks;
   private final HookCallRules hookCalls;
   private final PushRules pushes;
 
@@ -112,6 +113,7 @@ final class Rules {
     erasures = new ErasureRules(batch, accounts, policy, rooms);
     imports = new ImportRules(batch, rooms);
     hooks = new HookRules(batch, posting);
+    restoredHooks = new RestoredHooks(batch, posting);
     hookCalls = new HookCallRules(batch, posting);
     pushes = new PushRules(batch.tables().sql());
   }
@@ -256,6 +258,7 @@ final class Rules {
     erasures.count(command.passedMillis(), now);
     if (restrictions.readmitNext(now)
         || hooks.announceNextStopped(now)
+        || restoredHooks.announceNext(now)
         || signIns.announceNextExposedBot(now)) {
       return new Accepted(now.index(), false);
     }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Stores another replica's state in separate tables until it is complete, then replaces the current
@@ -118,33 +119,22 @@ final class SnapshotTables {
   }
 
   /**
-   * Prepares a state from a backup for use: ends all sessions, invitations and reset codes, because
-   * they may have been revoked since, and gives the chat another id, because the old one may still
-   * exist. For the same reason, programs don't get messages that they hadn't answered. Durable on
-   * return.
+   * Prepares a state from a backup for use: ends access that may have been revoked since, and gives
+   * the chat another id, because the old one may still exist. For the same reason, programs don't
+   * get messages that they hadn't answered. Durable on return.
    *
    * @param begunAtMillis the time of {@code general}, which is the id; see {@link
    *     ChatView#clusterId}
-   * @return the number of invitations that have ended
    */
-  int beginAnew(long begunAtMillis) throws SQLException {
-    int invitations = count("chat_invitation");
+  RestoredAccess beginAnew(long begunAtMillis, RestoredAccess.Tokens tokens) throws SQLException {
+    var access = new AtomicReference<RestoredAccess>();
     durably(
         () -> {
           sql.update("UPDATE chat_room SET created_at = ? WHERE name = 'general'", begunAtMillis);
           sql.execute("DELETE FROM installed_snapshot");
-          for (String table :
-              List.of(
-                  "chat_session", "chat_invitation", "chat_reset", "chat_hook_call", "chat_push")) {
-            sql.execute("DELETE FROM " + table);
-          }
-          sql.execute(
-              "UPDATE chat_account SET session_token = NULL, session_index = NULL,"
-                  + " session_request = NULL, session_made_at = NULL, session_used_at = NULL,"
-                  + " session_idle_ms = NULL, session_total_ms = NULL, ended_token = NULL,"
-                  + " ended_index = NULL, ended_how = NULL");
+          access.set(RestoredAccess.end(sql, tokens));
         });
-    return invitations;
+    return access.get();
   }
 
   private void requireComplete() throws SQLException {

@@ -5,6 +5,7 @@ import dchat.chat.BackupFile;
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
 import dchat.chat.OlderBackup;
+import dchat.chat.RestoredAccess;
 import dchat.chat.command.Policy;
 import dchat.storage.DataFolder;
 import dchat.storage.OlderTables;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Parameters;
       "Create the data folder for the first node of a new cluster from a backup.",
       "It contains all messages and accounts. Everyone must sign in again.",
       "Invitations and codes for lost passwords no longer work.",
+      "Webhooks and bots stop until they get new tokens, unless you add --keep-tokens.",
       "Backups of earlier releases are upgraded."
     },
     sortOptions = false,
@@ -62,6 +64,13 @@ final class RestoreCommand implements Callable<Integer> {
       description = "The folder to create. It must not exist.")
   private Path data;
 
+  @Option(
+      names = "--keep-tokens",
+      description =
+          "Let webhooks and bots work with the tokens in the backup, including tokens that were"
+              + " revoked after it was made.")
+  private boolean keepTokens;
+
   private final PrintStream out;
 
   RestoreCommand(PrintStream out) {
@@ -89,12 +98,12 @@ final class RestoreCommand implements Callable<Integer> {
     return Main.STOPPED;
   }
 
-  /**
-   * What an administrator has to know about the restored chat.
-   *
-   * @param invitations how many were valid and no longer are
-   */
-  private record Restored(Policy policy, int invitations) {}
+  /** What an administrator has to know about the restored chat. */
+  private record Restored(Policy policy, RestoredAccess access) {}
+
+  private RestoredAccess.Tokens tokens() {
+    return keepTokens ? RestoredAccess.Tokens.KEEP : RestoredAccess.Tokens.END;
+  }
 
   private Restored fill(Path folder, BackupFile backup) throws SQLException {
     Backup.Header header = backup.header();
@@ -103,8 +112,8 @@ final class RestoreCommand implements Callable<Integer> {
       String schema = fresh.chat().schemaVersion();
       if (header.schema().equals(schema)) {
         try (ChatStateMachine chat = chatIn(fresh)) {
-          int invitations = chat.restore(backup);
-          return new Restored(chat.view().moderation().policy(), invitations);
+          RestoredAccess access = chat.restore(backup, tokens());
+          return new Restored(chat.view().moderation().policy(), access);
         }
       }
       requireOlderRelease(header.schema(), Integer.parseInt(schema));
@@ -129,15 +138,15 @@ final class RestoreCommand implements Callable<Integer> {
     }
   }
 
-  private static Restored migrate(Path folder, BackupFile backup) throws SQLException {
+  private Restored migrate(Path folder, BackupFile backup) throws SQLException {
     Backup.Header header = backup.header();
     try (OlderTables older = new OlderTables(folder, header.cluster(), header.schema())) {
       OlderBackup.load(backup, older.writer());
     }
     try (DataFolder migrated = DataFolder.openForRestore(folder, header.cluster())) {
-      int invitations = OlderBackup.finish(migrated.chat().writer());
+      RestoredAccess access = OlderBackup.finish(migrated.chat().writer(), tokens());
       try (ChatStateMachine chat = chatIn(migrated)) {
-        return new Restored(chat.view().moderation().policy(), invitations);
+        return new Restored(chat.view().moderation().policy(), access);
       }
     }
   }
@@ -157,13 +166,16 @@ final class RestoreCommand implements Callable<Integer> {
                 .map(setting -> setting.getKey() + "=" + setting.getValue())
                 .collect(Collectors.joining(" ")));
     warnings(restored.policy()).forEach(out::println);
+    int invitations = restored.access().invitations();
     out.printf(
         "%s and all codes for lost passwords from the backup no longer work%n",
-        restored.invitations() == 1 ? "1 invitation" : restored.invitations() + " invitations");
+        invitations == 1 ? "1 invitation" : invitations + " invitations");
+    printTokens(restored.access());
     out.println(
         "the backup knows nothing of what happened since "
             + madeAt
             + ": repeat later erasures, deleted accounts, bans, roles and new passwords."
+            + " Passwords that were changed since work again."
             + " 'dchat audit' on the old cluster lists them, if it still runs");
     out.println(
         "start it as the first node of a new cluster: dchat node --id node0 --data "
@@ -171,6 +183,26 @@ final class RestoreCommand implements Callable<Integer> {
             + " --cluster-name NEW, with NEW other than "
             + header.cluster());
     out.flush();
+  }
+
+  private void printTokens(RestoredAccess access) {
+    String state = keepTokens ? "keep their tokens, even if revoked since" : "are stopped";
+    if (!access.webhooks().isEmpty()) {
+      out.printf(
+          "these webhooks %s: %s. 'dchat hook renew NAME' gives one a new token%n",
+          state, String.join(", ", access.webhooks()));
+    }
+    if (!access.bots().isEmpty()) {
+      out.printf(
+          "these bots %s: %s. 'dchat account reset NAME' lets you set a new password%n",
+          state, String.join(", ", access.bots()));
+    }
+    if (!keepTokens && !(access.webhooks().isEmpty() && access.bots().isEmpty())) {
+      out.println(
+          "their alerts don't arrive until then. If no token was revoked since the backup, delete "
+              + data
+              + " and restore again with --keep-tokens");
+    }
   }
 
   /** The policy comes from the backup, whatever the node's configuration says. */

@@ -78,7 +78,7 @@ class BackupFileTest {
     Files.write(file, backup());
 
     BackupFile checked = BackupFile.check(file);
-    target.chat.restore(checked);
+    target.chat.restore(checked, RestoredAccess.Tokens.END);
 
     assertThat(checked.header())
         .isEqualTo(

@@ -368,7 +368,7 @@ class FileRulesTest {
     }
     Files.write(file, bytes.toByteArray());
     try (ChatFixture restored = new ChatFixture(folder.resolve("restored"))) {
-      restored.chat.restore(BackupFile.check(file));
+      restored.chat.restore(BackupFile.check(file), RestoredAccess.Tokens.END);
       var files = new FileHistory(restored.queries);
       FileHistory.Found found = files.find("f1", OptionalLong.empty()).orElseThrow();
       try (var checked = new CheckedFiles(restored.data().chat(), PartRecovery.NONE, why -> {})) {

@@ -13,6 +13,7 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +37,10 @@ class OldBackupTest {
     var output = new ByteArrayOutputStream();
     var out = new PrintStream(output, true, UTF_8);
     String[] arguments = {
-      "src/test/resources/compat/" + version + ".backup", "--data", restored.toString()
+      "src/test/resources/compat/" + version + ".backup",
+      "--data",
+      restored.toString(),
+      "--keep-tokens"
     };
 
     assertThat(Main.tool("restore", new RestoreCommand(out), arguments, out))
@@ -58,7 +62,11 @@ class OldBackupTest {
             .usingRecursiveComparison()
             .isEqualTo(expected.rows(query));
       }
-      assertThat(actual.rows("SELECT * FROM chat_session")).isEmpty();
+      assertThat(
+              actual.rows(
+                  "SELECT * FROM chat_session WHERE account NOT IN (SELECT account FROM chat_role"
+                      + " WHERE role = 'bot')"))
+          .isEmpty();
     }
     try (var chat = new SingleNode(restored, Map.of("dchat.node.cluster-name", "new"))) {
       String token = chat.register("newcomer");
@@ -66,6 +74,25 @@ class OldBackupTest {
           seen.stream().filter(one -> one.path().startsWith("/messages")).findFirst().orElseThrow();
       assertThat(history.isIn(new ObjectMapper().readTree(chat.get(token, history.path()))))
           .isTrue();
+    }
+  }
+
+  @Test
+  void the_webhooks_of_an_old_backup_stop_too() {
+    Path restored = folder.resolve("restored");
+    var output = new ByteArrayOutputStream();
+    var out = new PrintStream(output, true, UTF_8);
+    String[] arguments = {
+      "src/test/resources/compat/3020de5.backup", "--data", restored.toString()
+    };
+
+    assertThat(Main.tool("restore", new RestoreCommand(out), arguments, out)).isZero();
+
+    assertThat(output.toString(UTF_8)).contains("these webhooks are stopped: ");
+    try (var chat = ReadOnlyDatabase.open(restored, "chat.db")) {
+      assertThat(chat.rows("SELECT DISTINCT token_hash FROM chat_hook"))
+          .containsExactly(Map.of("token_hash", ""));
+      assertThat(chat.rows("SELECT * FROM chat_session")).isEmpty();
     }
   }
 }

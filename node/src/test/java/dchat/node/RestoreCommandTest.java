@@ -5,12 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.chat.Backup;
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
+import dchat.chat.Hook;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
+import dchat.chat.command.ModerationCommand.AddBot;
+import dchat.chat.command.ModerationCommand.AddHook;
 import dchat.chat.command.ModerationCommand.AllowReset;
+import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.ModerationCommand.Invite;
 import dchat.chat.command.Origin;
+import dchat.chat.history.PublicHistory;
 import dchat.process.Await;
 import dchat.process.FreePorts;
 import dchat.raft.StateMachine;
@@ -39,6 +44,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -137,10 +143,12 @@ class RestoreCommandTest {
   }
 
   /** Returns what was printed, and the exit code as the last line. */
-  private static String restore(Path file, Path data) {
+  private static String restore(Path file, Path data, String... options) {
     var printed = new ByteArrayOutputStream();
     PrintStream out = new PrintStream(printed, true, StandardCharsets.UTF_8);
-    String[] args = {file.toString(), "--data", data.toString()};
+    String[] args =
+        Stream.concat(Stream.of(file.toString(), "--data", data.toString()), Stream.of(options))
+            .toArray(String[]::new);
     int code = Main.tool("restore", new RestoreCommand(out), args, out);
     return printed.toString(StandardCharsets.UTF_8) + code;
   }
@@ -275,6 +283,53 @@ class RestoreCommandTest {
         ResultSet row = statement.executeQuery("SELECT count(*) FROM " + table);
         assertThat(row.getLong(1)).as(table).isZero();
       }
+    }
+  }
+
+  private Path backupWithTokens() throws Exception {
+    return backupOf(
+        new FoundPolicy(Map.of()),
+        new MemberCommand.Register("r1", "ann", "phc"),
+        new MemberCommand.LogIn("s1", 2, 2, "of-ann", false, 999_999, 999_999, Optional.empty()),
+        new AddHook(ADMINISTRATOR, "h1", "alerts", "general", "of-hook", Optional.empty()),
+        new AddBot(ADMINISTRATOR, "b1", "deploy", "phc", "of-bot", 999_999));
+  }
+
+  @Test
+  void webhooks_and_bots_stop_and_both_the_command_and_the_room_say_so() throws Exception {
+    assertThat(restore(backupWithTokens(), folder.resolve("new")))
+        .contains("webhooks are stopped: alerts.", "bots are stopped: deploy.", "--keep-tokens");
+
+    try (DataFolder data = NewData.in(folder.resolve("new"));
+        var chat =
+            new ChatStateMachine(data.chat().writer(), data.chat().reader(), ChatListener.all())) {
+      var history = new PublicHistory(data.chat().reader());
+      assertThat(chat.view().moderation().hook("alerts").orElseThrow().isStopped()).isTrue();
+      assertThat(chat.accounts().withToken("of-bot")).isEmpty();
+      assertThat(history.password(5)).as("the bot's token is its password").isEmpty();
+      assertThat(history.password(2)).hasValue("phc");
+
+      for (long index = 6; index <= 8; index++) {
+        byte[] cleanUp = new CleanUp().encoded();
+        chat.apply(List.of(new LogEntry(index, 2, MADE_AT, LogEntry.Kind.COMMAND, cleanUp)));
+      }
+      assertThat(history.eventsAfter(5, 10, OptionalLong.empty()).toString())
+          .containsOnlyOnce("restored from a backup")
+          .contains("dchat hook renew alerts");
+    }
+  }
+
+  @Test
+  void on_request_webhooks_and_bots_keep_working_and_are_named() throws Exception {
+    assertThat(restore(backupWithTokens(), folder.resolve("new"), "--keep-tokens"))
+        .contains("even if revoked since: alerts.", "even if revoked since: deploy.");
+
+    try (DataFolder data = NewData.in(folder.resolve("new"));
+        var chat =
+            new ChatStateMachine(data.chat().writer(), data.chat().reader(), ChatListener.all())) {
+      assertThat(chat.view().moderation().hook("alerts").map(Hook::tokenHash)).hasValue("of-hook");
+      assertThat(chat.accounts().withToken("of-bot")).isPresent();
+      assertThat(chat.accounts().withToken("of-ann")).isEmpty();
     }
   }
 
