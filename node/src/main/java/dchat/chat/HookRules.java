@@ -1,12 +1,15 @@
 package dchat.chat;
 
+import dchat.chat.FileTables.Stored;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.ModerationCommand.AddHook;
+import dchat.chat.command.ModerationCommand.AddHookFilePart;
 import dchat.chat.command.ModerationCommand.PostByHook;
+import dchat.chat.command.ModerationCommand.PostByHook.Arrival;
 import dchat.chat.command.ModerationCommand.RemoveHook;
 import dchat.chat.command.ModerationCommand.RenewHook;
 import dchat.chat.command.Role;
@@ -18,12 +21,16 @@ import java.util.Optional;
 final class HookRules {
   private final CommandBatch batch;
   private final HookTables tables;
+  private final HookCopies copies;
+  private final FileTables files;
   private final PostingRules posting;
 
   HookRules(CommandBatch batch, PostingRules posting) {
     this.batch = batch;
     this.posting = posting;
     tables = batch.tables().hooks();
+    copies = new HookCopies(tables.sql());
+    files = batch.tables().files();
   }
 
   ChatResult add(Actor actor, AddHook command, Moment now) throws SQLException {
@@ -172,20 +179,73 @@ final class HookRules {
     if (room.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);
     }
-    Optional<Long> first = tables.repeated(hook, command.delivery(), now.atMillis());
-    if (first.isPresent()) {
-      return new Accepted(first.get(), true);
+    String content = command.delivery().content();
+    Optional<Arrival> arrival = command.arrival();
+    Optional<Long> first =
+        arrival.isPresent()
+            ? copies.original(hook, content, arrival.get(), now.atMillis())
+            : Optional.empty();
+    if (first.isEmpty()) {
+      first = tables.repeated(hook, command.delivery(), now.atMillis());
     }
+    ChatResult result =
+        first.isPresent() ? new Accepted(first.get(), true) : post(command, hook, room.get(), now);
+    if (arrival.isPresent() && result instanceof Accepted accepted) {
+      copies.arrived(hook, content, arrival.get(), accepted.index(), now);
+    }
+    return result;
+  }
+
+  private ChatResult post(PostByHook command, Hook hook, Room room, Moment now)
+      throws SQLException {
     String author =
         command.user().filter(name -> isFree(name, now.atMillis())).orElseGet(hook::name);
+    List<Stored> attached = attachable(command.file());
     ChatResult result =
         posting.postFromProgram(
-            new Chat(command.id(), author, command.text(), room.get().name()), now);
+            new Chat(command.id(), author, command.text(), room.name()),
+            attached.stream().map(Stored::file).toList(),
+            now);
     if (result instanceof Accepted(long index, boolean replayed) && !replayed) {
+      files.attach(attached, index);
       tables.delivered(hook, command.delivery(), now);
       save(hook.usedAt(now.atMillis()));
     }
     return result;
+  }
+
+  /** An alert is posted even if its file is missing. */
+  private List<Stored> attachable(Optional<String> id) throws SQLException {
+    Optional<Stored> file =
+        id.isPresent() ? files.find(id.get()).filter(HookRules::isUnsent) : Optional.empty();
+    return file.isPresent() && files.isComplete(file.get()) ? List.of(file.get()) : List.of();
+  }
+
+  private static boolean isUnsent(Stored file) {
+    return file.account() == AddHookFilePart.ACCOUNT && file.isFree();
+  }
+
+  /** The first part creates the file. Like any other, it is erased if it gets no message. */
+  ChatResult addPart(AddHookFilePart command, Moment now) throws SQLException {
+    if (withToken(command.tokenHash()).filter(hook -> !hook.isStopped()).isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_HOOK);
+    }
+    Optional<Stored> found = files.find(command.file().id());
+    if (found.isEmpty()) {
+      files.add(command.file(), AddHookFilePart.ACCOUNT, now);
+      files.addUpload(command.file(), AddHookFilePart.ACCOUNT, now);
+    } else if (!isUnsent(found.get()) || !found.get().file().equals(command.file())) {
+      return new Rejected(Reason.ID_REUSED);
+    }
+    var part = new PartKey(found.map(Stored::index).orElse(now.index()), command.number());
+    if (files.hasPart(part)) {
+      return new Accepted(now.index(), true);
+    }
+    files.addPart(part, command.bytes());
+    if (batch.hasVerifiedReplicas()) {
+      files.addChecksum(part, command.bytes());
+    }
+    return new Accepted(now.index(), false);
   }
 
   /** A program can't speak for people with an account, or for another webhook. */

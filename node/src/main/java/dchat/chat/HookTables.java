@@ -158,7 +158,8 @@ record HookTables(Statements sql) {
 
   /**
    * Returns the index of the message that this one repeats. If the state of its subject was
-   * reported differently in between, it isn't a repetition: an alert can fire again.
+   * reported differently in between, it isn't a repetition. For {@link Delivery#of}, that leaves
+   * only the webhook's previous message.
    */
   Optional<Long> repeated(Hook hook, Delivery delivery, long atMillis) throws SQLException {
     return sql.first(

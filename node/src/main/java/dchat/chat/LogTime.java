@@ -186,6 +186,7 @@ record LogTime(Statements sql) {
             "chat_hook used_at",
             "chat_hook_call at",
             "chat_hook_delivery at",
+            "chat_hook_arrival at",
             "chat_push at",
             "chat_deleted_room created_at",
             "chat_deleted_room deleted_at",

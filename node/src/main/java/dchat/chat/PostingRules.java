@@ -60,13 +60,18 @@ final class PostingRules {
 
   /** Posts a message of a program without an account. It can be muted like a guest. */
   ChatResult postFromProgram(Chat message, Moment now) throws SQLException {
+    return postFromProgram(message, List.of(), now);
+  }
+
+  /** The files aren't part of the content: a retry stores the same text in another file. */
+  ChatResult postFromProgram(Chat message, List<SharedFile> files, Moment now) throws SQLException {
     var program = new Permissions.Person(message.user(), Optional.empty());
     return batch.once(
         message.id(),
         content(message),
         batch.permissions().restriction(program, Optional.of(message.room()), now.atMillis()),
         now.index(),
-        () -> add(message, Optional.empty(), MessageDetails.NONE, now));
+        () -> add(message, Optional.empty(), MessageDetails.NONE.with(files), now));
   }
 
   private Optional<Message> answeredBy(Chat message) throws SQLException {

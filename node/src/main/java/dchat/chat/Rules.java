@@ -206,6 +206,7 @@ final class Rules {
       case SignInFailed failed -> signIns.signInFailed(failed, now);
       case ResetPassword reset -> signIns.resetPassword(reset, now);
       case PostByHook post -> hooks.post(post, now);
+      case ModerationCommand.AddHookFilePart part -> hooks.addPart(part, now);
       case EndHookCall end -> hookCalls.end(end, now);
       case FoundPush found -> pushes.found(found, now);
       case RecordPush sent -> pushes.record(sent, now);

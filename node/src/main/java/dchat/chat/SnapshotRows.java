@@ -61,6 +61,7 @@ final class SnapshotRows {
           "chat_mark",
           "chat_hook",
           "chat_hook_delivery",
+          "chat_hook_arrival",
           "chat_hook_target",
           "chat_hook_call",
           "chat_hook_holder",

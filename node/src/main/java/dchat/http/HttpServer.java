@@ -39,6 +39,7 @@ import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.ServerBinding;
 import org.apache.pekko.http.javadsl.ServerBuilder;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.util.ByteString;
 import scala.concurrent.duration.FiniteDuration;
@@ -211,6 +212,13 @@ public final class HttpServer {
     boolean idleIsLonger = server.getTimeouts().idleTimeout().toMillis() >= idleTimeout.toMillis();
     return server
         .withMaxConnections(settings.maxConnections() + ConnectionGate.SPARE)
+        // Pekko's own types of these names drop a declared charset, which webhooks need.
+        .withParserSettings(
+            server
+                .getParserSettings()
+                .withCustomMediaTypes(
+                    MediaTypes.applicationWithOpenCharset("json"),
+                    MediaTypes.applicationWithOpenCharset("x-www-form-urlencoded")))
         .withServerHeader(Optional.empty())
         .withRemoteAddressAttribute(true)
         .withTransparentHeadRequests(true)

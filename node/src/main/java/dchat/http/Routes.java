@@ -15,6 +15,7 @@ import dchat.http.endpoint.DirectMessageEndpoints;
 import dchat.http.endpoint.FileEndpoints;
 import dchat.http.endpoint.FileUsageEndpoint;
 import dchat.http.endpoint.HealthEndpoints;
+import dchat.http.endpoint.HookDeliveries;
 import dchat.http.endpoint.HookEndpoints;
 import dchat.http.endpoint.ImportEndpoints;
 import dchat.http.endpoint.InvitationEndpoints;
@@ -87,6 +88,7 @@ final class Routes {
                     new ReportEndpoints(context).routes(),
                     new InvitationEndpoints(context).routes(),
                     new HookEndpoints(context).routes(),
+                    new HookDeliveries(system, context).routes(),
                     new BotEndpoint(context).routes(),
                     new AuditEndpoint(context).routes(),
                     health.routes(),

@@ -6,6 +6,7 @@ import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ModerationCommand.AddBot;
 import dchat.chat.command.ModerationCommand.AddHook;
+import dchat.chat.command.ModerationCommand.AddHookFilePart;
 import dchat.chat.command.ModerationCommand.EraseAccount;
 import dchat.chat.command.ModerationCommand.PostByHook;
 import dchat.chat.command.ModerationCommand.RemoveHook;
@@ -15,6 +16,7 @@ import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
+import dchat.chat.command.SharedFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -137,6 +139,25 @@ class HookRulesTest {
     people.accepted(alert("backup done", ""));
     assertThat(texts()).hasSize(2);
     assertThat(node.rows("chat_hook_delivery")).hasSize(1);
+  }
+
+  @Test
+  void a_message_gets_its_file_only_if_that_is_complete_and_unused() throws Exception {
+    var file = new SharedFile("f1", "message.txt", "text/plain", SharedFile.PART_BYTES + 1, 0, 0);
+    var last = new AddHookFilePart("token", file, 1, new byte[1]);
+    assertThat(people.answer(new AddHookFilePart("guess", file, 1, new byte[1])))
+        .isEqualTo("unknown-hook");
+    people.accepted(new AddHookFilePart("token", file, 0, new byte[SharedFile.PART_BYTES]));
+    people.accepted(alert("one", "").withFile(Optional.of("f1")));
+    people.accepted(last);
+    people.accepted(last);
+    people.accepted(alert("two", "").withFile(Optional.of("f1")));
+    people.accepted(alert("three", "").withFile(Optional.of("f1")));
+    assertThat(node.chatEvents)
+        .filteredOn(event -> event.type() == ChatEvent.Type.CHAT)
+        .extracting(event -> event.details().files())
+        .containsExactly(List.of(), List.of(file), List.of());
+    assertThat(people.answer(last)).isEqualTo("id-reused");
   }
 
   @Test

@@ -11,6 +11,7 @@ import dchat.chat.command.MemberCommand.Register;
 import dchat.chat.command.MemberCommand.SetPush;
 import dchat.chat.command.ModerationCommand.AddBot;
 import dchat.chat.command.ModerationCommand.AddHook;
+import dchat.chat.command.ModerationCommand.AddHookFilePart;
 import dchat.chat.command.ModerationCommand.AllowReset;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
 import dchat.chat.command.ModerationCommand.CleanUp;
@@ -43,6 +44,7 @@ import dchat.chat.command.ModerationCommand.Verify;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
+import dchat.chat.command.SharedFile;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -256,7 +258,23 @@ final class RandomAdministration {
                 a.newId(),
                 a.rarely(a.name()),
                 a.text(),
-                new PostByHook.Delivery(a.text(), a.oneOf("", "db1"), a.oneOf("", "bad", "good"))));
+                new PostByHook.Delivery(
+                    a.oneOf("down", "up", a.text()),
+                    a.oneOf("", "db1"),
+                    a.oneOf("", "bad", "good")),
+                a.flag()
+                    ? Optional.of(new PostByHook.Arrival(a.oneOf("a", "b"), ""))
+                    : Optional.empty(),
+                a.flag() ? Optional.of("hook-file" + a.below(4)) : Optional.empty()));
+    all.add(
+        2,
+        AddHookFilePart.class,
+        () ->
+            new AddHookFilePart(
+                hook().tokenHash(),
+                new SharedFile("hook-file" + a.below(4), "message.txt", "text/plain", 1, 0, 0),
+                0,
+                new byte[] {(byte) a.below(256)}));
     all.add(
         8,
         EndHookCall.class,

@@ -2,13 +2,20 @@ package dchat.http;
 
 import static dchat.http.HttpFixture.NODE1;
 import static dchat.http.HttpFixture.following;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.ModerationCommand.PostByHook;
 import dchat.chat.command.Role;
 import dchat.http.HttpFixture.Reply;
 import dchat.raft.RaftActor;
 import java.net.URI;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,16 +97,128 @@ class HooksTest extends HttpTest {
     assertThat(messages("dev")).isEmpty();
   }
 
+  private JsonNode lastMessage() {
+    JsonNode messages = node.get("/v1/rooms/ops/messages").json().path("messages");
+    return messages.get(messages.size() - 1);
+  }
+
   @Test
-  void long_messages_are_shortened_and_endless_ones_refused() {
+  void a_long_message_keeps_both_ends_and_all_of_it_in_a_file() {
     String path = add("alerts");
-    String lines = "the disk of db1 is full\\n".repeat(40_000);
-    assertThat(post(path, "{\"text\":\"" + lines + "\"}").body()).isEqualTo("ok");
-    assertThat(messages("ops").getFirst())
-        .startsWith("alerts: the disk of db1 is full\n")
-        .endsWith(" more lines")
-        .hasSizeLessThan(510);
-    assertProblem(post(path, "{\"text\":\"" + lines + lines + "\"}"), 413, "body-too-large");
+    String log = "The backup failed:\n" + "the disk of db1 is full\n".repeat(40_000) + "ERROR 28\n";
+    assertThat(post(path, log).body()).isEqualTo("ok");
+    assertThat(lastMessage().path("text").asText())
+        .startsWith("The backup failed:\n")
+        .contains(" lines left out …\n")
+        .endsWith("\nERROR 28")
+        .hasSizeLessThanOrEqualTo(500);
+    String file = "/v1/files/" + lastMessage().at("/files/0/id").asText();
+    assertThat(node.get(file).body().equals(log)).as("the file has the whole text").isTrue();
+    assertThat(chat.ask("olga", "GET", "/v1/files", "").json().findValuesAsText("user"))
+        .containsExactly("(webhooks)", "(webhooks)");
+
+    assertProblem(post(path, log + log), 413, "body-too-large");
+  }
+
+  @Test
+  void long_messages_that_differ_only_in_the_middle_are_both_posted() {
+    String path = add("alerts");
+    String lines = "a line\n".repeat(100);
+    post(path, lines + "db7\n" + lines);
+    post(path, lines + "db8\n" + lines);
+    assertThat(messages("ops")).hasSize(2);
+  }
+
+  @Test
+  void a_long_message_is_posted_even_where_files_are_not_allowed() {
+    assertThat(chat.ask("olga", "PATCH", "/v1/policy", "{\"files.from\":\"nobody\"}").status())
+        .isEqualTo(200);
+    assertThat(post(add("alerts"), "a line\n".repeat(100)).body()).isEqualTo("ok");
+    assertThat(lastMessage().path("text").asText()).contains(" lines left out …");
+    assertThat(lastMessage().has("files")).isFalse();
+  }
+
+  private Reply post(String path, byte[] body, String type) {
+    return node.send(
+        node.request(path)
+            .header("Content-Type", type)
+            .POST(BodyPublishers.ofByteArray(body))
+            .build());
+  }
+
+  @Test
+  void the_declared_charset_or_a_byte_order_mark_counts() {
+    String path = add("alerts");
+    String form = "application/x-www-form-urlencoded";
+    post(path, "{\"text\":\"Köln\"}".getBytes(ISO_8859_1), "application/json; charset=iso-8859-1");
+    post(
+        path, "Сбой".getBytes(Charset.forName("windows-1251")), "text/plain; charset=windows-1251");
+    post(path, "\uFEFF{\"text\":\"Норм\"}".getBytes(UTF_16LE), "application/json");
+    post(path, "Grüße".getBytes(UTF_16LE), "text/plain; charset=utf-16le");
+    post(path, "text=5+%80".getBytes(UTF_8), form + "; charset=ISO-8859-1");
+    post(path, "\uFEFFZürich".getBytes(UTF_8), form);
+    assertThat(String.join(" ", messages("ops")).replace("alerts: ", ""))
+        .isEqualTo("Köln Сбой Норм Grüße 5 € Zürich");
+  }
+
+  @Test
+  void bytes_that_are_not_understood_are_refused() {
+    String path = add("alerts");
+    assertProblem(post(path, "Köln".getBytes(ISO_8859_1), "text/plain"), 400, "bad-request");
+    assertProblem(post(path, "Сбой".getBytes(UTF_16LE), "text/plain"), 400, "bad-request");
+    assertProblem(
+        post(path, "hi".getBytes(UTF_8), "text/plain; charset=x-none"), 400, "bad-request");
+    assertProblem(post(path, "text=K%F6ln"), 400, "bad-request");
+    assertProblem(post(path, "{\"text\":\"one\"}\n{\"text\":\"two\"}"), 400, "malformed-json");
+    assertThat(messages("ops")).isEmpty();
+  }
+
+  @Test
+  void a_multipart_form_is_read_and_its_other_parts_are_named() {
+    String path = add("alerts");
+    String type = "multipart/form-data; boundary=b";
+    String part = "--b\r\nContent-Disposition: form-data; name=\"%s\"\r\n\r\n%s\r\n";
+    String payload = part.formatted("payload", "{\"text\":\"Köln is full\"}");
+    String log = part.formatted("log", "secret");
+    post(path, payload + log + "--b--\r\n", "Content-Type", type);
+    assertProblem(post(path, log + "--b--\r\n", "Content-Type", type), 400, "missing-field");
+    assertProblem(post(path, payload, "Content-Type", type), 400, "bad-request");
+    assertProblem(post(path, payload, "Content-Type", "multipart/form-data"), 400, "bad-request");
+    assertProblem(
+        post(path, log.repeat(101) + "--b--\r\n", "Content-Type", type), 400, "bad-request");
+    assertThat(messages("ops")).containsExactly("alerts: Köln is full\n[not shown: field \"log\"]");
+  }
+
+  @Test
+  void github_names_the_kind_of_event_in_a_header() {
+    String event =
+        "{\"ref\":\"v1\",\"ref_type\":\"tag\",\"repository\":{\"full_name\":\"a/b\"},\"sender\":{\"login\":\"ann\"}}";
+    post(add("alerts"), event, "X-GitHub-Event", "delete");
+    assertThat(messages("ops")).containsExactly("alerts: a/b: ann deleted tag v1");
+  }
+
+  @Test
+  void a_second_outage_is_posted() {
+    String path = add("alerts");
+    List.of("down", "up", "down").forEach(state -> post(path, state));
+    assertThat(messages("ops")).containsExactly("alerts: down", "alerts: up", "alerts: down");
+  }
+
+  @Test
+  void a_late_copy_at_another_url_is_dropped() {
+    String path = add("alerts");
+    for (String host : List.of("node0:9000", "node1:9000")) {
+      post(path, "down", "X-Forwarded-Host", host);
+      post(path, "up", "X-Forwarded-Host", host);
+    }
+    assertThat(messages("ops")).containsExactly("alerts: down", "alerts: up");
+  }
+
+  @Test
+  void a_key_with_another_text_is_refused_at_once() {
+    String path = add("alerts");
+    post(path, "down", "Idempotency-Key", "a1");
+    assertProblem(post(path, "up", "Idempotency-Key", "a1"), 422, "id-reused", "Idempotency-Key");
   }
 
   @Test
@@ -157,7 +276,10 @@ class HooksTest extends HttpTest {
       assertThat(post(path, alert.formatted("FIRING:1", title, "danger")).body()).isEqualTo("ok");
     }
     assertThat(messages("ops")).hasSize(9);
-    assertThat(node.proposed).allMatch(propose -> propose.command().length < 2_000);
+    assertThat(node.proposed)
+        .filteredOn(propose -> LogCommand.decode(propose.command()) instanceof PostByHook)
+        .hasSize(9)
+        .allMatch(propose -> propose.command().length < 2_000);
   }
 
   /** Many programs send a message only once. */

@@ -80,7 +80,7 @@ class AlertsArriveTest {
    * Sends an alert to one node, as Alertmanager does: repeats it after an error of the server or
    * the connection, and gives up after any other answer.
    */
-  private void send(NodeProcess node, String path, String title, String colour) {
+  private void send(NodeProcess node, String path, String title, String colour, String... headers) {
     String message =
         "{\"attachments\":[{\"title\":\"%s\",\"text\":\"\",\"color\":\"%s\"}]}"
             .formatted(title, colour);
@@ -88,7 +88,7 @@ class AlertsArriveTest {
         node.id() + " has taken " + title,
         ProcessCluster.TIMEOUT,
         () -> {
-          Optional<HttpResponse<String>> answer = post(node, path, message);
+          Optional<HttpResponse<String>> answer = post(node, path, message, headers);
           boolean again = answer.isEmpty() || answer.get().statusCode() >= 500;
           if (!again) {
             assertThat(answer.get().body()).isEqualTo("ok");
@@ -98,7 +98,8 @@ class AlertsArriveTest {
   }
 
   /** Sends every alert to all nodes at the same time, and kills the leader meanwhile. */
-  private void sendWhileTheLeaderIsKilled(String path, String status, String colour) {
+  private void sendWhileTheLeaderIsKilled(
+      String path, String status, String colour, boolean hasKeys) {
     NodeProcess leader = cluster.awaitLeader();
     List<CompletableFuture<?>> senders = new ArrayList<>();
     for (NodeProcess node : cluster.nodes()) {
@@ -110,30 +111,37 @@ class AlertsArriveTest {
                     leader.kill();
                     cluster.start(leader);
                   }
-                  send(node, path, "[%s] Down%d".formatted(status, i), colour);
+                  String[] key =
+                      hasKeys ? new String[] {"Idempotency-Key", status + i} : new String[0];
+                  send(node, path, "[%s] Down%d".formatted(status, i), colour, key);
                 }
               }));
     }
     senders.forEach(CompletableFuture::join);
   }
 
+  /** Without a key, the late copies for the restarted node are posted again. */
   @Test
-  void each_alert_appears_once_when_it_fires_and_once_when_it_is_resolved() throws Exception {
+  void each_alert_appears_and_one_with_a_key_appears_once() throws Exception {
     cluster.startAll();
     String path = addHook(cluster.node(0));
-    sendWhileTheLeaderIsKilled(path, "FIRING:1", "danger");
-    sendWhileTheLeaderIsKilled(path, "RESOLVED", "good");
+    sendWhileTheLeaderIsKilled(path, "FIRING:1", "danger", true);
+    sendWhileTheLeaderIsKilled(path, "RESOLVED", "good", false);
 
-    List<String> expected = new ArrayList<>();
+    List<String> firing = new ArrayList<>();
+    List<String> resolved = new ArrayList<>();
     for (int i = 0; i < ALERTS; i++) {
-      expected.add("🔴 [FIRING:1] Down" + i);
-      expected.add("🟢 [RESOLVED] Down" + i);
+      firing.add("🔴 [FIRING:1] Down" + i);
+      resolved.add("🟢 [RESOLVED] Down" + i);
     }
     ProcessCluster.awaitSameMessages(cluster.nodes());
     HttpRequest messages = HttpRequest.newBuilder(cluster.node(0).uri("/messages")).build();
-    assertThat(
-            JSON.readTree(cluster.http().send(messages, BodyHandlers.ofString()).body())
-                .findValuesAsText("text"))
-        .containsExactlyInAnyOrderElementsOf(expected);
+    List<String> texts =
+        JSON.readTree(cluster.http().send(messages, BodyHandlers.ofString()).body())
+            .findValuesAsText("text");
+    assertThat(texts.subList(0, ALERTS)).isEqualTo(firing);
+    assertThat(texts.subList(ALERTS, texts.size()))
+        .hasSameElementsAs(resolved)
+        .endsWith(resolved.getLast());
   }
 }

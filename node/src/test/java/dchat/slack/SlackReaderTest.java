@@ -81,6 +81,15 @@ class SlackReaderTest {
     assertThat(reader.mrkdwn(slack.replace("\\n", "\n"))).isEqualTo(plain.replace("\\n", "\n"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "good, GOOD", "warning, WARNING", "danger, BAD", "#D63232, BAD", "#36a64f, GOOD",
+    "ffc227, WARNING", "#E03E2F, BAD", "#439FE0, UNKNOWN", "#949393, UNKNOWN", "'', UNKNOWN"
+  })
+  void colours_become_states(String colour, State state) {
+    assertThat(State.ofColour(colour)).isEqualTo(state);
+  }
+
   @Test
   void previews_can_be_left_out_but_not_their_urls_or_forwards() throws IOException {
     JsonNode message =

@@ -143,6 +143,8 @@ public final class CommandCodec {
           case FoundPolicy found -> Math.max(first, found.rules());
           case ChangePolicy change -> Policy.isKnownBefore(change.values()) ? first : FILES;
           case RegisterFrom register -> register.displayName().isPresent() ? FILES : first;
+          case ModerationCommand.PostByHook post ->
+              post.isKnownBefore() ? first : LogCommand.VERIFIED_REPLICAS;
           case CleanUp cleanUp -> Math.max(first, cleanUp.rules());
           // Only nodes that can read the change may get it.
           case Once once -> Math.max(first, LogCommand.formatOf(once.change()));

@@ -43,6 +43,7 @@ public sealed interface LogCommand
           ModerationCommand.SignInFailed,
           ModerationCommand.ResetPassword,
           ModerationCommand.PostByHook,
+          ModerationCommand.AddHookFilePart,
           ModerationCommand.EndHookCall,
           ModerationCommand.FoundPush,
           ModerationCommand.RecordPush,
@@ -130,6 +131,10 @@ public sealed interface LogCommand
       case ModerationCommand.SignIn signIn -> Optional.of(signIn.logIn());
       case ModerationCommand.SignInFailed failed ->
           Optional.of(new MemberCommand.PasswordFailed(failed.account()));
+      case ModerationCommand.PostByHook post when !post.isKnownBefore() ->
+          Optional.of(
+              new ModerationCommand.PostByHook(
+                  post.tokenHash(), post.id(), post.user(), post.text(), post.delivery()));
       case Once once -> Optional.of(once.changed());
       case FoundPolicy found when found.rules() > 0 ->
           Optional.of(new FoundPolicy(found.values(), rulesBefore(found.rules())));

@@ -511,10 +511,18 @@ public sealed interface ModerationCommand extends LogCommand {
    * @param id the message's id
    * @param user the author that the program wants; ignored if the name belongs to somebody
    * @param delivery distinguishes repetitions of this message from others
+   * @param arrival where the request has arrived; earlier versions don't say
+   * @param file the id of a file with the whole text, see {@link AddHookFilePart}
    */
   @Stored(name = "post_by_hook", format = 7)
   record PostByHook(
-      String tokenHash, String id, Optional<String> user, String text, Delivery delivery)
+      String tokenHash,
+      String id,
+      Optional<String> user,
+      String text,
+      Delivery delivery,
+      @JsonInclude(NON_EMPTY) Optional<Arrival> arrival,
+      @JsonInclude(NON_EMPTY) Optional<String> file)
       implements ModerationCommand, ByNode {
 
     /**
@@ -524,12 +532,34 @@ public sealed interface ModerationCommand extends LogCommand {
      * @param subject what it is about, as far as that is known
      * @param state empty, or a word that changes when the subject breaks or recovers
      */
-    public record Delivery(String content, String subject, String state) {}
+    public record Delivery(String content, String subject, String state) {
+      /** Returns a delivery that any other content supersedes. Only 0.3.0 proposes other kinds. */
+      public static Delivery of(String content) {
+        return new Delivery(content, "", content);
+      }
+    }
+
+    /**
+     * What recognizes a copy that was sent to the URL of another node.
+     *
+     * @param host a hash of the URL's host and port
+     * @param group a hash; the sender keeps the order of messages with the same one
+     */
+    public record Arrival(String host, String group) {}
+
+    /** Creates the command of earlier versions. */
+    public PostByHook(
+        String tokenHash, String id, Optional<String> user, String text, Delivery delivery) {
+      this(tokenHash, id, user, text, delivery, Optional.empty(), Optional.empty());
+    }
 
     /**
      * @throws IllegalArgumentException if a field isn't valid
      */
     public PostByHook {
+      // Earlier versions don't write these fields.
+      arrival = Optional.ofNullable(arrival).flatMap(given -> given);
+      file = Optional.ofNullable(file).flatMap(given -> given);
       if (!ChatSyntax.isId(id) || !user.map(ChatSyntax::isName).orElse(true)) {
         throw new IllegalArgumentException("id or user isn't valid");
       }
@@ -541,6 +571,36 @@ public sealed interface ModerationCommand extends LogCommand {
     @Override
     public String text() {
       return text;
+    }
+
+    public PostByHook withFile(Optional<String> stored) {
+      return new PostByHook(tokenHash, id, user, text, delivery, arrival, stored);
+    }
+
+    /** Returns whether 0.3.0 can read this command. */
+    boolean isKnownBefore() {
+      return arrival.isEmpty() && file.isEmpty();
+    }
+  }
+
+  /**
+   * Stores a part of the file with the whole text of a webhook's long message.
+   *
+   * @param number of the part, from 0
+   */
+  @Stored(name = "add_hook_file_part", format = 8)
+  record AddHookFilePart(String tokenHash, SharedFile file, long number, byte[] bytes)
+      implements ModerationCommand, ByNode {
+    /** The owner of these files. No account has this id, and guests have 0. */
+    public static final long ACCOUNT = -1;
+
+    /**
+     * @throws IllegalArgumentException if the file has no such part
+     */
+    public AddHookFilePart {
+      if (bytes.length == 0 || bytes.length != file.bytesIn(number)) {
+        throw new IllegalArgumentException("the bytes aren't this part of the file");
+      }
     }
   }
 

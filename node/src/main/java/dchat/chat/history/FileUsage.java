@@ -17,6 +17,9 @@ public final class FileUsage {
           + Visibility.toMe()
           + ") AS room FROM chat_file f WHERE message >= 0) ";
 
+  /** Only the files of webhooks have no account. */
+  private static final String OWNER = "coalesce(a.name, '(webhooks)')";
+
   private final ReadOnlyJdbi reading;
 
   public FileUsage(PublicHistory history) {
@@ -52,7 +55,9 @@ public final class FileUsage {
                     .getFirst(),
                 shares(
                     handle,
-                    "SELECT a.name, count(*), sum(size) FROM used JOIN chat_account a"
+                    "SELECT "
+                        + OWNER
+                        + ", count(*), sum(size) FROM used LEFT JOIN chat_account a"
                         + " ON a.id = used.account GROUP BY a.id, a.name ORDER BY 3 DESC, 1",
                     me),
                 shares(
@@ -77,7 +82,8 @@ public final class FileUsage {
             FILES
                 + "SELECT CASE WHEN room IS NULL THEN '' ELSE used.id END,"
                 + " CASE WHEN room IS NULL THEN '' ELSE used.name END, coalesce(room, ''),"
-                + " a.name, at, size FROM used JOIN chat_account a ON a.id = used.account"
+                + OWNER
+                + ", at, size FROM used LEFT JOIN chat_account a ON a.id = used.account"
                 + " ORDER BY size DESC, log_index LIMIT "
                 + MAX_ROWS)
         .bind("me", me)

@@ -120,14 +120,13 @@ public final class Proposals {
 
   /**
    * Proposes a message of a program, and tries again until the outcome is known. Programs don't
-   * follow redirects, and many of them send a message only once.
+   * follow redirects, and many of them send a message only once. Call {@link #count} first.
    */
   public CompletionStage<HttpResponse> submitPatiently(
       Request request,
       ModerationCommand.PostByHook command,
       Function<ChatResult.Accepted, HttpResponse> accepted,
       Function<ChatResult.Reason, HttpResponse> rejected) {
-    count(request, List.of(command));
     return consensus
         .submitUntilKnown(command)
         .thenApply(

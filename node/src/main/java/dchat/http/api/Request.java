@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.Done;
+import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -81,6 +82,11 @@ public final class Request {
   public Optional<Long> contentLength() {
     OptionalLong length = http.entity().getContentLengthOption();
     return length.isPresent() ? Optional.of(length.getAsLong()) : Optional.empty();
+  }
+
+  /** Returns the type of the body with its charset or boundary. */
+  public ContentType entityType() {
+    return http.entity().getContentType();
   }
 
   /** Returns the type of the body. */

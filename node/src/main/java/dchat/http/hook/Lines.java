@@ -1,65 +1,22 @@
 package dchat.http.hook;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** The lines of a message. Cleans and shortens what programs send. */
+/** Cleans and shortens what programs send. */
 final class Lines {
   /** Colours and other commands for terminals, which logs of builds contain. */
   private static final Pattern ESCAPES =
       Pattern.compile("\u001b(\\[[0-?]*[ -/]*[@-~]|][^\u0007\u001b]*(\u0007|\u001b\\\\)?)");
 
-  /** Signs at the beginning or the end of a word. */
-  private static final Pattern STYLES =
-      Pattern.compile("(?<!\\S)[*_~]++(?=\\S)|(?<=[^\\s*_~])[*_~]++(?![\\p{L}\\p{N}])");
+  private static final String FENCE = "```";
 
-  private final List<String> lines = new ArrayList<>();
+  /** Enough for the note about what is left out, and for fences around it. */
+  private static final int NOTE_CHARACTERS = 48;
 
-  /** Adds a text, which may have several lines, without blank ones. */
-  void add(String text) {
-    lines.addAll(split(text));
-  }
+  private Lines() {}
 
-  /**
-   * Adds a text before the others. Leaves out what they say already: many programs send everything
-   * twice, for receivers that show only one of both.
-   */
-  void addBefore(String text) {
-    String others = unstyled(String.join("\n", lines));
-    lines.addAll(
-        0, split(text).stream().filter(line -> !others.contains(unstyled(line.strip()))).toList());
-  }
-
-  /** Removes the signs of bold, italic and struck words, only to compare texts. */
-  static String unstyled(String text) {
-    return STYLES.matcher(text).replaceAll("");
-  }
-
-  private static List<String> split(String text) {
-    return clean(text).lines().map(String::stripTrailing).filter(line -> !line.isBlank()).toList();
-  }
-
-  boolean isEmpty() {
-    return lines.isEmpty();
-  }
-
-  String first() {
-    return lines.getFirst();
-  }
-
-  /** Returns at most this many lines, and how many are missing. */
-  String atMost(int count) {
-    return lines.size() <= count + 1
-        ? String.join("\n", lines)
-        : String.join("\n", lines.subList(0, count)) + "\n" + missing(lines.size() - count);
-  }
-
-  private static String missing(int count) {
-    return "… " + count + (count == 1 ? " more line" : " more lines");
-  }
-
-  /** Removes what the chat refuses. */
+  /** Removes what the chat refuses, and spaces at the ends of lines. */
   static String clean(String text) {
     StringBuilder clean = new StringBuilder();
     ESCAPES
@@ -71,11 +28,18 @@ final class Lines {
         .filter(c -> c == '\n' || c == '\t' || !Character.isISOControl(c))
         .map(c -> c >= Character.MIN_SURROGATE && c <= Character.MAX_SURROGATE ? '\uFFFD' : c)
         .forEach(clean::appendCodePoint);
-    return clean.toString();
+    return clean
+        .toString()
+        .lines()
+        .map(String::stripTrailing)
+        .dropWhile(String::isEmpty)
+        .collect(Collectors.joining("\n"))
+        .stripTrailing();
   }
 
   /**
-   * Shortens a text at the end of a line, if possible.
+   * Leaves out the middle of a long text, in whole lines if possible, and says how much. The
+   * beginning names the subject, and a log has its error at the end.
    *
    * @param max in Unicode characters
    */
@@ -83,13 +47,31 @@ final class Lines {
     if (text.codePointCount(0, text.length()) <= max) {
       return text;
     }
-    int room = Math.max(0, max - 25);
-    String kept = text.substring(0, text.offsetByCodePoints(0, room));
-    int lastLine = kept.lastIndexOf('\n');
-    if (lastLine < room / 2) {
-      return kept + "…";
+    int half = (max - NOTE_CHARACTERS) / 2;
+    if (half <= 0) {
+      return text.substring(0, text.offsetByCodePoints(0, max - 1)) + "…";
     }
-    String whole = kept.substring(0, lastLine);
-    return whole + "\n" + missing((int) text.substring(lastLine + 1).lines().count());
+    int from = text.offsetByCodePoints(0, half);
+    int to = text.offsetByCodePoints(text.length(), -half);
+    int lineEnd = text.lastIndexOf('\n', from);
+    int lineStart = text.indexOf('\n', to - 1) + 1;
+    boolean headIsWhole = lineEnd >= from / 2;
+    boolean tailIsWhole = lineStart > 0 && lineStart - to <= (text.length() - to) / 2;
+    from = headIsWhole ? lineEnd : from;
+    to = tailIsWhole ? lineStart : to;
+    long lines = text.substring(from, to).chars().filter(c -> c == '\n').count() - 1;
+    String missing =
+        headIsWhole && tailIsWhole
+            ? lines + (lines == 1 ? " line" : " lines")
+            : text.codePointCount(from, to) + " characters";
+    return text.substring(0, from)
+        + (endsInCode(text.substring(0, from)) ? "\n" + FENCE : "")
+        + ("\n… " + missing + " left out …\n")
+        + (endsInCode(text.substring(0, to)) ? FENCE + "\n" : "")
+        + text.substring(to);
+  }
+
+  private static boolean endsInCode(String text) {
+    return text.split(FENCE, -1).length % 2 == 0;
   }
 }

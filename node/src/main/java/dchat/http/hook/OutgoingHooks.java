@@ -149,19 +149,19 @@ public final class OutgoingHooks {
   }
 
   /** Reads an answer like a message that the program sends by itself. */
-  private String text(byte[] body, String room) {
+  private String text(HookBody body, String room) {
     String start =
-        new String(body, 0, Math.min(body.length, 100), StandardCharsets.UTF_8)
+        new String(body.bytes(), 0, Math.min(body.bytes().length, 100), StandardCharsets.UTF_8)
             .strip()
             .toLowerCase(Locale.ROOT);
     if (start.startsWith("<!doctype") || start.startsWith("<html")) {
       throw new NoAnswerException("it sent a web page instead of a text");
     }
     try {
-      ProgramMessage answer = ProgramMessage.of(body);
+      ProgramMessage answer = body.read(Optional.empty());
       return answer.text().isEmpty() ? "" : answer.textFor(room, maxTextLength);
     } catch (ProblemException e) {
-      throw new NoAnswerException("its answer isn't valid JSON", e);
+      throw new NoAnswerException("its answer isn't valid JSON or text", e);
     }
   }
 

@@ -37,7 +37,7 @@ final class ProgramClient {
   }
 
   /** Returns the body of the answer. Fails with a {@link NoAnswerException} if there is none. */
-  CompletionStage<byte[]> send(URI url, ProgramCall call) {
+  CompletionStage<HookBody> send(URI url, ProgramCall call) {
     return client
         .send(url, request(url, call), ANSWER_WITHIN, this::body)
         .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explained(failure)));
@@ -49,7 +49,7 @@ final class ProgramClient {
         .addHeader(RawHeader.create(ProgramCall.SIGNATURE_HEADER, call.signature()));
   }
 
-  private CompletionStage<byte[]> body(HttpResponse response) {
+  private CompletionStage<HookBody> body(HttpResponse response) {
     int status = response.status().intValue();
     if (!response.status().isSuccess() || response.status().isRedirection()) {
       throw new NoAnswerException(
@@ -63,7 +63,8 @@ final class ProgramClient {
         .getDataBytes()
         .limitWeighted(MAX_ANSWER_BYTES, part -> (long) part.size())
         .runFold(ByteString.emptyByteString(), ByteString::concat, system)
-        .thenApply(ByteString::toArrayUnsafe);
+        .thenApply(
+            bytes -> new HookBody(response.entity().getContentType(), bytes.toArrayUnsafe()));
   }
 
   private static NoAnswerException explained(Throwable failure) {

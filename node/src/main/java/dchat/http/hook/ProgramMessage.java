@@ -2,66 +2,73 @@ package dchat.http.hook;
 
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.ChatSyntax;
 import dchat.http.message.Json;
 import dchat.http.message.ProblemType;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import dchat.slack.Values;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * A message of a program.
  *
- * @param text empty if there was none
+ * @param text all of it, however long; empty if there was none
  * @param user the author's name that the program wants
  * @param channel the room that the program wants
- * @param state whether the subject works
- * @param subject what the message is about, as far as that is known
- * @param event distinguishes two events with the same text, if the program does
+ * @param group the group of alerts that the program names, if it does. Messages of different groups
+ *     are sent independently, in no order
  */
 public record ProgramMessage(
-    String text,
-    Optional<String> user,
-    Optional<String> channel,
-    State state,
-    String subject,
-    String event) {
+    String text, Optional<String> user, Optional<String> channel, String group) {
 
   /** Programs and people who write JSON by hand put line ends into strings. */
   private static final JsonMapper JSON =
-      JsonMapper.builder().enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS).build();
+      JsonMapper.builder()
+          .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
 
-  private static final Pattern FORM = Pattern.compile("[\\w.%-]+=");
-
-  /** Cleans the text here, too, so that no format can forget one of its parts. */
+  /** Cleans the text here, so that no format can forget one of its parts. */
   public ProgramMessage {
     text = Lines.clean(text);
   }
 
-  /**
-   * Reads a body: JSON, a form with JSON in its field {@code payload}, or plain text.
-   *
-   * @throws dchat.http.message.ProblemException if the JSON isn't valid
-   */
-  public static ProgramMessage of(byte[] body) {
-    String text = new String(body, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "").strip();
-    String content = field(text, "payload").or(() -> field(text, "text")).orElse(text);
-    return content.startsWith("{") ? of(json(content)) : plain(content);
+  ProgramMessage(String text) {
+    this(text, Optional.empty(), Optional.empty(), "");
   }
 
   /**
-   * Returns the text to post. A webhook has one room, so if the program wants another one, the text
+   * Reads JSON or plain text.
+   *
+   * @param gitHubEvent the header {@code X-GitHub-Event}
+   * @throws dchat.http.message.ProblemException if the JSON isn't valid
+   */
+  static ProgramMessage of(String content, Optional<String> gitHubEvent) {
+    String stripped = content.strip();
+    if (!stripped.startsWith("{")) {
+      return new ProgramMessage(stripped);
+    }
+    ObjectNode message = json(stripped);
+    if (message.path("alerts").isArray()) {
+      return Alerts.read(message);
+    }
+    ProgramMessage slack = SlackMessage.read(message);
+    // Gitea sends GitHub's header with messages in Slack's format, too.
+    return GitHubEvent.is(message) || gitHubEvent.isPresent() && slack.text().isEmpty()
+        ? GitHubEvent.read(message, gitHubEvent)
+        : slack;
+  }
+
+  /**
+   * Returns the whole text. A webhook has one room, so if the program wants another one, the text
    * names it.
    *
    * @param room the webhook's
-   * @param max in Unicode characters
    */
-  public String textFor(String room, int max) {
+  public String textFor(String room) {
     String wanted =
         channel
             .map(name -> name.strip().replaceFirst("^#", ""))
@@ -70,49 +77,16 @@ public record ProgramMessage(
             .filter(name -> !name.matches("[CDG][A-Z0-9]{8,}"))
             .map(name -> "#" + name + ": ")
             .orElse("");
-    return Lines.shortened(wanted + text, max);
-  }
-
-  private static ProgramMessage of(ObjectNode message) {
-    if (GitHubEvent.is(message)) {
-      return GitHubEvent.read(message);
-    }
-    return message.path("alerts").isArray() ? Alerts.read(message) : SlackMessage.read(message);
-  }
-
-  private static ProgramMessage plain(String text) {
-    Lines lines = new Lines();
-    lines.add(text);
-    return new ProgramMessage(
-        lines.atMost(SlackMessage.MAX_LINES),
-        Optional.empty(),
-        Optional.empty(),
-        State.UNKNOWN,
-        "",
-        "");
+    return wanted + text;
   }
 
   /**
-   * Returns a field of a form, which begins with the name of one. A text with a link such as {@code
-   * https://example.org?a=b&text=c} doesn't.
+   * Returns the text to post, without its middle if it is too long.
+   *
+   * @param max in Unicode characters
    */
-  private static Optional<String> field(String form, String name) {
-    return form.startsWith(name + "=")
-            || form.contains("&" + name + "=") && FORM.matcher(form).lookingAt()
-        ? Arrays.stream(form.split("&"))
-            .filter(field -> field.startsWith(name + "="))
-            .findFirst()
-            .map(field -> decoded(field.substring(name.length() + 1)).strip())
-        : Optional.empty();
-  }
-
-  private static String decoded(String value) {
-    try {
-      return URLDecoder.decode(value, StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
-      // Somebody has sent a text that only looks like a form.
-      return value;
-    }
+  public String textFor(String room, int max) {
+    return Lines.shortened(textFor(room), max);
   }
 
   private static ObjectNode json(String text) {
@@ -126,18 +100,7 @@ public record ProgramMessage(
     throw ProblemType.MALFORMED_JSON.exception("The body must be a JSON object.");
   }
 
-  /** Returns a value as text. Programs also send numbers, and null for what is missing. */
-  static String text(JsonNode object, String... fields) {
-    for (String field : fields) {
-      String value = object.path(field).asText("");
-      if (!value.isBlank()) {
-        return value;
-      }
-    }
-    return "";
-  }
-
   static Optional<String> optional(JsonNode object, String... fields) {
-    return Optional.of(text(object, fields)).filter(value -> !value.isEmpty());
+    return Optional.of(Values.text(object, fields)).filter(value -> !value.isEmpty());
   }
 }

@@ -2,13 +2,14 @@ package dchat.http.hook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.http.message.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.Random;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
 import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,7 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What people see of the messages of other programs. */
 class ProgramMessageTest {
   private static ProgramMessage of(String body) {
-    return ProgramMessage.of(body.getBytes(StandardCharsets.UTF_8));
+    return new HookBody(ContentTypes.NO_CONTENT_TYPE, body.getBytes(StandardCharsets.UTF_8))
+        .read(Optional.empty());
   }
 
   /** Each file has a request as the documentation of the program describes it, and its text. */
@@ -55,7 +57,7 @@ class ProgramMessageTest {
       strings = {
         "{}",
         "{\"text\":null,\"attachments\":[{}],\"blocks\":[{\"type\":\"divider\"}]}",
-        "{\"attachments\":[null,7,\"x\"],\"blocks\":{\"text\":{\"text\":[]}}}",
+        "{\"attachments\":[null,[],\" \"],\"blocks\":{\"text\":{\"text\":[]}}}",
         "{\"alerts\":[]}",
         "payload=%7B%7D",
         ""
@@ -76,47 +78,72 @@ class ProgramMessageTest {
     assertThat(of(body).text()).contains("https://example.org/").endsWith("&text=Standup");
   }
 
-  @Test
-  void a_form_may_be_written_by_hand() {
-    assertThat(of("username=ci&text=Build failed").text()).isEqualTo("Build failed");
-  }
-
-  @Test
-  void an_alert_keeps_its_subject_when_it_is_resolved() {
-    String attachment = "{\"attachments\":[{\"title\":\"%s\",\"color\":\"%s\"}]}";
-    ProgramMessage firing =
-        of(attachment.formatted("[FIRING:2] DiskFull db1 (critical)", "danger"));
-    ProgramMessage resolved = of(attachment.formatted("[RESOLVED] DiskFull db1 (warning)", "good"));
-    assertThat(firing.subject()).isEqualTo("DiskFull db1").isEqualTo(resolved.subject());
-    assertThat(firing.state()).isEqualTo(State.BAD);
-    assertThat(resolved.state()).isEqualTo(State.GOOD);
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '→',
+      value = {
+        "username=ci&text=Build failed → Build failed",
+        "text=Tom & Jerry use C++ at 100%ad hoc&channel=ops → Tom & Jerry use C++ at 100%ad hoc",
+        "text=see https://a.test/?a=1&b=2 → see https://a.test/?a=1&b=2",
+        "status=failed see https://a.test/?a=1&text=foo → status=failed see"
+            + " https://a.test/?a=1&text=foo",
+        "status=failed&host=db1 → status=failed&host=db1",
+        "key=secret&text=K%C3%B6ln+down → Köln down\\n[not shown: field \"key\"]",
+        "{\"title\":\"Backup\",\"message\":\"failed\"} → Backup\\nfailed"
+      })
+  void no_part_of_a_form_or_text_is_lost(String body, String text) {
+    assertThat(of(body).text()).isEqualTo(text.replace("\\n", "\n"));
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "good, GOOD", "warning, WARNING", "danger, BAD", "#D63232, BAD", "#36a64f, GOOD",
-    "ffc227, WARNING", "#E03E2F, BAD", "#439FE0, UNKNOWN", "#949393, UNKNOWN", "'', UNKNOWN"
-  })
-  void colours_become_states(String colour, State state) {
-    assertThat(State.ofColour(colour)).isEqualTo(state);
+  @CsvFileSource(files = "src/test/examples/github-events.txt", delimiter = '→')
+  void events_of_github_say_what_happened(String kind, String fields, String text, String link) {
+    String event =
+        "{\"repository\":{\"full_name\":\"acme/shop\",\"html_url\":\"https://g.test\"},\"sender\":{\"login\":\"ann\"},%s}";
+    assertThat(ProgramMessage.of(event.formatted(fields), Optional.of(kind)).text())
+        .isEqualTo(text + "\n" + link);
   }
 
   @Test
-  void deep_and_long_messages_end_somewhere() {
-    String nested = "{\"elements\":[".repeat(300) + "{}" + "]}".repeat(300);
-    assertThat(of("{\"text\":\"x\",\"blocks\":[" + nested + "]}").text()).isEqualTo("x");
-    String marks = "*a _b <http://x ".repeat(60_000);
-    assertThat(of("{\"text\":\"" + marks + "\"}").textFor("ops", 100)).hasSize(76).endsWith("…");
-    String lines = "line\n".repeat(100);
-    assertThat(of(lines).text()).endsWith("\n… 60 more lines");
+  void the_header_of_github_decides_only_if_the_body_has_no_text() {
+    String ping =
+        "{\"zen\":\"a\",\"organization\":{\"login\":\"acme\"},\"sender\":{\"login\":\"ann\"}}";
+    assertThat(ProgramMessage.of(ping, Optional.of("ping")).text())
+        .isEqualTo("acme: ann connected this webhook");
+    assertThat(ProgramMessage.of("{\"text\":\"hi\"}", Optional.of("push")).text()).isEqualTo("hi");
   }
 
-  @ParameterizedTest
-  @CsvFileSource(files = "src/test/examples/slack-texts.txt", delimiter = '→')
-  void styles_become_those_of_the_clients(ArgumentsAccessor example) {
-    String slack = example.getString(0).replace("\\n", "\n");
-    assertThat(of(Json.object().put("text", slack).toString()).text())
-        .isEqualTo(example.size() > 1 ? example.getString(1) : slack);
+  @Test
+  void a_long_text_keeps_its_beginning_and_its_end() {
+    String log =
+        "The backup failed:\n```\n" + "copied a file\n".repeat(100) + "ERROR: no space\n```";
+    assertThat(of(log).textFor("ops", 120))
+        .isEqualTo(
+            "The backup failed:\n"
+                + "```\n"
+                + "copied a file\n"
+                + "```\n"
+                + "… 98 lines left out …\n"
+                + "```\n"
+                + "copied a file\n"
+                + "ERROR: no space\n"
+                + "```");
+    assertThat(of("a" + "😀".repeat(100) + "z").textFor("ops", 52))
+        .isEqualTo("a😀\n… 98 characters left out …\n😀z");
+  }
+
+  @Test
+  void a_shortened_text_always_fits() {
+    var random = new Random(1);
+    String[] pieces = {"\n", "```", "😀", "word ", "x".repeat(40)};
+    for (int i = 0; i < 3_000; i++) {
+      var text = new StringBuilder("a");
+      random.ints(random.nextInt(80), 0, pieces.length).forEach(at -> text.append(pieces[at]));
+      int max = random.nextInt(1, 300);
+      String shortened = of(text + "z").textFor("ops", max);
+      assertThat(shortened.codePointCount(0, shortened.length())).isLessThanOrEqualTo(max);
+      assertThat(shortened).matches(max < 50 ? "(?s).+" : "(?s)a.*z");
+    }
   }
 
   @Test
@@ -126,10 +153,9 @@ class ProgramMessageTest {
   }
 
   @Test
-  void styles_make_neither_another_subject_nor_another_line() {
+  void styles_make_no_other_line() {
     ProgramMessage message =
         of("{\"text\":\"*Disk* full\",\"attachments\":[{\"text\":\"_[FIRING:1] Disk full_\"}]}");
-    assertThat(message.subject()).isEqualTo("Disk full");
     assertThat(message.text()).isEqualTo("_[FIRING:1] Disk full_");
   }
 }

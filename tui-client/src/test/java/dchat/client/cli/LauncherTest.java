@@ -49,6 +49,7 @@ class LauncherTest {
     Files.createFile(home.resolve("pom.xml"));
     for (String module : List.of("node", "tui-client")) {
       Files.createDirectories(home.resolve(module).resolve("src/main"));
+      Files.createDirectories(home.resolve(module).resolve("src/shared"));
       Files.createDirectories(home.resolve(module).resolve("target"));
       Files.createFile(home.resolve(module).resolve("pom.xml"));
     }
