@@ -47,9 +47,9 @@ class LauncherTest {
   void install() throws IOException {
     Files.copy(Path.of("..", "dchat"), home.resolve("dchat"));
     Files.createFile(home.resolve("pom.xml"));
+    Files.createDirectories(home.resolve("node/src/shared"));
     for (String module : List.of("node", "tui-client")) {
       Files.createDirectories(home.resolve(module).resolve("src/main"));
-      Files.createDirectories(home.resolve(module).resolve("src/shared"));
       Files.createDirectories(home.resolve(module).resolve("target"));
       Files.createFile(home.resolve(module).resolve("pom.xml"));
     }
