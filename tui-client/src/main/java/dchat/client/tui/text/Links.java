@@ -15,7 +15,11 @@ public final class Links {
   private static final Pattern PATTERN = Pattern.compile(ADDRESS, Pattern.CASE_INSENSITIVE);
 
   /** Characters that belong to the sentence rather than the address if they come last. */
-  private static final String PUNCTUATION = ".,;:!?'*_";
+  private static final String PUNCTUATION = ".,;:!?'";
+
+  /** Signs of emphasis that open (group 1) or close. They don't count inside a word. */
+  private static final Pattern EMPHASIS =
+      Pattern.compile("(?<![\\p{Alnum}*_])([*_]++)(?=\\S)|(?<=\\S)[*_]++(?!\\p{Alnum})");
 
   /** Each opening bracket before the one that closes it. */
   private static final String BRACKETS = "()[]{}";
@@ -29,7 +33,7 @@ public final class Links {
     List<Link> links = new ArrayList<>();
     Matcher matcher = PATTERN.matcher(text);
     while (matcher.find()) {
-      String address = withoutEnd(matcher.group());
+      String address = withoutEnd(text, matcher.start(), matcher.end());
       int start = matcher.start();
       url(address).ifPresent(url -> links.add(new Link(start, start + address.length(), url)));
     }
@@ -45,8 +49,14 @@ public final class Links {
     }
   }
 
-  /** Returns an address without what belongs to the sentence around it. */
-  static String withoutEnd(String found) {
+  /**
+   * Returns the address in this range without what belongs to the sentence around it. A star or an
+   * underscore at its end is part of it, unless it closes emphasis.
+   */
+  static String withoutEnd(String text, int from, int to) {
+    String found = text.substring(from, to);
+    boolean hasSign = found.indexOf('*') >= 0 || found.indexOf('_') >= 0;
+    String punctuation = hasSign ? PUNCTUATION + openEmphasis(text, from) : PUNCTUATION;
     int[] brackets = new int[BRACKETS.length()];
     found.chars().map(BRACKETS::indexOf).filter(i -> i >= 0).forEach(i -> brackets[i]++);
     int end = found.length();
@@ -55,7 +65,7 @@ public final class Links {
       int bracket = BRACKETS.indexOf(last);
       // A closing bracket belongs to the address only if it was opened there and not yet closed.
       boolean lonely = bracket % 2 == 1 && brackets[bracket] > brackets[bracket - 1];
-      if (!lonely && PUNCTUATION.indexOf(last) < 0) {
+      if (!lonely && punctuation.indexOf(last) < 0) {
         break;
       }
       if (bracket >= 0) {
@@ -64,5 +74,23 @@ public final class Links {
       end--;
     }
     return found.substring(0, end);
+  }
+
+  /** Returns the signs of emphasis that are open at this position of a line. */
+  private static String openEmphasis(String text, int position) {
+    StringBuilder open = new StringBuilder();
+    Matcher signs = EMPHASIS.matcher(text).useTransparentBounds(true);
+    signs.region(text.lastIndexOf('\n', position) + 1, position);
+    while (signs.find()) {
+      for (char sign : signs.group().toCharArray()) {
+        int known = open.indexOf(String.valueOf(sign));
+        if (signs.group(1) != null && known < 0) {
+          open.append(sign);
+        } else if (signs.group(1) == null && known >= 0) {
+          open.deleteCharAt(known);
+        }
+      }
+    }
+    return open.toString();
   }
 }

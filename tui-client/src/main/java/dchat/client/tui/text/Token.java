@@ -49,7 +49,7 @@ record Token(Kind kind, String text, String before, String after) {
     Matcher found = TOKENS.matcher(text);
     int end = 0;
     while (found.find()) {
-      Token token = of(found);
+      Token token = of(text, found);
       if (token.text.isEmpty()) {
         continue;
       }
@@ -65,7 +65,7 @@ record Token(Kind kind, String text, String before, String after) {
     return tokens;
   }
 
-  private static Token of(Matcher found) {
+  private static Token of(String text, Matcher found) {
     if (found.group("block") != null) {
       String block = found.group("block");
       String shown = block.endsWith("\n") ? block.substring(0, block.length() - 1) : block;
@@ -79,7 +79,7 @@ record Token(Kind kind, String text, String before, String after) {
     }
     // What ends a sentence belongs neither to an address nor to a name.
     return found.group("link") != null
-        ? new Token(Kind.LINK, Links.withoutEnd(found.group()))
+        ? new Token(Kind.LINK, Links.withoutEnd(text, found.start(), found.end()))
         : new Token(Kind.MENTION, found.group().replaceFirst("[.-]+$", ""));
   }
 

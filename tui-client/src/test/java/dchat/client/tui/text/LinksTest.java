@@ -33,6 +33,14 @@ class LinksTest {
   }
 
   @Test
+  void a_last_underscore_belongs_to_the_address_unless_it_closes_emphasis() {
+    assertThat(urls("https://a.test/1aB_ and _see_ snake_case https://a.test/2_."))
+        .containsExactly("https://a.test/1aB_", "https://a.test/2_");
+    assertThat(urls("_see https://a.test/3_\n**https://a.test/4_**\nhttps://a.test/*"))
+        .containsExactly("https://a.test/3", "https://a.test/4_", "https://a.test/*");
+  }
+
+  @Test
   void a_wrapped_address_is_one_link_on_all_its_rows() {
     String url = "https://example.org/a/very/long/path";
     List<Row> rows = Row.wrap(List.of(), "go to " + url + " now", Tone.NORMAL, 20);
