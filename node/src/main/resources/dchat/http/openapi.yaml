@@ -128,11 +128,15 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/afterIndex"}
         - {$ref: "#/components/parameters/lastEventId"}
+        - name: follow
+          in: query
+          description: "With `false`, the stream ends after the newest event, with the event `end`."
+          schema: {type: boolean, default: true}
       responses:
         "200":
           description: >-
             Server-sent events. The data of each is JSON: Snapshot, Event, ReadMarker, RoleChange, PeopleChange,
-            Typing, ClusterState or SessionEnded
+            Typing, ClusterState, SessionEnded or StreamEnd
           content: {text/event-stream: {schema: {type: string}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/cluster:
@@ -2957,6 +2961,10 @@ components:
         commitIndex: {type: integer, format: int64}
         appliedIndex: {type: integer, format: int64}
         nodes: {type: array, description: URLs of the members for clients, items: {type: string}}
+    StreamEnd:
+      type: object
+      required: [cursor]
+      properties: {cursor: {type: integer, format: int64, description: The log index to resume after}}
     SessionEnded:
       type: object
       required: [code, detail]
