@@ -81,12 +81,12 @@ test('another chat at the same address, or an older state of this one, begins wi
 });
 
 test('a muted room never notifies the reader', () => {
-  const [muted] = update(opened(), { type: 'mute', chat: '#ops' });
+  const [muted] = update(opened(), { type: 'mute', chat: '#ops', muted: true });
   const [model, commands] = receive(muted, ['chat', line(3, { room: 'ops', text: 'hey @ann' })]);
   assert.deepEqual(commands, []);
   assert.equal(calls(model), 0);
   assert.equal(model.chats['#ops'].unread, 1);
-  assert.equal(calls(update(model, { type: 'mute', chat: '#ops' })[0]), 1);
+  assert.equal(calls(update(model, { type: 'mute', chat: '#ops', muted: false })[0]), 1);
 });
 
 test('a closed conversation returns when it mentions the reader', () => {
@@ -207,3 +207,4 @@ test('a new moderator is told, and gets the tools at once', () => {
   assert.match(model.notice, /moderator/);
   assert.ok(isModerator(model));
 });
+

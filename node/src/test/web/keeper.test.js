@@ -84,7 +84,7 @@ test('a browser that stores nothing doesn’t promise anything', async () => {
 test('each person finds only their own texts', async () => {
   const store = sharedStore();
   const page = await tab(store, MEMBER);
-  await page.does(typed('from ann'), typed('for carol', '@carol'), { type: 'mute', chat: '#ops' });
+  await page.does(typed('from ann'), typed('for carol', '@carol'), { type: 'mute', chat: '#ops', muted: true });
   await page.does(become({ name: 'bob', token: 'b' }));
   assert.deepEqual([page.model.drafts, page.model.muted], [{}, {}]);
   await page.does(typed('from bob'));

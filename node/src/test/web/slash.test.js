@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MEMBER, opened } from './sample.js';
+import { liftedWords, restrictionWords } from './restrictions.js';
+import { MEMBER, after, opened } from './sample.js';
 import { parse, run } from './slash.js';
 
 test('commands are never posted, and paths and quotes are texts', () => {
@@ -28,4 +29,52 @@ test('a command works, or says why not', () => {
   assert.equal(type('/msg @bob Can you\ncall me?'), '');
   assert.deepEqual(done.slice(1), [['open', '@bob'], ['tell', '@bob', 'Can you\ncall me?']]);
   assert.match(type('/msg bob, hi'), /isn’t the name/);
+});
+
+/** Returns why a moderator's command is refused, or the argument of the action that it calls. */
+function moderate(text, current = '#ops') {
+  let given;
+  const actions = new Proxy({}, { get: (_, name) => (argument) => { given = { [name]: argument }; } });
+  const model = { ...opened({ me: MEMBER }), current, data: { '/v1/accounts/me': { role: 'moderator' } } };
+  const problem = run(parse(text), model, actions);
+  assert.notEqual(Boolean(problem), Boolean(given));
+  return problem || given;
+}
+
+test('/mute and /unmute set a state, however often they are typed', () => {
+  const muted = (...texts) => after(opened(), ...texts.map((text) => moderate(text).dispatch)).muted;
+  assert.deepEqual([muted('/unmute'), muted('/mute', '/mute'), muted('/mute', '/unmute')], [{}, { '#ops': true }, {}]);
+});
+
+test('a ban, kick or mute is confirmed with its duration and place', () => {
+  for (const [text, words, reason] of [
+    ['/ban carl', 'banned everywhere, permanently', ''],
+    ['/ban carl 1w spam', 'banned everywhere, for 7 days', 'spam'],
+    ['/mute @carl 1h here', 'muted in #ops, for 1 hour', ''],
+    ['/mute carl Here 30m posted 3 ads here', 'muted in #ops, for 30 minutes', 'posted 3 ads here'],
+    ['/kick carl', 'kicked out everywhere, for 1 minute', ''],
+    ['/kick carl 2h heresy', 'kicked out everywhere, for 2 hours', 'heresy'],
+  ]) {
+    const { restriction } = moderate(text).dialog;
+    assert.deepEqual([restriction.name, restriction.member, restrictionWords(restriction), restriction.reason], ['carl', true, words, reason], text);
+  }
+  assert.equal(moderate('/ban ~gus').dialog.restriction.member, false);
+});
+
+test('a duration or a place that isn’t understood is refused', () => {
+  for (const time of ['1y', '2 days', '1.5h', '.5h', '-1h', '1h30m', '0m', '1M', '999999w', 'here 10']) assert.match(moderate(`/ban carl ${time}`), /isn’t a duration/, time);
+  assert.match(moderate('/ban carl 1h 30m'), /one duration/);
+  assert.match(moderate('/ban carl for 2 hours'), /without “for”/);
+  assert.match(moderate('/ban carl #general'), /go there/);
+  assert.match(moderate('/mute carl here', '@carl'), /only in a room/);
+  assert.match(moderate('/ban carl, spam'), /isn’t the name/);
+  assert.match(moderate('/unmute carl 1h'), /Write \/unmute NAME/);
+});
+
+test('/unmute and /unban with a name lift, and say what is left', () => {
+  const everywhere = [{ kind: 'mute', account: 'Carl' }];
+  assert.equal(liftedWords(moderate('/unmute carl').lift, everywhere), 'carl is no longer muted.');
+  assert.match(liftedWords(moderate('/unmute carl here').lift, everywhere), /still muted everywhere/);
+  assert.equal(liftedWords(moderate('/unban carl').lift, everywhere), 'carl isn’t banned.');
+  assert.equal(liftedWords(moderate('/unmute ~carl').lift, everywhere), '~carl isn’t muted.');
 });

@@ -44,7 +44,7 @@ const NameChoice = ({ model, actions, state }) =>
 export const ACCOUNT_DIALOGS = {
   'sign-in': ({ actions, name, takeover, ...state }) => [
     form({ title: 'Sign in', done: takeover ? 'Sign in here and end it there' : 'Sign in', submit: (given) => actions.signIn({ ...given, takeover }), ...state },
-      field('Name', { ...WEB_NAME, value: name }),
+      field('Account', { ...WEB_NAME, value: name, placeholder: 'carl.mueller', title: 'Your account as it is written after @, without spaces' }),
       field('Password', { name: 'password', type: 'password', autocomplete: 'current-password' })),
     h('p', null, 'New here? ', h('button', { onClick: () => actions.dialog({ kind: 'register', problem: '' }) }, 'Create an account')),
     h('details', null, h('summary', null, 'Forgot your password?'),

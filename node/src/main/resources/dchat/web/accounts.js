@@ -2,9 +2,13 @@
 /** Rare actions: signing in and out, creating rooms, changing an account. */
 
 import { PEOPLE } from './directory.js';
+import { whoOf } from './model.js';
 import { reasonOf } from './nodes.js';
 import { newId } from './outbox.js';
 import { path } from './paths.js';
+import { openingQuestion } from './questions.js';
+import { includes, liftedWords, restrictionWords, subjectOf } from './restrictions.js';
+import { sessionReader } from './session.js';
 import { keep } from './storage.js';
 import { roleWords } from './text.js';
 
@@ -24,6 +28,8 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
   const key = () => newId(Date.now());
   const dialog = (change) => dispatch({ type: 'dialog', dialog: change });
   const close = () => dialog(null);
+  const notify = (notice) => dispatch({ type: 'set', change: { notice } });
+  const get = sessionReader({ nodes, model });
 
   function become(me) {
     keep('me', me);
@@ -31,12 +37,19 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
     restart();
   }
 
-  /** Sends a request; returns the answer, or shows the reason in the open dialog. */
+  /** Sends a request; returns the answer, or shows the reason: in the dialog, if one is open. */
   async function attempt(method, place, body) {
+    const who = whoOf(model().me);
     dialog({ busy: true, problem: '' });
     const answer = await nodes.ask(method, place, { token: model().me?.token, body, key: key() });
+    // The token can't tell whether somebody else is here now, because some requests end the session themselves.
+    if (who !== whoOf(model().me)) {
+      dialog({ busy: false });
+      return { ...answer, status: 0, data: null };
+    }
     const done = answer.status >= 200 && answer.status < 300;
     dialog({ busy: false, problem: done ? '' : reasonOf(answer) });
+    if (!done && !model().dialog) notify(reasonOf(answer));
     return done ? answer : { ...answer, status: 0 };
   }
 
@@ -68,7 +81,8 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
   }
 
   async function read(place) {
-    const answer = await nodes.ask('GET', place, { token: model().me?.token });
+    const answer = await get(place);
+    if (!answer) return;
     const found = answer.status === 200 ? answer.data : { problem: reasonOf(answer) };
     dispatch({ type: 'set', change: { data: { ...model().data, [place]: found } } });
   }
@@ -156,14 +170,17 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
       const answer = await attempt('POST', path`/v1/rooms/${as}/restore`, { id });
       read('/v1/deleted-rooms');
       if (answer.status) close();
-      else if (/room-exists|name-taken/.test(answer.data?.code)) dialog({ kind: 'restore-room', id, name, wanted: `${as}-2`.slice(-32) });
-      else if (!model().dialog?.kind) dispatch({ type: 'set', change: { notice: reasonOf(answer) } });
+      else if (/room-exists|name-taken/.test(answer.data?.code)) {
+        notify('');
+        dialog({ kind: 'restore-room', id, name, wanted: `${as}-2`.slice(-32) });
+      }
     },
 
     /** Asks first if a shorter retention erases messages. */
     /** @param {'retention' | 'files.keep'} setting @param {string} period */
     async keepFor(setting, period) {
-      const answer = await nodes.ask('GET', `/v1/policy/preview?${setting}=${encodeURIComponent(period)}`, { token: model().me?.token });
+      const answer = await get(`/v1/policy/preview?${setting}=${encodeURIComponent(period)}`);
+      if (!answer) return;
       const erasure = answer.data?.erasures?.find((/** @type {any} */ one) => one.setting === setting && (one.messages || one.files));
       if (erasure) dialog({ kind: 'shorten', setting, period, erasure });
       else await this.setPeriod({ setting, period });
@@ -173,7 +190,22 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
       const answer = await attempt('PATCH', '/v1/policy', { [setting]: period });
       ['/v1/policy', '/v1/policy/preview'].forEach(read);
       if (answer.status) close();
-      else if (!model().dialog?.kind) dispatch({ type: 'set', change: { notice: reasonOf(answer) } });
+    },
+
+    /** Asks first if this lets more people in. Another owner may have changed the policy since it was shown. */
+    async setAdmission(setting, value) {
+      const present = await get('/v1/policy');
+      if (!present) return;
+      const question = openingQuestion(setting, present.data?.[setting], value);
+      const request = { method: 'PATCH', place: '/v1/policy', body: { [setting]: value }, stale: ['/v1/policy'] };
+      if (question) dialog({ kind: 'confirm', question, request });
+      else await this.change(request.method, request.place, request.body, ...request.stale);
+    },
+
+    /** Makes a change that the reader has confirmed. */
+    async confirmed({ method, place, body, stale = [] }) {
+      if ((await attempt(method, place, body)).status) close();
+      stale.forEach(read);
     },
 
     async setRoom({ room, topic, slow, slowMode }) {
@@ -187,7 +219,9 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
 
     /** Changes something, and reads again what has changed by it. @param {...string} stale */
     async change(method, place, body, ...stale) {
-      const answer = await nodes.ask(method, place, { token: model().me?.token, body, key: key() });
+      const token = model().me?.token;
+      const answer = await nodes.ask(method, place, { token, body, key: key() });
+      if (token !== model().me?.token) return null;
       const done = answer.status >= 200 && answer.status < 300;
       if (!done) dispatch({ type: 'set', change: { notice: reasonOf(answer) } });
       stale.forEach(read);
@@ -196,16 +230,30 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
 
     async invite({ uses, expires }) {
       const answer = await attempt('POST', '/v1/invitations', { uses: Number(uses), expires });
-      if (!answer.status) return model().dialog?.kind ? undefined : dispatch({ type: 'set', change: { notice: reasonOf(answer) } });
-      dialog({ kind: 'invited', link: linkOf(answer.data) });
+      if (answer.status) dialog({ kind: 'invited', link: linkOf(answer.data) });
     },
 
-    async restrict({ name, member, kind, duration, room, reason }) {
+    /** @param {import('./restrictions.js').Restriction} restriction */
+    async restrict(restriction) {
+      const { name, member, kind, duration, room, reason } = restriction;
       const body = { kind, [member ? 'account' : 'guest']: name };
-      if (duration && kind !== 'kick') body.duration = duration;
+      if (duration) body.duration = duration;
       if (room) body.room = room;
       if (reason) body.reason = reason;
-      if ((await attempt('PUT', `/v1/restrictions/${key()}`, body)).status) close();
+      if (!(await attempt('PUT', `/v1/restrictions/${key()}`, body)).status) return;
+      close();
+      notify(`${subjectOf(restriction)} is ${restrictionWords(restriction)}.`);
+    },
+
+    /** Ends a person's bans or mutes. @param {import('./restrictions.js').Restriction} wanted */
+    async lift(wanted) {
+      const { status, data } = await attempt('GET', '/v1/restrictions');
+      if (!status) return;
+      for (const { id } of data.restrictions.filter((one) => includes(wanted, one))) {
+        if (!(await attempt('DELETE', path`/v1/restrictions/${id}`)).status) return;
+      }
+      notify(liftedWords(wanted, data.restrictions));
+      read('/v1/restrictions');
     },
 
     async resetPassword(name) {
@@ -221,8 +269,8 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
     /** Names for a direct conversation. @param {string} prefix @returns {Promise<string[]>} */
     async namesLike(prefix) {
       if (!/^[\w.-]{2,32}$/.test(prefix)) return [];
-      const answer = await nodes.ask('GET', `/v1/accounts?prefix=${prefix}&limit=6`, { token: model().me?.token });
-      return answer.data?.names ?? [];
+      const answer = await get(`/v1/accounts?prefix=${prefix}&limit=6`);
+      return answer?.data?.names ?? [];
     },
   };
 }

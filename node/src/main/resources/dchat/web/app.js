@@ -17,6 +17,7 @@ import { Outbox, newId } from './outbox.js';
 import { portrait } from './photos.js';
 import { pushes } from './push.js';
 import { Reach } from './reach.js';
+import { sessionReader } from './session.js';
 import { keep, onKept, recall } from './storage.js';
 import { onWritten, read, write } from './store.js';
 import { update } from './update.js';
@@ -202,8 +203,8 @@ setInterval(() => {
 
 async function people() {
   if (document.hidden) return;
-  const { status, data } = await nodes.attempt('GET', '/v1/users/active', { token: model.me?.token });
-  if (status === 200) dispatch({ type: 'set', change: { people: data } });
+  const answer = await sessionReader(world)('/v1/users/active', { patience: 0 });
+  if (answer?.status === 200) dispatch({ type: 'set', change: { people: answer.data } });
 }
 setInterval(people, 10_000);
 

@@ -3,6 +3,7 @@
 
 import { Component, h } from './preact.js';
 import { ACCOUNT_DIALOGS } from './account-dialogs.js';
+import { form } from './forms.js';
 import { Help } from './help.js';
 import { INVITATION_DIALOGS } from './invitations.js';
 import { MESSAGE_DIALOGS } from './message-dialogs.js';
@@ -17,6 +18,8 @@ const KINDS = {
   ...INVITATION_DIALOGS,
   ...ROOM_DIALOGS,
   ...MESSAGE_DIALOGS,
+  confirm: ({ actions, question: { title, words, done }, request, ...state }) =>
+    form({ title, done, careful: true, submit: () => actions.confirmed(request), ...state }, h('p', null, words)),
   help: Help,
   switch: (props) => h(Switcher, props),
 };

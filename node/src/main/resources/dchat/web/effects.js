@@ -7,6 +7,7 @@ import { isPassing, reasonOf } from './nodes.js';
 import { isSeen, notifier } from './notify.js';
 import { newId } from './outbox.js';
 import { chatPath } from './paths.js';
+import { sessionReader } from './session.js';
 import { keep } from './storage.js';
 import { mentions } from './text.js';
 
@@ -38,6 +39,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
   /** @param {object} change */
   const set = (change) => dispatch({ type: 'set', change });
   const token = () => model().me?.token;
+  const get = sessionReader({ nodes, model });
 
   const spread = () => Math.random() * Math.min(LONGEST_SPREAD, SPREAD * (model().data[PEOPLE]?.people?.length ?? 0));
   /** Requests that wait for their turn. @type {Set<string>} */
@@ -58,9 +60,10 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
   async function page(chat, query) {
     const place = `${chatPath(chat)}/messages?limit=${PAGE}${query}`;
     // The stream doesn't repeat what a node lacks that is behind.
-    let answer = await nodes.ask('GET', place, { token: token(), after: model().cursor, patience: MOST_BEHIND });
+    let answer = await get(place, { after: model().cursor, patience: MOST_BEHIND });
     // Without a majority, some messages may be on dead nodes only.
-    if (isPassing(answer)) answer = await nodes.ask('GET', place, { token: token() });
+    if (answer && isPassing(answer)) answer = await get(place);
+    if (!answer) return null;
     if (answer.status === 200) return answer.data;
     dispatch({ type: 'page-failed', chat, gone: answer.status === 404 });
     // The event stream deals with the end of a session.
@@ -111,7 +114,8 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
 
     async search({ text, before }) {
       const query = `/v1/search?limit=50&q=${encodeURIComponent(text)}${before ? `&before=${before}` : ''}`;
-      const answer = await nodes.ask('GET', query, { token: token() });
+      const answer = await get(query);
+      if (!answer) return;
       const found = answer.status === 200 ? inLines(answer.data.messages) : [];
       const problem = answer.status === 200 ? '' : reasonOf(answer);
       dispatch({ type: 'found', text, found, more: answer.data?.prev, append: Boolean(before), problem, missingSince: answer.data?.missingSince });
@@ -120,20 +124,20 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
     /** Looks above the loaded messages for one that mentions the reader. */
     async 'find-mentions'({ since }) {
       const name = model().me?.name ?? '';
-      const { status, data } = await nodes.ask('GET', `/v1/search?limit=50&q=${encodeURIComponent(name)}`, { token: token() });
-      for (const { room, index, text, user } of status === 200 ? data.messages : []) {
+      const answer = await get(`/v1/search?limit=50&q=${encodeURIComponent(name)}`);
+      for (const { room, index, text, user } of answer?.status === 200 ? answer.data.messages : []) {
         if (room && index > since[`#${room}`] && user !== name && mentions(text, name)) dispatch({ type: 'mentioned', chat: `#${room}` });
       }
     },
 
     rooms: () => soon('rooms', async () => {
-      const { status, data } = await nodes.ask('GET', '/v1/rooms', { token: token() });
-      if (status === 200) dispatch({ type: 'rooms', rooms: data.rooms });
+      const answer = await get('/v1/rooms');
+      if (answer?.status === 200) dispatch({ type: 'rooms', rooms: answer.data.rooms });
     }),
 
     unread: () => soon('unread', async () => {
-      const { status, data } = token() ? await nodes.ask('GET', '/v1/unread', { token: token() }) : { status: 0, data: null };
-      if (status === 200) dispatch({ type: 'unread', ...data });
+      const answer = token() ? await get('/v1/unread') : null;
+      if (answer?.status === 200) dispatch({ type: 'unread', ...answer.data });
     }),
 
     /** Reads what people are called, and how they look. */
@@ -145,8 +149,8 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
       readingNames = setTimeout(async () => {
         readingNames = 0;
         namesAt = Date.now();
-        const { status, data } = await nodes.ask('GET', PEOPLE, { token: token() });
-        if (status === 200) set({ data: { ...model().data, [PEOPLE]: data } });
+        const answer = await get(PEOPLE);
+        if (answer?.status === 200) set({ data: { ...model().data, [PEOPLE]: answer.data } });
       }, pause);
     },
 

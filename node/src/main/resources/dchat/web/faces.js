@@ -13,7 +13,7 @@ export const faceOf = (model, name, member, actions, large) =>
 
 /** The name of a person as others see it. The account is in the tooltip. @param {Model} model @param {string} name @param {boolean} [member] */
 export const nameTag = (model, name, member = true) =>
-  h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: member ? name : `${name}, a guest` }, h('bdi', null, shownName(model, name, member)));
+  h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: member ? name : `${name}, a guest or a webhook` }, h('bdi', null, shownName(model, name, member)));
 
 /** The same in a list, where the account stands beside it. @param {Model} model @param {string} name @param {boolean} [member] */
 export function nameWithAccount(model, name, member = true) {

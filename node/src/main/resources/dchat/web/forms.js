@@ -24,16 +24,17 @@ export const submitTo = (act) => (/** @type {any} */ event) => {
 /**
  * A form in a dialog.
  *
- * @param {{title?: string, submit: (given: any) => void, done: string, problem?: string, busy?: boolean}} about
+ * @param {{title?: string, submit: (given: any) => void, done: string, problem?: string, busy?: boolean, careful?: boolean}} about
+ *     careful: Cancel has the focus, so that a stray Enter changes nothing
  * @param {...any} fields
  */
-export const form = ({ title, submit, done, problem, busy }, ...fields) =>
+export const form = ({ title, submit, done, problem, busy, careful }, ...fields) =>
   h('form', { onSubmit: submitTo(submit) },
     title && h('h2', null, title), fields,
     problem && h('p', { class: 'problem', role: 'alert' }, problem),
     h('p', { class: 'buttons' },
       h('button', { class: 'main', disabled: busy }, busy ? 'One moment …' : done),
-      h('button', { type: 'button', onClick: (/** @type {any} */ event) => event.target.closest('dialog').dispatchEvent(new Event('cancel')) }, 'Cancel')));
+      h('button', { type: 'button', autofocus: careful, onClick: (/** @type {any} */ event) => event.target.closest('dialog').dispatchEvent(new Event('cancel')) }, 'Cancel')));
 
 /**
  * The value is only the first one. With "value", each new rendering of the page would replace what the reader has typed.
@@ -73,13 +74,20 @@ function copyOld(text) {
 }
 
 /**
- * Shows the answer to a GET request, which is sent when this appears and again after changes.
+ * Shows the answer to a GET request, which is sent when this appears and again after changes: by the reader, of the session,
+ * or of the revision.
  *
- * @extends {Component<{model: import('./model.js').Model, path: string, actions: any, show: (found: any) => any}>}
+ * @extends {Component<{model: import('./model.js').Model, path: string, actions: any, show: (found: any) => any, revision?: number}>}
  */
 export class Remote extends Component {
   componentDidMount() {
     this.props.actions.read(this.props.path);
+  }
+
+  /** @param {Remote['props']} old */
+  componentDidUpdate(old) {
+    const { model, revision } = this.props;
+    if (old.revision !== revision || old.model.me?.token !== model.me?.token) this.componentDidMount();
   }
 
   render() {
@@ -94,7 +102,7 @@ export class Remote extends Component {
  * A list that comes in parts, each with a button for the next one.
  *
  * @extends {Component<{model: import('./model.js').Model, path: string, actions: any, show: (found: any) => any,
- *     next: (found: any) => string | null}, {more: boolean}>}
+ *     next: (found: any) => string | null, revision?: number}, {more: boolean}>}
  */
 export class Pages extends Component {
   constructor() {

@@ -7,13 +7,13 @@ import { chatOf, isRoom, nameOf } from './model.js';
 /** Returns buttons for a conversation. @param {string} key @param {import('./model.js').Model} model */
 export function listButtons(key, model, actions) {
   const chat = chatOf(model, key);
-  const act = (type) => () => {
+  const act = (type, more) => () => {
     actions.dialog(null);
-    actions.dispatch({ type, chat: key });
+    actions.dispatch({ type, chat: key, ...more });
   };
   const place = isRoom(key) ? '' : ' conversation';
   return [
-    h('button', { onClick: act('mute'), title: 'No notifications from this conversation' }, (model.muted[key] ? 'Unmute' : 'Mute') + place),
+    h('button', { onClick: act('mute', { muted: !model.muted[key] }), title: 'No notifications from this conversation' }, (model.muted[key] ? 'Unmute' : 'Mute') + place),
     key !== '#general' &&
       h('button', { onClick: act('close'), title: 'It comes back when someone mentions you there' }, isRoom(key) ? 'Hide' : 'Close' + place),
     chat.private && h('button', { onClick: () => actions.dialog({ kind: 'leave-room', room: nameOf(key) }) }, 'Leave …'),

@@ -8,7 +8,7 @@ import { Invitations } from './invitations.js';
 import { isModerator, roleOf } from './model.js';
 import { Restrictions } from './people.js';
 import { path } from './paths.js';
-import { erasingWords } from './questions.js';
+import { erasingWords, isAdmission } from './questions.js';
 import { DeletedRooms } from './room-dialogs.js';
 import { dayWords, timeOf } from './text.js';
 
@@ -60,10 +60,10 @@ const CHOICES = {
 function Policy({ policy, owner, actions }) {
   const change = async ({ target }) => {
     const { name, value, type } = target;
-    if (name === 'retention' || name === 'files.keep') {
+    if (name === 'retention' || name === 'files.keep' || isAdmission(name)) {
       // The field shows what applies until the change is made.
       target.value = policy[name];
-      await actions.keepFor(name, value);
+      await (isAdmission(name) ? actions.setAdmission(name, value) : actions.keepFor(name, value));
       return;
     }
     const body = { [name]: type === 'number' ? Number(value) : value };

@@ -8,6 +8,8 @@ import { Pages, Remote, choice, field, form, readFrom } from './forms.js';
 import { listButtons } from './listing.js';
 import { isModerator, isRoom, nameOf, roleOf } from './model.js';
 import { path } from './paths.js';
+import { ownerQuestion } from './questions.js';
+import { restrictionWords, subjectOf } from './restrictions.js';
 import { dayIn, momentOf } from './text.js';
 
 const ROLES = ['owner', 'moderator', 'bot', 'member'];
@@ -69,23 +71,54 @@ export const Restrictions = ({ all, model, actions }) =>
 /** A person, with more for moderators. */
 export const PERSON_DIALOG = {
   /** @param {any} props */
-  person: ({ actions, model, name, member, code, restricting, ...state }) => [
+  person: ({ actions, model, name, member, code, ...state }) => [
     h('div', { class: 'with-face' },
       faceOf(model, name, member, actions, true),
       h('h2', null, nameWithAccount(model, name, member))),
-    !member && h('p', { class: 'faint' }, 'A guest. Anyone can use this name.'),
+    !member && h(WithoutAccount, { name, model, actions }),
     member && model.me?.token && name !== model.me.name && h('p', { class: 'buttons' },
       model.current !== '@' + name &&
-        h('button', { class: 'main', autofocus: !restricting, onClick: () => { actions.dialog(null); actions.open('@' + name); } }, `Write to ${personOf(model, name)?.displayName ?? name}`),
+        h('button', { class: 'main', autofocus: true, onClick: () => { actions.dialog(null); actions.open('@' + name); } }, `Write to ${personOf(model, name)?.displayName ?? name}`),
       model.chats['@' + name] && listButtons('@' + name, model, actions)),
-    isModerator(model) && !(member && name === model.me?.name) && h(ForModerators, { key: name, actions, model, name, member, code, restricting, state }),
+    isModerator(model) && !(member && name === model.me?.name) && h(ForModerators, { key: name, actions, model, name, member, code, state }),
   ],
+
+  /** Shows how a typed command was read. @param {any} props */
+  restrict: ({ actions, model, restriction, ...state }) => {
+    const verb = capitalized(restriction.kind);
+    const submit = async () => {
+      await actions.restrict(restriction);
+      shown(model).forEach(actions.read);
+    };
+    return form({ title: `${verb} ${subjectOf(restriction)}?`, done: verb, submit, ...state },
+      h('p', null, `${subjectOf(restriction)} will be `, h('b', null, restrictionWords(restriction)), '.'),
+      h('p', { class: 'faint' }, restriction.reason ? `Reason: ${restriction.reason}` : 'No reason is given.'));
+  },
 };
 
+/** @param {string} word */
+const capitalized = (word) => word[0].toUpperCase() + word.slice(1);
+
+/**
+ * Messages of webhooks look like those of guests. Only moderators may list the webhooks.
+ *
+ * @param {{name: string, model: import('./model.js').Model, actions: any}} props
+ */
+function WithoutAccount({ name, model, actions }) {
+  const byPolicy = h(Remote, { key: 'policy', model, actions, path: '/v1/policy', show: ({ guests }) => h('p', { class: 'faint' }, guests === 'allow'
+    ? 'A guest or a webhook. This name belongs to no account.'
+    : 'A program that posts through a webhook, or a guest from the time when guests could write here.') });
+  if (!isModerator(model)) return byPolicy;
+  return h(Remote, { key: 'hooks', model, actions, path: '/v1/hooks', show: ({ hooks }) => {
+    const hook = hooks.find((/** @type {{name: string}} */ one) => one.name.toLowerCase() === name.toLowerCase());
+    return hook ? h('p', { class: 'faint' }, `A webhook: a program posts under this name. Added by ${hook.by}.`) : byPolicy;
+  } });
+}
+
 /** @param {any} props */
-function ForModerators({ actions, model, name, member, code, restricting, state }) {
+function ForModerators({ actions, model, name, member, code, state }) {
   const restrict = async (/** @type {any} */ given) => {
-    await actions.restrict({ name, member, ...given });
+    await actions.restrict({ name, member, ...given, ...(given.kind === 'kick' && { duration: '' }) });
     shown(model).forEach(actions.read);
   };
   /** @param {Restriction} one */
@@ -98,7 +131,7 @@ function ForModerators({ actions, model, name, member, code, restricting, state 
     h(Remote, { model, actions, path: '/v1/restrictions', show: ({ restrictions }) =>
       restrictions?.some(concerns) && h(Restrictions, { all: restrictions.filter(concerns), model, actions }) }),
     state.problem && h('p', { class: 'problem', role: 'alert' }, state.problem),
-    h('details', { open: restricting }, h('summary', null, 'Mute, kick or ban'),
+    h('details', { class: 'restricting' }, h('summary', null, 'Mute, kick or ban'),
       form({ done: 'Apply', submit: restrict, ...state, problem: '' },
         choice('What', 'kind', [['mute', 'Mute: can read, but not write'], ['kick', 'Kick: no access for a minute'], ['ban', 'Ban: no access']]),
         choice('How long', 'duration', [['1h', 'an hour'], ['1d', 'a day'], ['7d', 'a week'], ['', 'permanently']]),
@@ -114,7 +147,14 @@ function ForModerators({ actions, model, name, member, code, restricting, state 
 
 /** @param {{account: Account, model: import('./model.js').Model, actions: any}} props */
 const AboutAccount = ({ account, model, actions }) => [
-  h('p', { class: 'faint' }, `${account.role[0].toUpperCase()}${account.role.slice(1)}, ${lastUse(account, model.now)}. Account since ${dayIn(account.createdAt, model.now)}.`),
+  h('p', { class: 'faint' }, `${capitalized(account.role)}, ${lastUse(account, model.now)}. Account since ${dayIn(account.createdAt, model.now)}.`),
   roleOf(model) === 'owner' && h('p', { class: 'buttons' }, ROLES.filter((role) => role !== account.role).map((role) =>
-    h('button', { key: role, onClick: () => actions.change('PUT', path`/v1/accounts/${account.name}/role`, { role }, ...shown(model)) }, `Make ${role}`))),
+    h('button', { key: role, onClick: () => giveRole(account.name, role, model, actions) }, role === 'owner' ? 'Make owner …' : `Make ${role}`))),
 ];
+
+/** @param {string} name @param {string} role @param {import('./model.js').Model} model @param {any} actions */
+function giveRole(name, role, model, actions) {
+  const request = { method: 'PUT', place: path`/v1/accounts/${name}/role`, body: { role }, stale: shown(model) };
+  if (role === 'owner') actions.dialog({ kind: 'confirm', question: ownerQuestion(name), request });
+  else actions.change(request.method, request.place, request.body, ...request.stale);
+}

@@ -42,3 +42,62 @@ export const leavingWords = (room) =>
 /** @param {Erasure} erasure */
 export const erasingWords = ({ begins, messages = 0, people = 0, rooms, files }) =>
   `${rooms !== undefined ? count(rooms, 'deleted room') : files !== undefined ? count(files, 'file') : written({ messages, people })} will be erased for good, beginning ${momentOf(begins)}.`;
+
+/** @typedef {{title: string, words: string, done: string}} Question */
+
+/** For each setting, its values from the most closed to the most open. @type {Record<string, Record<string, Question | null>>} */
+const ADMISSION = {
+  guests: {
+    deny: null,
+    'read-only': {
+      title: 'Let guests read?',
+      words: 'Anyone who can reach this chat will be able to read all public rooms, with their earlier messages and files, without an account.',
+      done: 'Let guests read',
+    },
+    allow: {
+      title: 'Let guests read and write?',
+      words: 'Anyone who can reach this chat will be able to read all public rooms, with their earlier messages and files, and to write there without an account.',
+      done: 'Let guests write',
+    },
+  },
+  registration: {
+    closed: null,
+    invite: {
+      title: 'Allow registration with an invitation?',
+      words: 'Anyone who has a valid invitation, also an earlier one, will be able to create an account and read all public rooms.',
+      done: 'Allow invitations',
+    },
+    open: {
+      title: 'Open registration to everyone?',
+      words: 'Anyone who can reach this chat will be able to create an account and read all public rooms.',
+      done: 'Open registration',
+    },
+  },
+};
+
+/** Whether a setting of the policy decides who gets in. @param {string} setting */
+export const isAdmission = (setting) => Object.hasOwn(ADMISSION, setting);
+
+/**
+ * Returns the question before a change that lets more people in, or might because the present value is unknown.
+ *
+ * @param {string} setting @param {string | undefined} present @param {string} wanted
+ */
+export function openingQuestion(setting, present, wanted) {
+  const values = Object.keys(ADMISSION[setting]);
+  return values.indexOf(wanted) > values.indexOf(present ?? '') ? ADMISSION[setting][wanted] : null;
+}
+
+/** @param {string} name @returns {Question} */
+export const ownerQuestion = (name) => ({
+  title: `Make ${name} an owner of this chat?`,
+  words: `${name} will be able to change the policy and everyone’s role, including yours.`,
+  done: 'Make owner',
+});
+
+/** @param {string} name @param {string} room @returns {Question} */
+export const roomOwnerQuestion = (name, room) => ({
+  title: `Give #${room} to ${name}?`,
+  words: `A room has one owner. ${name} will be able to remove its members and delete it, and the present owner becomes an ordinary member.`,
+  done: 'Make owner',
+});

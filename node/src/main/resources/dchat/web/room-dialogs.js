@@ -8,7 +8,7 @@ import { NAME_HINT, Remote, choice, field, form, submitTo } from './forms.js';
 import { listButtons } from './listing.js';
 import { isModerator, roleOf } from './model.js';
 import { path } from './paths.js';
-import { deletingWords, erasingWords, hidingWords, leavingWords } from './questions.js';
+import { deletingWords, erasingWords, hidingWords, leavingWords, roomOwnerQuestion } from './questions.js';
 import { momentOf } from './text.js';
 
 const SLOW = [['0', 'no limit'], ['10', 'one in 10 seconds'], ['60', 'one a minute'], ['600', 'one in 10 minutes']];
@@ -54,7 +54,7 @@ export const ROOM_DIALOGS = {
 
   /** For a room that the person doesn't see, with its id. */
   'show-room': ({ actions, room, id, ...state }) =>
-    form({ title: `Make #${room} public?`, done: 'Make it public', submit: () => (id ? actions.restoreRoom({ id, name: room }) : actions.setAccess({ room, hidden: false })), ...state },
+    form({ title: `Make #${room} public?`, done: 'Make it public', careful: true, submit: () => (id ? actions.restoreRoom({ id, name: room }) : actions.setAccess({ room, hidden: false })), ...state },
       h('p', null, 'From now on, everyone can read what is written there. What was written while it was private stays with its members.')),
 
   'leave-room': ({ actions, room, ...state }) =>
@@ -99,12 +99,15 @@ export const DeletedRooms = ({ model, actions }) =>
 /** @param {{members: string[], room: string, mine: boolean, model: import('./model.js').Model, actions: any}} props */
 function Members({ members, room, mine, model, actions }) {
   const place = path`/v1/rooms/${room}/members`;
+  /** @param {string} owner */
+  const handOver = (owner) =>
+    actions.dialog({ kind: 'confirm', question: roomOwnerQuestion(owner, room), request: { method: 'PATCH', place: path`/v1/rooms/${room}`, body: { owner } } });
   return h('div', null, h('h3', null, 'Members'),
     h('ul', { class: 'rows' }, members.map((name) => h('li', { key: name }, nameWithAccount(model, name),
       name === model.me?.name
         ? h('button', { onClick: () => actions.dialog({ kind: 'leave-room', room }) }, 'Leave …')
         : mine && [
-            h('button', { onClick: () => actions.change('PATCH', path`/v1/rooms/${room}`, { owner: name }) }, 'Make owner'),
+            h('button', { onClick: () => handOver(name) }, 'Make owner …'),
             h('button', { onClick: () => actions.change('DELETE', place + path`/${name}`, undefined, place) }, 'Remove'),
           ]))),
     h('form', { class: 'add', onSubmit: submitTo(({ member }) => actions.change('PUT', place + path`/${member}`, undefined, place)) },

@@ -5,6 +5,7 @@
 
 import { PEOPLE, isName } from './directory.js';
 import { isModerator, isRoom, nameOf } from './model.js';
+import { parseRestriction } from './restrictions.js';
 
 /**
  * @typedef {import('./model.js').Model} Model
@@ -15,13 +16,24 @@ import { isModerator, isRoom, nameOf } from './model.js';
  * @prop {(what: string, model: Model, actions: any) => string | void} run   returns why it can't be done
  */
 
-/** @param {string} name @param {Model} model @param {any} actions */
-function restrict(name, model, actions) {
+/** Asks whether a ban, kick or mute is meant as it was read. @param {string} kind @returns {Command['run']} */
+const restrict = (kind) => (typed, model, actions) => {
   if (!isModerator(model)) return 'Only moderators can do this.';
-  const [who] = name.split(' ');
-  if (/^\d+(\.\d+){3}(\/|$)|^[\da-f]*:.*:/i.test(who)) return 'Addresses are banned in the terminal client.';
-  actions.dialog({ kind: 'person', name: who.replace(/^[@~]/, ''), member: !who.startsWith('~'), restricting: true });
-}
+  const restriction = parseRestriction(kind, typed, model.current);
+  return typeof restriction === 'string' ? restriction : actions.dialog({ kind: 'restrict', restriction });
+};
+
+/** @param {string} kind @returns {Command['run']} */
+const lift = (kind) => (typed, model, actions) => {
+  if (!isModerator(model)) return 'Only moderators can do this.';
+  if (!/^\S+(\s+here)?$/i.test(typed)) return `Write /un${kind} NAME, or /un${kind} NAME here.`;
+  const restriction = parseRestriction(kind, typed, model.current);
+  return typeof restriction === 'string' ? restriction : void actions.lift(restriction);
+};
+
+/** Without a name, the command is about notifications. @param {boolean} muted @param {Command['run']} withName @returns {Command['run']} */
+const muting = (muted, withName) => (typed, model, actions) =>
+  typed ? withName(typed, model, actions) : actions.dispatch({ type: 'mute', chat: model.current, muted });
 
 /** @type {Command[]} */
 export const COMMANDS = [
@@ -49,9 +61,11 @@ export const COMMANDS = [
     actions.dispatch({ type: 'search', text });
   } },
   { names: ['who', 'users', 'names'], does: 'show who is here', run: (_, model, actions) => actions.set({ panel: 'people' }) },
-  { names: ['mute', 'unmute'], what: '[NAME]', does: 'no notifications from here, or again; moderators can mute someone', run: (name, model, actions) =>
-    name ? restrict(name, model, actions) : actions.dispatch({ type: 'mute', chat: model.current }) },
-  { names: ['ban', 'kick'], what: 'NAME', does: 'for moderators: ban, kick or mute someone', run: restrict },
+  { names: ['mute'], what: '[NAME …]', does: 'no notifications from here; with a name, as for /ban: that person can’t write', run: muting(true, restrict('mute')) },
+  { names: ['unmute'], what: '[NAME [here]]', does: 'notifications from here again; with a name: that person can write again', run: muting(false, lift('mute')) },
+  { names: ['ban'], what: 'NAME [2h] [here] [REASON]', does: 'for moderators: ban someone, by default permanently and everywhere', run: restrict('ban') },
+  { names: ['unban'], what: 'NAME [here]', does: 'for moderators: end a ban', run: lift('ban') },
+  { names: ['kick'], what: 'NAME …', does: 'for moderators: as /ban, by default for a minute', run: restrict('kick') },
   { names: ['invite'], does: 'for moderators: invite people', run: (_, model, actions) =>
     isModerator(model) ? actions.set({ panel: 'manage' }) : 'Only moderators can invite people.' },
   { names: ['close'], does: 'take this conversation off the list', run: (_, model, actions) => actions.dispatch({ type: 'close', chat: model.current }) },

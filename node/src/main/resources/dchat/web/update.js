@@ -72,9 +72,9 @@ const HANDLERS = {
     ];
   },
 
-  mute(model, { chat }) {
-    const { [chat]: before, ...muted } = model.muted;
-    return { ...model, muted: before ? muted : { ...muted, [chat]: true } };
+  mute(model, { chat, muted }) {
+    const { [chat]: before, ...others } = model.muted;
+    return { ...model, muted: muted ? { ...others, [chat]: true } : others };
   },
 
   /** Takes a conversation off the list. */

@@ -42,6 +42,7 @@ class WebLogicTest {
   @Test
   void the_browser_clients_logic_passes_its_tests() throws Exception {
     copyScripts(TESTS);
+    copyPackage("preact", "dist/preact.module.js", "preact.js");
     assertThat(node("--test")).contains("# fail 0").doesNotContain("# pass 0");
   }
 

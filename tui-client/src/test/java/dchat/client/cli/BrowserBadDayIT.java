@@ -239,7 +239,7 @@ class BrowserBadDayIT {
 
   private static void signIn(Page page, String name, String password) {
     press(page, "sign in");
-    page.getByLabel("Name").fill(name);
+    page.getByLabel("Account").fill(name);
     page.getByLabel("Password").fill(password);
     page.keyboard().press("Enter");
   }

@@ -306,7 +306,7 @@ class BrowserHourIT {
   }
 
   private void signIn(Page page, String name) {
-    page.getByLabel("Name").fill(name);
+    page.getByLabel("Account").fill(name);
     page.getByLabel("Password").fill(PASSWORD);
     page.keyboard().press("Enter");
     assertThat(page.locator("nav .me")).containsText(name);

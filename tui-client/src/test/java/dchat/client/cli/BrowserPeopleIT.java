@@ -36,7 +36,7 @@ class BrowserPeopleIT {
 
       Page elsewhere = demo.browser.visit(demo.page("general"));
       signIn(elsewhere);
-      elsewhere.getByLabel("Name").fill("bob");
+      elsewhere.getByLabel("Account").fill("bob");
       JsonNode code = administer(demo, "POST", "/v1/accounts/bob/reset", Map.of());
       elsewhere.getByLabel("Password").fill(code.path("code").asText());
       elsewhere.keyboard().press("Enter");
@@ -88,14 +88,24 @@ class BrowserPeopleIT {
       ann.getByLabel("What").selectOption("ban");
       ann.getByText("Apply").click();
       assertThat(ann.locator("dialog")).hasCount(0);
-      ann.getByText("~gus").click();
+      assertThat(ann.locator(".trouble")).containsText("~gus is banned everywhere, for 1 hour.");
+      ann.locator(".lines").getByText("~gus").click();
       assertThat(ann.locator("dialog")).containsText("~gus banned until");
       ann.keyboard().press("Escape");
+
+      DemoInBrowser.say(ann, "/mute bob 1w here");
+      assertThat(ann.locator("dialog")).containsText("bob will be muted in #general, for 7 days.");
+      DemoInBrowser.press(ann, "Mute");
+      assertThat(ann.locator(".trouble")).containsText("bob is muted in #general");
+      DemoInBrowser.say(ann, "/unmute bob");
+      assertThat(ann.locator(".trouble")).containsText("bob is no longer muted.");
 
       ann.getByTitle("People").click();
       ann.locator(".everyone").getByText("bob").click();
       ann.getByText("Make moderator").click();
       assertThat(ann.locator("dialog")).containsText("Moderator, ");
+      DemoInBrowser.press(ann, "Make owner …");
+      assertThat(ann.locator("dialog h2")).hasText("Make bob an owner of this chat?");
       ann.keyboard().press("Escape");
       assertThat(ann.locator(".everyone li").last()).containsText("moderator, ");
       ann.getByLabel("Role").selectOption("owner");
@@ -105,7 +115,7 @@ class BrowserPeopleIT {
       for (int i = 0; i < 21; i++) {
         administer(demo, "POST", "/v1/invitations", Map.of());
       }
-      ann.getByTitle("Manage").click();
+      openToGuests(demo, ann);
       Locator invitations = ann.locator(".manage li:has(code)");
       assertThat(invitations).hasCount(20);
       ann.getByText("Show more").click();
@@ -116,6 +126,23 @@ class BrowserPeopleIT {
       assertThat(invitations).hasCount(0);
       Assertions.assertThat(demo.browser.errors()).isEmpty();
     }
+  }
+
+  /** The key that changes a select box, or a stray Enter after it, must not open the chat. */
+  private static void openToGuests(DemoInBrowser demo, Page owner) {
+    administer(demo, "PATCH", "/v1/policy", Map.of("guests", "deny"));
+    DemoInBrowser.press(owner, "Manage");
+    Locator guests = owner.locator("select[name=guests]");
+    assertThat(guests).hasValue("deny");
+    guests.press("ArrowUp");
+    assertThat(owner.locator("dialog h2")).hasText("Let guests read?");
+    owner.keyboard().press("Enter");
+    assertThat(owner.locator("dialog")).hasCount(0);
+    assertThat(guests).hasValue("deny");
+
+    guests.press("ArrowUp");
+    DemoInBrowser.press(owner, "Let guests read");
+    assertThat(guests).hasValue("read-only");
   }
 
   private static void signIn(Page page) {

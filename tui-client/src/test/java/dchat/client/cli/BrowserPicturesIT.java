@@ -159,7 +159,7 @@ class BrowserPicturesIT {
   private Page signedIn(URI address, Browser.NewContextOptions options) {
     Page page = demo.browser.visit(address, options);
     page.getByText("sign in", new Page.GetByTextOptions().setExact(true)).click();
-    page.getByLabel("Name").fill("alice");
+    page.getByLabel("Account").fill("alice");
     page.getByLabel("Password").fill("correct horse");
     page.keyboard().press("Enter");
     var takeOver = page.getByText("Sign in here and end it there");

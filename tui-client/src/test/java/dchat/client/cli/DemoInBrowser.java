@@ -109,12 +109,13 @@ final class DemoInBrowser implements AutoCloseable {
   void register(Page page, String name) {
     openSignIn(page);
     chooseNewAccount(page);
-    enter(page, name, "Password, at");
+    page.getByLabel("Name").fill(name);
+    enterPassword(page, "Password, at");
   }
 
   /**
-   * Goes from the dialog for signing in to the one for a new account. Both have a field for the
-   * name.
+   * Goes from the dialog for signing in to the one for a new account. Both have fields for the
+   * account and the password.
    */
   static void chooseNewAccount(Page page) {
     page.getByText("Create an account").click();
@@ -123,15 +124,15 @@ final class DemoInBrowser implements AutoCloseable {
 
   void signIn(Page page, String name) {
     openSignIn(page);
-    enter(page, name, "Password");
+    page.getByLabel("Account").fill(name);
+    enterPassword(page, "Password");
   }
 
   private static void openSignIn(Page page) {
     press(page, "sign in");
   }
 
-  private static void enter(Page page, String name, String field) {
-    page.getByLabel("Name").fill(name);
+  private static void enterPassword(Page page, String field) {
     page.getByLabel(field).fill(PASSWORD);
     page.keyboard().press("Enter");
     PlaywrightAssertions.assertThat(page.locator("nav .me")).containsText("signed in");
