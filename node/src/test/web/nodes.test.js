@@ -10,3 +10,14 @@ test('a request on a dead connection ends, although the same name leads to a ser
   const answer = await new Nodes('https://chat.test.example', [], 20).attempt('POST', '/chat', { body: {} });
   assert.equal(answer.status, 0);
 });
+
+test('a proxy that asks for a password is named, and ends no session', async () => {
+  const challenged = (challenge) => {
+    globalThis.fetch = async () => new Response('', { status: 401, headers: { 'WWW-Authenticate': challenge } });
+    return new Nodes('https://chat.test.example', []).attempt('GET', '/v1/rooms', { token: 't' });
+  };
+  const { status, data } = await challenged('Basic realm="staff"');
+  assert.equal(status, 502);
+  assert.match(data.detail, /proxy/);
+  assert.equal((await challenged('Bearer error="invalid_token"')).status, 401);
+});

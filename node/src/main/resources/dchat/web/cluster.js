@@ -18,6 +18,7 @@ export function ClusterPage({ model, actions }) {
   const playable = Boolean(demo?.nodes.length);
   return h('div', { class: 'cluster' },
     h(Picture, { watch, states }),
+    watch.slow && h('p', { class: 'faint' }, 'Your connection is slow, so changes appear late here.'),
     playable && h('p', { class: 'dare' },
       h('button', { class: 'main', disabled: !leader, onClick: () => actions.demo(`kill/${leader?.id}`) },
         'Kill the leader'),

@@ -1,7 +1,7 @@
 // @ts-check
 /** Follows the chat: reads the event stream of one node after the other, as long as the page is open. */
 
-import { pause } from './nodes.js';
+import { isProxyLogin, pause } from './nodes.js';
 import { readEvents } from './stream.js';
 import { Tabs } from './tabs.js';
 
@@ -80,7 +80,12 @@ export class Connection {
       headers: token ? { Authorization: `Bearer ${token}` } : {},
       signal: this.stream.signal,
       cache: 'no-store',
+      credentials: 'omit',
     });
+    if (isProxyLogin(response)) {
+      this.dispatch({ type: 'set', change: { proxyLogin: true } });
+      return false;
+    }
     if (!response.ok) {
       const problem = await response.json().catch(() => null);
       const banned = problem?.code === 'banned';

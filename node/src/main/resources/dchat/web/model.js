@@ -117,6 +117,7 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
   /** What the latest reads of some paths have answered. @type {Record<string, any>} */ data: {},
   notice: '',
   /** Guests can't read this chat. */ membersOnly: false,
+  /** A proxy demands HTTP authentication. */ proxyLogin: false,
 });
 
 /** Names a person among all who use this browser. Anyone may use a guest's name. @param {Me | null} me */

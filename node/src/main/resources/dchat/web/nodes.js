@@ -1,10 +1,11 @@
 // @ts-check
 /** Sends requests to the nodes, and moves on to another one as soon as one fails or hangs. */
 
-/** A node that doesn't answer within this time may hang. */
-const SUSPICIOUS_AFTER = 400;
-const HEAD_START = 300;
-const PROBE_TIMEOUT = 4000;
+import { Probes, pause } from './probes.js';
+
+export { pause };
+
+const LONGEST_UNWATCHED = 3000;
 
 /**
  * A node answers a change within 6 seconds. If one name leads to several servers, a probe may reach another one than a
@@ -22,9 +23,6 @@ const LONGEST_READ = 20_000;
  * @prop {number} [applied]   the last log entry that this node has applied
  */
 
-/** @param {number} millis */
-export const pause = (millis) => new Promise((resolve) => setTimeout(resolve, millis));
-
 export class Nodes {
   /**
    * @param {string} origin   the node that sent the page
@@ -39,6 +37,7 @@ export class Nodes {
     /** Addresses that this page may not use. @type {Set<string>} */
     this.forbidden = new Set();
     /** @type {() => void} */ this.onLeave = () => {};
+    this.probes = new Probes();
     this.learn(known);
   }
 
@@ -74,30 +73,36 @@ export class Nodes {
     return this.all[(Math.max(0, this.all.indexOf(node)) + steps) % this.all.length];
   }
 
-  /** Returns whether another node answers first, although it was asked later. So a slow network doesn't matter. @param {string} node */
+  /** @param {string} node */
   hangs(node) {
-    /** @param {string} asked */
-    const probe = (asked) => fetch(asked + '/health', { signal: AbortSignal.timeout(PROBE_TIMEOUT), cache: 'no-store' });
-    const failed = probe(node).then(() => false, () => true);
-    const others = this.all.filter((other) => other !== node);
-    const overtaken = pause(HEAD_START)
-      .then(() => Promise.any(others.map(probe)))
-      .then(() => true, () => failed);
-    return Promise.race([failed, overtaken]);
+    return this.probes.hangs(node, this.all.filter((other) => other !== node));
   }
 
   /**
-   * Watches a node while it is used. The signal tells when it hangs.
+   * Watches a node while it is used, less often the longer it takes. The signal tells when it hangs.
    *
    * @param {string} node
    */
   watch(node) {
     const controller = new AbortController();
     const stop = () => controller.abort();
-    const timer = setInterval(async () => {
-      if (await this.hangs(node)) stop();
-    }, SUSPICIOUS_AFTER);
-    return { signal: controller.signal, stop, end: () => clearInterval(timer) };
+    /** @type {any} */ let timer;
+    let ended = false;
+    /** @param {number} millis */
+    const checkAfter = (millis) => {
+      timer = setTimeout(async () => {
+        const hangs = await this.hangs(node);
+        if (ended) return;
+        if (hangs) stop();
+        else checkAfter(Math.max(this.probes.suspiciousAfter(), Math.min(LONGEST_UNWATCHED, 2 * millis)));
+      }, millis);
+    };
+    checkAfter(this.probes.suspiciousAfter());
+    const end = () => {
+      ended = true;
+      clearTimeout(timer);
+    };
+    return { signal: controller.signal, stop, end };
   }
 
   /** Checks the current node, for example because nothing has come from it for a while. */
@@ -122,7 +127,9 @@ export class Nodes {
     if (after) headers['X-DChat-Min-Index'] = String(after);
     if (method !== 'GET') headers.Prefer = 'dchat-not-leader=forward';
     const { signal, stop, end } = this.watch(node);
-    const limit = setTimeout(stop, longest ?? (method === 'GET' ? LONGEST_READ : this.longest));
+    // A new connection and a preflight request take round trips of their own.
+    const limit = setTimeout(stop, (longest ?? (method === 'GET' ? LONGEST_READ : this.longest)) + 4 * this.probes.latency);
+    const began = Date.now();
     try {
       const response = await fetch(node + path, {
         method,
@@ -135,6 +142,9 @@ export class Nodes {
         cache: 'no-store',
         credentials: 'omit',
       });
+      this.probes.answered(node, Date.now() - began);
+      // This 401 says nothing about the session.
+      if (isProxyLogin(response)) return { status: 502, data: { detail: PROXY_LOGIN }, wait: 0, node };
       const hidden = response.type === 'opaqueredirect';
       const data = parsed(hidden ? '' : await response.text());
       const wait = Number(response.headers.get('Retry-After') ?? 0) * 1000;
@@ -167,6 +177,12 @@ export class Nodes {
     }
   }
 }
+
+export const PROXY_LOGIN = 'A proxy in front of this chat asks for a password of its own. DChat can’t work behind it, because its sessions '
+  + 'need the same HTTP header. Ask the administrator to turn off the proxy’s authentication.';
+
+/** Whether a proxy asks for HTTP authentication. Nodes only ask for tokens. @param {Response} response */
+export const isProxyLogin = ({ status, headers }) => status === 401 && /^(?!Bearer)./i.test(headers.get('WWW-Authenticate') ?? '');
 
 /** A proxy may answer with a page instead. @param {string} text */
 function parsed(text) {

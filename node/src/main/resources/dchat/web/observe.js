@@ -16,6 +16,8 @@
  * @prop {{id: string, term: number} | null} led   the latest leader
  * @prop {number} ledAt          when that leader was last seen leading
  * @prop {{at: number, text: string, kind: string}[]} story   newest first
+ * @prop {string} [outage]       what was last announced about the whole cluster, while it lasts
+ * @prop {boolean} [slow]        the connection to all nodes is slow
  */
 
 const MOST_STORIES = 40;
@@ -36,8 +38,11 @@ export function observe(before, replies, now) {
   if (leader) leader.last = Math.max(...nodes.filter(({ term }) => term === leader.term).map(({ last }) => last));
   const led = leader ? { id: leader.id, term: leader.term } : before.led;
   const news = before.nodes.length ? compare(before, { nodes, leader, now }) : [];
+  const outage = outageOf(nodes, [...answered.values()]);
+  if (outage && outage !== before.outage && before.nodes.length) news.push({ at: now, kind: 'loss', text: outage });
   return {
     nodes,
+    outage,
     led,
     ledAt: leader ? now : before.ledAt,
     story: [...news.reverse(), ...before.story].slice(0, MOST_STORIES),
@@ -75,8 +80,17 @@ function compare(before, { nodes, leader, now }) {
     const after = before.led ? `, after ${gap.toFixed(1)} s without a leader` : '';
     add('lead', `${leader.id} leads in term ${leader.term}${after}`);
   }
-  const voters = nodes.filter((node) => node.voter);
-  const lost = (all) => all.filter((node) => node.voter && node.role === 'gone').length * 2 >= voters.length;
-  if (lost(nodes) && !lost(before.nodes)) add('loss', 'No majority is left. New messages wait, but everything else can be read');
   return news;
+}
+
+/**
+ * Nodes that don't answer this browser may still answer each other. So the majority is lost only if the rest have no leader.
+ *
+ * @param {Seen[]} nodes @param {any[]} replies
+ */
+function outageOf(nodes, replies) {
+  if (!replies.length) return 'No node answers. They are down, or this device has lost its connection';
+  const voters = nodes.filter((node) => node.voter);
+  const lost = voters.filter((node) => node.role === 'gone').length * 2 >= voters.length && !replies.some((reply) => reply.leader);
+  return lost ? 'No majority is left. New messages wait, but everything else can be read' : '';
 }

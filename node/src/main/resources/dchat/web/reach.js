@@ -6,7 +6,6 @@
 
 import { pause } from './nodes.js';
 
-const TIMEOUT = 4000;
 const AGAIN = 60_000;
 
 /** After a pause of this length, nobody minds that the page loads again. */
@@ -72,7 +71,7 @@ export class Reach {
   /** Returns the nodes that don't answer this page. @param {string[]} asked */
   async silent(asked) {
     const known = asked.filter((node) => this.nodes.all.includes(node));
-    const answered = await Promise.all(known.map(answers));
+    const answered = await Promise.all(known.map((node) => this.answers(node)));
     return known.filter((node, index) => !answered[index] && this.nodes.all.includes(node));
   }
 
@@ -86,10 +85,11 @@ export class Reach {
   /** A new page may use the new addresses. Texts are stored, and an old node has to answer. */
   async reload() {
     if (this.model().dialog || (!document.hidden && Date.now() - this.touchedAt < CALM)) return;
-    if (await answers(location.origin)) location.reload();
+    if (await this.answers(location.origin)) location.reload();
+  }
+
+  /** @param {string} node */
+  async answers(node) {
+    return (await this.nodes.probes.probe(node)) !== null;
   }
 }
-
-/** @param {string} node */
-const answers = (node) =>
-  fetch(`${node}/health`, { signal: AbortSignal.timeout(TIMEOUT), cache: 'no-store' }).then(() => true, () => false);

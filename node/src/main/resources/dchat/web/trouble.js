@@ -3,6 +3,7 @@
 
 import { h } from './preact.js';
 import { copy } from './forms.js';
+import { PROXY_LOGIN } from './nodes.js';
 
 /** An election takes less than a second, so only longer interruptions are explained. */
 export const PATIENCE = 3000;
@@ -10,7 +11,7 @@ export const PATIENCE = 3000;
 /** @param {{model: import('./model.js').Model, actions: any}} props */
 export function Trouble({ model, actions }) {
   return h('div', { role: 'status', class: 'troubles' },
-    h(Outage, { model }),
+    model.proxyLogin ? h('p', { class: 'trouble' }, PROXY_LOGIN) : h(Outage, { model }),
     model.hidden.length > 0 && !model.hiddenSeen && model.link.phase !== 'offline' && h('p', { class: 'trouble note' },
       h('span', null, 'This browser reaches only one of the chat’s servers. If that one fails, you are offline although the chat goes on. ',
         'Probably the browser doesn’t trust the certificates of the others: ', links(model.hidden), '. Ask the administrator.'),

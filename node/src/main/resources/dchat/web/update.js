@@ -39,6 +39,7 @@ const HANDLERS = {
   connected: (model, { node }) => ({
     ...model,
     membersOnly: false,
+    proxyLogin: false,
     link: model.link.phase === 'offline' ? { ...model.link, phase: 'connecting', node } : model.link,
   }),
 

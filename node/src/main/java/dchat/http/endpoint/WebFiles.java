@@ -51,6 +51,7 @@ final class WebFiles {
           "stream.js",
           "tabs.js",
           "nodes.js",
+          "probes.js",
           "session.js",
           "paths.js",
           "outbox.js",

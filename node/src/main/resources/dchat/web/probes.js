@@ -1,0 +1,100 @@
+// @ts-check
+/** Tells a node that hangs from a slow connection. Each node gets one health check at a time, however many requests wait. */
+
+/** On a fast connection, a node that doesn't answer within this time may hang. */
+const SUSPICIOUS_AFTER = 400;
+const HEAD_START = 300;
+const TIMEOUT = 4000;
+const MAX_TIMEOUT = 16_000;
+const MAX_LATENCY = 4000;
+const BACKOFF = 250;
+const MAX_BACKOFF = 4000;
+
+/** @param {number} millis */
+export const pause = (millis) => new Promise((resolve) => setTimeout(resolve, millis));
+
+/**
+ * @typedef {object} Health
+ * @prop {number} answeredAt   when the node has last answered any request
+ * @prop {number} failures     of probes since then
+ * @prop {number} timeouts     how many of these got no answer in time
+ * @prop {number} retryAt
+ * @prop {Promise<number | null> | null} probe
+ */
+
+export class Probes {
+  constructor() {
+    /** How long an answer takes on this connection, in milliseconds. */
+    this.latency = 0;
+    /** @type {Map<string, Health>} */ this.nodes = new Map();
+  }
+
+  /** @param {string} node */
+  healthOf(node) {
+    const health = this.nodes.get(node) ?? { answeredAt: -Infinity, failures: 0, timeouts: 0, retryAt: 0, probe: null };
+    this.nodes.set(node, health);
+    return health;
+  }
+
+  /** Returns how long an answer may take before its node is checked. */
+  suspiciousAfter() {
+    return Math.max(SUSPICIOUS_AFTER, 2 * this.latency);
+  }
+
+  /** Notes an answer. It may have taken long for other reasons, so it can only lower the latency. @param {string} node @param {number} millis */
+  answered(node, millis) {
+    Object.assign(this.healthOf(node), { answeredAt: Date.now(), failures: 0, timeouts: 0, retryAt: 0 });
+    this.latency = Math.min(this.latency, millis);
+  }
+
+  /** Sends a probe, or joins the one that is under way. @param {string} node @returns {Promise<number | null>} how long the answer took, if one came */
+  probe(node) {
+    const health = this.healthOf(node);
+    health.probe ??= this.send(node, health).finally(() => {
+      health.probe = null;
+    });
+    return health.probe;
+  }
+
+  /** @param {string} node @param {Health} health */
+  async send(node, health) {
+    if (health.retryAt > Date.now()) await pause(Math.min(MAX_BACKOFF, health.retryAt - Date.now()));
+    const began = Date.now();
+    const stop = new AbortController();
+    const timer = setTimeout(() => stop.abort(), Math.min(MAX_TIMEOUT, TIMEOUT * 2 ** health.timeouts + 3 * this.latency));
+    try {
+      await fetch(`${node}/health`, { signal: stop.signal, cache: 'no-store' });
+      const millis = Date.now() - began;
+      this.answered(node, millis);
+      this.latency = Math.min(MAX_LATENCY, millis);
+      return millis;
+    } catch {
+      if (stop.signal.aborted) health.timeouts++;
+      health.retryAt = Date.now() + Math.min(MAX_BACKOFF, BACKOFF * 2 ** health.failures++);
+      return null;
+    } finally {
+      clearTimeout(timer);
+    }
+  }
+
+  /**
+   * Returns whether a node fails, or needs more than twice as long as another one. A slow connection delays them all.
+   *
+   * @param {string} node @param {string[]} others
+   */
+  async hangs(node, others) {
+    const health = this.healthOf(node);
+    const began = Date.now();
+    if (Math.abs(began - health.answeredAt) < this.suspiciousAfter()) return false;
+    const own = this.probe(node);
+    const overtaken = async () => {
+      const late = await Promise.race([own.then(() => false), pause(HEAD_START + this.latency * 1.5).then(() => true)]);
+      if (!late) return;
+      const answers = others.map(async (other) => (await this.probe(other)) ?? Promise.reject(other));
+      await Promise.any(answers).then(pause, () => own);
+    };
+    const answeredBefore = health.answeredAt;
+    await Promise.race([own, overtaken()]);
+    return health.answeredAt === answeredBefore;
+  }
+}
