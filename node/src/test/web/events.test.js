@@ -208,3 +208,10 @@ test('a new moderator is told, and gets the tools at once', () => {
   assert.ok(isModerator(model));
 });
 
+test('pins and search results follow changes of messages, even of those that aren’t loaded', () => {
+  const model = after(opened(), { type: 'set', change: { search: { text: 'line', found: [line(0), line(0, { room: 'ops' })] } } });
+  const changed = (type, more) => receive(model, [type, { room: 'general', message: 'm0', ...more }])[0];
+  const all = [changed('message_edit', { text: 'new' }), changed('message_delete'), changed('message_change', { changes: { pinned: true } })];
+  assert.deepEqual(all.map(({ chats }) => chats['#general'].revision), [1, 1, 1]);
+  assert.deepEqual(all.map(({ search }) => search.found.map(({ text }) => text)), [['new', 'line 0'], ['line 0'], ['line 0', 'line 0']]);
+});

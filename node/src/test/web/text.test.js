@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parser } from './stream.js';
-import { clean, initialsOf, mentions, oneLine, parts, writable } from './text.js';
+import { clean, initialsOf, mentions, oneLine, parts, timeOf, writable } from './text.js';
 
 const kinds = (text) => parts(text).map((part) => [part.kind, part.text]);
 
@@ -27,6 +27,32 @@ test('a link ends where a reader would end it', () => {
     ['HTTPS://a.test.example/x', 'HTTPS://a.test.example/x'],
     ['https://a.test.example/straße?q=東京', 'https://a.test.example/straße?q=東京'],
   ]) assert.deepEqual(parts(text).filter((part) => part.kind === 'link').map((part) => part.text), [link], text);
+});
+
+test('a star or an underscore at the end belongs to the link, unless it closes a format', () => {
+  for (const [text, end] of [
+    ['URL_', '_'], ['see URL__.', '__'], ['URL*', '*'], ['(URL_)', '_'],
+    ['_see_ URL_', '_'], ['snake_case URL_', '_'], ['_one\nURL_', '_'], ['* URL*', '*'], ['/tmp/*.log URL*', '*'], ['`_` URL_', '_'],
+    ['_URL_', ''], ['_see URL_.', ''], ['**see *this* and URL**', ''], ['**URL_**', '_'], ['_URL_ URL_', '_'], ['**_URL_**', ''],
+  ]) {
+    const links = parts(text.replaceAll('URL', 'https://a.test.example/1aB')).filter((part) => part.kind === 'link');
+    assert.equal(links.at(-1).text, 'https://a.test.example/1aB' + end, text);
+  }
+});
+
+test('a name that ends with a full stop or a dash can be mentioned', () => {
+  for (const text of ['@carl. look', 'ask @Carl..', 'carl.: look']) assert.equal(mentions(text, 'carl.'), true, text);
+  for (const text of ['@carl look', '@carl.m', '@carl-']) assert.equal(mentions(text, 'carl.'), false, text);
+  assert.equal(mentions('@x- look', 'x-'), true);
+  assert.equal(mentions('ask @carl.', 'carl'), true);
+});
+
+test('times follow the device into another time zone', () => {
+  const timeIn = (zone) => {
+    process.env.TZ = zone;
+    return timeOf('2026-11-20T01:49:00Z').match(/\d+/g).join(':');
+  };
+  assert.deepEqual(['UTC', 'America/Los_Angeles', 'Asia/Kathmandu'].map(timeIn), ['01:49', '17:49', '07:34']);
 });
 
 test('columns stay columns', () => {

@@ -10,6 +10,13 @@ import { clean } from './text.js';
 const MOST = { width: 400, height: 300 };
 const SMALL = { width: 64, height: 40 };
 
+/** Large enough to click. */
+const MIN_SIDE = 24;
+
+/** Of a longer picture, such as a screenshot of a whole page, a conversation shows only the beginning. */
+const MAX_TALLNESS = 4;
+const MAX_WIDENESS = 16;
+
 /** A small file could unfold to a picture that needs all memory. */
 const MOST_PIXELS = 120e6;
 
@@ -70,16 +77,20 @@ export class Picture extends Component {
   /** @param {{file: SharedFile, actions: any, most?: typeof MOST, large?: boolean}} props @param {{url: string, failed: boolean}} state */
   render({ file, actions, most = MOST, large = false }, { url, failed }) {
     const { width = 1, height = 1 } = file;
-    const scale = large ? 1 : Math.min(1, most.width / width, most.height / height);
+    const part = { width: Math.min(width, height * MAX_WIDENESS), height: Math.min(height, width * MAX_TALLNESS) };
+    const scale = large ? 1 : Math.min(1, most.width / part.width, most.height / part.height);
+    const [across, down] = [part.width, part.height].map((side) => Math.max(MIN_SIDE, Math.round(side * scale)));
+    const shape = part.height < height ? 'tall' : part.width < width ? 'wide' : '';
     const name = clean(file.name);
     const inside = url
       ? h('img', { src: url, alt: name, onError: () => this.setState({ url: '', failed: true }) })
       : h('span', null, failed ? `${name} can’t be shown.` : '');
     const ref = (/** @type {HTMLElement | null} */ box) => { this.box = box; };
-    const style = { width: `${Math.max(24, Math.round(width * scale))}px`, aspectRatio: `${width} / ${height}` };
+    const style = { width: `${across}px`, aspectRatio: `${across} / ${down}` };
+    if (large && shape) return h('div', { ref, class: `picture-box ${shape}`, tabIndex: 0, role: 'group', 'aria-label': name }, inside);
     return large
       ? h('div', { ref, class: 'picture-box', style }, inside)
-      : h('button', { ref, class: 'picture-box', style, title: name, 'aria-label': `Show ${name}`, onClick: () => actions.dialog({ kind: 'picture', file }) }, inside);
+      : h('button', { ref, class: `picture-box ${shape}`, style, title: name, 'aria-label': `Show ${name}`, onClick: () => actions.dialog({ kind: 'picture', file }) }, inside);
   }
 }
 

@@ -21,7 +21,7 @@ const TAGS = { bold: 'strong', italic: 'i', struck: 's' };
  * @param {boolean} [found] whether the reader looks for something in it
  */
 export function content(text, me, id = '', found = false) {
-  const lines = linesOf(text);
+  const lines = linesOf(text, me);
   const count = lines.reduce((sum, { kind, pieces }) => sum + (kind === 'block' ? codeOf(pieces).split('\n').length : 1), 0);
   const shown = grouped(lines).map((group) => elementOf(group, me));
   return count > MOST_LINES ? h(Folding, { key: id, id, found, count }, shown) : shown;

@@ -42,7 +42,7 @@ const HANDLERS = {
   reaction_add: (model, { room, ...change }) => reacted(model, '#' + room, change, true),
   reaction_delete: (model, { room, ...change }) => reacted(model, '#' + room, change, false),
   message_change: (model, event) =>
-    withLines(model, event.room ? '#' + event.room : partnerIn(model, event), (line) =>
+    revised(model, event.room ? '#' + event.room : partnerIn(model, event), (line) =>
       line.id === event.message && !line.deleted ? { ...line, ...event.changes } : line),
   dm_delete: (model, event) => deleted(model, partnerIn(model, event), event.message),
   dm_edit: (model, event) => edited(model, partnerIn(model, event), event),
@@ -213,13 +213,25 @@ export function withoutKnown(model, lines) {
 const withLines = (model, key, change) =>
   model.chats[key] ? withChat(model, key, { lines: model.chats[key].lines.map(change) }) : model;
 
+/** The same for a change that the list of pins may show, even if the message isn't loaded. @type {typeof withLines} */
+const revised = (model, key, change) =>
+  model.chats[key] ? withChat(withLines(model, key, change), key, { revision: (model.chats[key].revision ?? 0) + 1 }) : model;
+
+/** Corrects a search result, or removes it if there is no text. @param {Model} model @param {string} key @param {string} id @param {string} [text] @returns {Model} */
+function withHit(model, key, id, text) {
+  const isMeant = (/** @type {any} */ hit) => hit.id === id && key === (hit.room ? '#' + hit.room : partnerIn(model, hit));
+  if (!model.search.found?.some(isMeant)) return model;
+  const found = model.search.found.flatMap((hit) => (!isMeant(hit) ? hit : text === undefined ? [] : { ...hit, text }));
+  return { ...model, search: { ...model.search, found } };
+}
+
 /** What remains of a deleted message, without any of its other properties. @param {Line} line @returns {Line} */
 const stubOf = ({ index, id, user, at, room, member, replyTo, quote }) =>
   ({ index, id, user, at, room, member, replyTo, quote, text: '', deleted: true });
 
 /** @param {Model} model @param {string} key @param {string} id @returns {Model | Result} */
 function deleted(model, key, id) {
-  const next = withLines(model, key, (line) => {
+  const next = revised(withHit(model, key, id), key, (line) => {
     if (line.id === id) return stubOf(line);
     return line.replyTo === id ? { ...line, quote: { user: line.quote?.user ?? '' } } : line;
   });
@@ -235,7 +247,7 @@ function deleted(model, key, id) {
 
 /** @param {Model} model @param {string} key @param {any} change */
 const edited = (model, key, { message, text, at }) =>
-  withLines(model, key, (line) => {
+  revised(withHit(model, key, message, text), key, (line) => {
     if (line.id === message) return line.deleted ? line : { ...line, text, editedAt: at };
     return line.replyTo === message && line.quote?.text ? { ...line, quote: { ...line.quote, text } } : line;
   });

@@ -43,15 +43,15 @@ const DEEPEST = 5;
 
 /** @typedef {import('./text.js').Part} Part */
 
-/** Splits a text into lines and their pieces. Together, they have all its characters but some line ends. @param {string} text @returns {Line[]} */
-export function linesOf(text) {
+/** Splits a text into lines and their pieces. Together, they have all its characters but some line ends. @param {string} text @param {string} [me] @returns {Line[]} */
+export function linesOf(text, me) {
   /** @type {Line[]} */ const lines = [];
   /** @type {Part[]} */ let line = [];
   const end = () => {
     lines.push(lineOf(line));
     line = [];
   };
-  const all = parts(text);
+  const all = parts(text, me);
   for (const part of all) {
     if (part.kind === 'block') {
       if (line.length) end();
@@ -163,6 +163,34 @@ function styled(line) {
 /** @param {Look} look */
 const widthOf = (look) => (look === 'italic' ? 1 : 2);
 
+/** Whether some signs could open or close a format where they stand. @param {string} text @param {number} from @param {string} signs */
+function placeOf(text, from, signs) {
+  const to = from + signs.length;
+  const before = [...text.slice(Math.max(0, from - 2), from)].at(-1) ?? '';
+  const after = text.slice(to, to + 3);
+  const begins = FIRST.test(after) && !(signs === '*' && FIRST_OF_PATTERN.test(after));
+  return { before, begins, opens: begins && BEFORE.test(before), closes: LAST.test(before) && AFTER.test(after) };
+}
+
+/**
+ * Counts the signs that have opened a format and not closed it, after one more stretch of plain text.
+ *
+ * @param {Record<string, number>} earlier @param {string} text @param {number} from @param {number} to
+ */
+export function openSigns(earlier, text, from, to) {
+  let open = { ...earlier };
+  for (const { 0: signs, index } of text.slice(from, to).matchAll(/\n|[*_~]+/g)) {
+    if (signs === '\n') open = {};
+    const { opens, closes } = placeOf(text, from + index, signs);
+    for (const run of signs.match(/\*+|_+/g)?.filter((one) => FORMATS.includes(one)) ?? []) {
+      const count = open[run[0]] ?? 0;
+      if (closes && count) open[run[0]] = Math.max(0, count - run.length);
+      else if (opens) open[run[0]] = count + run.length;
+    }
+  }
+  return open;
+}
+
 /** @param {Part[]} line @returns {Run[]} */
 function runsIn(line) {
   /** @type {Run[]} */ const runs = [];
@@ -172,12 +200,7 @@ function runsIn(line) {
     if (part.kind === 'text') {
       for (const { 0: signs, index } of part.text.matchAll(/[*_~]+/g)) {
         const from = start + index;
-        const to = from + signs.length;
-        const before = [...whole.slice(Math.max(0, from - 2), from)].at(-1) ?? '';
-        const after = whole.slice(to, to + 3);
-        const begins = FIRST.test(after) && !(signs === '*' && FIRST_OF_PATTERN.test(after));
-        const opens = begins && BEFORE.test(before);
-        const closes = LAST.test(before) && AFTER.test(after);
+        const { before, begins, opens, closes } = placeOf(whole, from, signs);
         const last = runs.at(-1);
         const beforeSlash = begins && before === '/' && last?.part === part && last.at + last.count === index - 1 ? last.closed : undefined;
         if (!opens && !closes && !beforeSlash) continue;

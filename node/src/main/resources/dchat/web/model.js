@@ -36,6 +36,7 @@
  * @prop {string} [retention]     how long its messages are kept, if not as long as the policy says
  * @prop {Record<string, number>} typing   when each person was last seen typing
  * @prop {number} lastIndex       for sorting direct conversations
+ * @prop {number} [revision]      grows when a message is edited, deleted, pinned or unpinned
  * @prop {number} askedAt         the last index when a part of the conversation was requested
  *
  * @typedef {object} Draft        what stands in the input of a conversation

@@ -87,11 +87,9 @@ export function PinsPanel({ model, actions }) {
     h('label', { class: 'faint' },
       h('input', { type: 'checkbox', checked: restricted, onChange: () => actions.change('PUT', who, { restricted: !restricted }, who) }),
       ' Only moderators and the room’s owner pin messages');
-  // Reads the list again when a message on the screen is pinned or unpinned.
-  const known = chatOf(model, chat).lines.filter((line) => line.pinned).map((line) => line.id);
   return h('div', null,
     h(Pages, {
-      key: [chat, ...known].join(' '), model, actions, path: pins,
+      key: chat, model, actions, path: pins, revision: chatOf(model, chat).revision,
       next: ({ prev }) => prev && `${pins}&before=${prev}`,
       show: ({ messages }) => messages.length
         ? h('ol', null, messages.toReversed().map((line) =>

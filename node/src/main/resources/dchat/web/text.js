@@ -1,7 +1,7 @@
 // @ts-check
 /** The parts of messages: code, links and mentions. format.js finds the others. Also words for times and days. */
 
-import { linesOf } from './format.js';
+import { linesOf, openSigns } from './format.js';
 
 /** An address ends at a space, a quotation mark or any punctuation that isn't ASCII, such as “，” or “”. */
 const LINK = /https?:\/\/(?:[!#-;=?-_a-~]|(?![\p{P}\p{Z}\p{C}])[^\x00-\x7f])+/u.source;
@@ -49,12 +49,13 @@ export const oneLine = (text) =>
  * @prop {string} after
  */
 
-/** Splits a text into its parts. Together, they have all its characters. @param {string} raw @returns {Part[]} */
-export function parts(raw) {
+/** Splits a text into its parts. Together, they have all its characters. @param {string} raw @param {string} [me] the reader @returns {Part[]} */
+export function parts(raw, me = '') {
   const text = clean(raw);
   if (isTable(text)) return [{ kind: 'block', text, before: '', after: '' }];
   /** @type {Part[]} */ const found = [];
   let end = 0;
+  /** @type {Record<string, number>} */ let open = {};
   /** @param {Part['kind']} kind @param {number} from @param {number} to @param {number} [start] where the shown text begins @param {string} [shown] */
   const add = (kind, from, to, start = from, shown = text.slice(from, to)) => {
     if (from > end) found.push({ kind: 'text', text: text.slice(end, from), before: '', after: '' });
@@ -65,13 +66,20 @@ export function parts(raw) {
     const [whole, block, code, link, before, mention] = match;
     const from = match.index;
     const to = from + whole.length;
+    open = openSigns(open, text, end, from + (before?.length ?? 0));
     if (block) add('block', from, to, from + whole.trimEnd().length - 3 - block.length, block.replace(/\n$/, ''));
     else if (code) add('code', from, to, from + 1, code);
-    else if (link) add('link', from, from + withoutPunctuation(link));
-    else add('mention', from + before.length, to - (mention.match(/[.-]+$/)?.[0].length ?? 0));
+    else if (link) add('link', from, from + withoutPunctuation(link, open));
+    else add('mention', from + before.length, from + before.length + lengthOfMention(mention, me));
   }
   add('text', text.length, text.length);
   return found;
+}
+
+/** A full stop or a dash at the end belongs to the sentence, unless the reader's name ends with it. @param {string} mention @param {string} me */
+function lengthOfMention(mention, me) {
+  const shortest = mention.replace(/[.-]+$/, '').length;
+  return mention.toLowerCase().startsWith('@' + me.toLowerCase()) ? Math.max(shortest, me.length + 1) : shortest;
 }
 
 /** Whether most lines have columns, as the output of "df -h". @param {string} text */
@@ -80,15 +88,20 @@ export function isTable(text) {
   return lines.length > 2 && !text.includes('```') && lines.filter((line) => /\S(?: {2,}|\t)\S/.test(line)).length * 3 > lines.length * 2;
 }
 
-/** "(see https://example.org/a_(b))." doesn't link the last bracket and the full stop. @param {string} link @returns {number} the length of the address */
-function withoutPunctuation(link) {
+/**
+ * "(see https://example.org/a_(b))." doesn't link the last bracket and the full stop. A star or an underscore at the end is part
+ * of the address, unless it closes a format.
+ *
+ * @param {string} link @param {Record<string, number>} open @returns {number} the length of the address
+ */
+function withoutPunctuation(link, open) {
   /** @type {Record<string, number>} */ const count = {};
   for (const letter of link) count[letter] = (count[letter] ?? 0) + 1;
   for (let length = link.length; ; length--) {
     const last = link[length - 1];
     const opening = { ')': '(', ']': '[', '}': '{' }[last];
     const lonely = opening && count[last] > (count[opening] ?? 0);
-    if (!lonely && !/[.,;:!?*_']/.test(last)) return length;
+    if (!lonely && !open[last] && !/[.,;:!?']/.test(last)) return length;
     count[last]--;
   }
 }
@@ -102,7 +115,7 @@ export function mentions(text, name) {
   const small = text.toLowerCase();
   const me = name.toLowerCase();
   return (
-    parts(small).some((part) => part.kind === 'mention' && part.text === '@' + me) ||
+    parts(small, me).some((part) => part.kind === 'mention' && part.text === '@' + me) ||
     (small.startsWith(me) && /^[:,]/.test(small.slice(me.length)))
   );
 }
@@ -121,10 +134,16 @@ export function initialsOf(name) {
   return (words.length > 1 ? [words[0], words[words.length - 1]] : [words[0] ?? name]).map((word) => [...word][0]).join('').toUpperCase();
 }
 
-const clock = new Intl.DateTimeFormat(undefined, { hour: '2-digit', minute: '2-digit', hourCycle: 'h23' });
-const weekday = new Intl.DateTimeFormat(undefined, { weekday: 'long', day: 'numeric', month: 'long' });
-const fullDate = new Intl.DateTimeFormat(undefined, { dateStyle: 'full' });
-const exact = new Intl.DateTimeFormat(undefined, { dateStyle: 'full', timeStyle: 'medium' });
+/** A format keeps the time zone in which it was made, but a Date follows the device when it travels. @param {Intl.DateTimeFormatOptions} options */
+function localFormat(options) {
+  const utc = new Intl.DateTimeFormat(undefined, { ...options, timeZone: 'UTC' });
+  return { format: (/** @type {Date} */ date) => utc.format(date.getTime() - date.getTimezoneOffset() * 60_000) };
+}
+
+const clock = localFormat({ hour: '2-digit', minute: '2-digit', hourCycle: 'h23' });
+const weekday = localFormat({ weekday: 'long', day: 'numeric', month: 'long' });
+const fullDate = localFormat({ dateStyle: 'full' });
+const exact = localFormat({ dateStyle: 'full', timeStyle: 'medium' });
 
 /** @typedef {string | number} Moment */
 

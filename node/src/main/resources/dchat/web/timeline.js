@@ -78,10 +78,11 @@ export class Timeline extends Component {
     const people = model.data[PEOPLE];
     const found = line.id === jump?.id;
     const changes = this.changes.get(line.id);
+    const zone = new Date(line.at).getTimezoneOffset();
     const known = this.drawn.get(line);
-    if (known && known.before === before && known.active === active && known.found === found && known.me === me && known.people === people && known.changes === changes) return known.row;
+    if (known && known.before === before && known.active === active && known.found === found && known.me === me && known.people === people && known.changes === changes && known.zone === zone) return known.row;
     const row = drawLine(changed(line, changes), before, me, { active, found, pending: Boolean(changes), model }, actions);
-    this.drawn.set(line, { before, active, found, me, people, changes, row });
+    this.drawn.set(line, { before, active, found, me, people, changes, zone, row });
     return row;
   }
 
@@ -150,7 +151,7 @@ export class Timeline extends Component {
   /** Only one line at a time shows its actions. */
   activate(event, focus) {
     const row = event.target.closest?.('[data-id]');
-    if (!row || event.target.closest('button, a')) return;
+    if (!row || focus && event.target.closest('button, a')) return;
     if (focus && !getSelection()?.toString()) row.focus({ preventScroll: true });
     // Its letters are the beginning of a message, until the reader has chosen a message with the keyboard.
     this.chosen = false;

@@ -105,6 +105,9 @@ function Conversations({ model, actions }) {
       h(ClusterWords, { model, actions })));
 }
 
+/** Preact calls this once when an entry becomes the open one, so the reader can still scroll away. @param {HTMLElement | null} button */
+const reveal = (button) => button?.scrollIntoView({ block: 'nearest' });
+
 function entry(chat, model, actions, sign) {
   const muted = model.muted[chat.key];
   const calls = !muted && (chat.mention || !isRoom(chat.key));
@@ -116,6 +119,7 @@ function entry(chat, model, actions, sign) {
     h('button', {
       class: [muted && 'muted', chat.gone && 'gone', !muted && chat.unread > 0 && 'unread'].filter(Boolean).join(' '),
       'aria-current': chat.key === model.current ? 'page' : undefined,
+      ref: chat.key === model.current ? reveal : undefined,
       onClick: () => actions.open(chat.key),
     },
       sign, h('span', { class: 'text' }, isRoom(chat.key) ? nameOf(chat.key) : h('bdi', null, shownName(model, nameOf(chat.key)))),

@@ -10,6 +10,7 @@ import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions.ContainsTextOptions;
+import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.FilePayload;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
@@ -90,8 +91,22 @@ class BrowserFilesIT {
       Download saved = bob.waitForDownload(message.locator(".file")::click);
       Assertions.assertThat(saved.suggestedFilename()).isEqualTo("a _log_.txt");
       Assertions.assertThat(Files.readAllBytes(saved.path())).isEqualTo(log);
+
+      assertClickableAndSmall(ann, List.of(40, 8_000));
+      assertClickableAndSmall(ann, List.of(8_000, 10));
       Assertions.assertThat(demo.browser.errors()).isEmpty();
     }
+  }
+
+  private static void assertClickableAndSmall(Page page, List<Integer> size) {
+    page.evaluate(PASTE, size);
+    assertThat(page.locator(".attached li")).hasCount(1);
+    DemoInBrowser.say(page, "pixels: " + size);
+    Locator message = DemoInBrowser.lines(page).last();
+    assertThat(message).containsText("pixels: " + size);
+    BoundingBox box = message.locator(".picture-box").boundingBox();
+    Assertions.assertThat(box.width).isBetween(24.0, 400.0);
+    Assertions.assertThat(box.height).isBetween(24.0, 300.0);
   }
 
   /** A photo of a camera that was held upright and knows where it is. */

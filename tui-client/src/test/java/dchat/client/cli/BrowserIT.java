@@ -98,6 +98,8 @@ class BrowserIT {
     joe.getByLabel("Reply").click();
     say(joe, "at two");
     assertThat(lines(ida).last()).hasText("ida lunch at one?at two");
+    ida.locator(".quote").last().hover();
+    assertThat(ida.locator("[data-id]").last().locator(".deeds")).isVisible();
     ida.locator(".edited").last().click();
     assertThat(ida.locator("dialog blockquote").first()).hasText("lunch at ona?");
   }
@@ -119,9 +121,14 @@ class BrowserIT {
     assertThat(lea.locator(".line.found")).containsText("the rules");
 
     pia.getByTitle("Pinned", new Page.GetByTitleOptions().setExact(true)).click();
+    assertThat(pia.locator("aside .what")).hasText("the rules");
+    pia.locator("#line").press("ArrowUp");
+    say(pia, "the new rules");
+    assertThat(pia.locator("aside .what")).hasText("the new rules");
+
     pia.locator("[data-id]").last().hover();
     pia.getByLabel("Unpin").click();
-    assertThat(lines(lea).last()).hasText("the rules");
+    assertThat(lines(lea).last()).hasText("the new rulesedited");
     assertThat(pia.locator("aside")).containsText("Nothing is pinned here");
   }
 
@@ -229,8 +236,13 @@ class BrowserIT {
     fred.keyboard().press("Enter");
     assertThat(fred.locator("h1")).hasText("#keys");
     assertThat(fred.locator("#line")).isFocused();
+    // So low that the list has room for one entry.
+    fred.setViewportSize(1280, 180);
     fred.keyboard().press("Alt+ArrowDown");
     assertThat(fred.locator("h1")).not().hasText("#keys");
+    fred.keyboard().press("Alt+ArrowUp");
+    assertThat(fred.locator("nav [aria-current]")).hasText("#keys");
+    assertThat(fred.locator("nav [aria-current]")).isInViewport();
     fred.keyboard().press("Control+k");
     assertThat(fred.locator("dialog")).isVisible();
     fred.keyboard().press("Escape");
