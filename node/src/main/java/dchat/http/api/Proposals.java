@@ -108,6 +108,7 @@ public final class Proposals {
       Supplier<CompletionStage<LogCommand>> prepare,
       Function<ChatResult.Accepted, HttpResponse> accepted,
       Function<ChatResult.Reason, HttpResponse> rejected) {
+    request.refuseRest();
     count(request, draft);
     return prepare
         .get()
