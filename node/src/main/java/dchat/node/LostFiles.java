@@ -7,49 +7,62 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 
 /** Copies the files of lost messages out of the database. Only their authors can post them. */
 final class LostFiles {
   private static final int MAX_NAME_CHARACTERS = 200;
 
+  private static final String WITH_FILES =
+      "SELECT DISTINCT message FROM chat_file WHERE message > ? ORDER BY message LIMIT 10000";
+  private static final String OF_MESSAGE =
+      "SELECT log_index, name FROM chat_file WHERE message = ? ORDER BY place";
+
   private LostFiles() {}
 
-  record Saved(Message message, Path path) {}
-
-  /** Saves the files, if there are any, in a new private folder inside the data folder. */
-  static List<Saved> save(Path data, List<Message> messages) throws IOException {
-    Map<Long, Message> byIndex =
-        messages.stream().collect(Collectors.toMap(Message::index, message -> message));
-    try (ReadOnlyDatabase chat = ReadOnlyDatabase.open(data, "chat.db")) {
-      var files =
-          filesIn(chat).stream().filter(file -> byIndex.containsKey(file.get("message"))).toList();
-      if (files.isEmpty()) {
-        return List.of();
+  /**
+   * Saves the files, if there are any, in a new private folder inside the data folder.
+   *
+   * @param saved gets each file with its message
+   */
+  static void save(MissingMessages missing, BiConsumer<Message, Path> saved) throws IOException {
+    try (ReadOnlyDatabase chat = ReadOnlyDatabase.open(missing.folder(), "chat.db")) {
+      long[] messages = withFiles(chat, missing);
+      if (messages.length == 0) {
+        return;
       }
-      Path folder = Files.createTempDirectory(data, "files-");
-      List<Saved> saved = new ArrayList<>();
-      for (Map<String, Object> file : files) {
-        long index = (Long) file.get("log_index");
-        Path path = folder.resolve(index + "-" + portable((String) file.get("name")));
-        if (!copy(chat, index, path)) {
-          path = Files.move(path, path.resolveSibling("damaged-" + path.getFileName()));
+      Path folder = Files.createTempDirectory(missing.folder(), "files-");
+      for (long message : messages) {
+        for (Map<String, Object> file : chat.rows(OF_MESSAGE, message)) {
+          long index = (Long) file.get("log_index");
+          Path path = folder.resolve(index + "-" + portable((String) file.get("name")));
+          if (!copy(chat, index, path)) {
+            path = Files.move(path, path.resolveSibling("damaged-" + path.getFileName()));
+          }
+          saved.accept(LostMessages.at(chat, message).getFirst(), path);
         }
-        saved.add(new Saved(byIndex.get(file.get("message")), path));
       }
-      return saved;
     }
   }
 
-  /** Folders of earlier versions have no table for files. */
-  private static List<Map<String, Object>> filesIn(ReadOnlyDatabase chat) {
-    return hasTable(chat, "chat_file")
-        ? chat.rows("SELECT log_index, message, name FROM chat_file ORDER BY message, place")
-        : List.of();
+  /** Returns the log indexes of the missing messages that have files. */
+  private static long[] withFiles(ReadOnlyDatabase chat, MissingMessages missing) {
+    // Folders of earlier versions have no table for files.
+    if (!hasTable(chat, "chat_file")) {
+      return new long[0];
+    }
+    return Stream.iterate(
+            chat.rows(WITH_FILES, 0L),
+            page -> !page.isEmpty(),
+            page -> chat.rows(WITH_FILES, page.getLast().get("message")))
+        .flatMap(List::stream)
+        .mapToLong(row -> (Long) row.get("message"))
+        .filter(missing::contains)
+        .toArray();
   }
 
   private static boolean hasTable(ReadOnlyDatabase chat, String name) {

@@ -1,20 +1,33 @@
 package dchat.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.RequestIds;
 import dchat.raft.cluster.NodeId;
 import dchat.storage.ReadOnlyDatabase;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Reads the messages in a data folder that no node uses any more, oldest first. */
+/**
+ * Reads the messages in a data folder that no node uses any more, oldest first. Reads a page at a
+ * time, because they may not fit into memory.
+ */
 final class LostMessages {
   private static final ObjectMapper JSON = new ObjectMapper();
 
+  /** The ids of a page fit into one request. */
+  static final int PAGE = 400;
+
+  /** CROSS JOIN makes SQLite follow the log's order, so that it needn't sort for each page. */
   private static final String IN_ROOMS =
       "SELECT e.log_index, e.id, e.author AS user, e.account IS NOT NULL AS member, e.room, e.text,"
           + " e.at, EXISTS (SELECT 1 FROM chat_hidden h WHERE h.name = e.room"
@@ -24,15 +37,15 @@ final class LostMessages {
           + " ON a.id = m.account WHERE m.room = r.created_index) AS readers,"
           + " (SELECT q.id FROM chat_reference f JOIN chat_event q ON q.log_index = f.message"
           + " WHERE f.log_index = e.log_index) AS reply_to"
-          + " FROM chat_event e JOIN chat_room r ON r.name = e.room AND e.log_index >"
-          + " r.created_index WHERE e.type = 'chat' AND e.text IS NOT NULL ORDER BY e.log_index";
+          + " FROM chat_event e CROSS JOIN chat_room r ON r.name = e.room AND e.log_index >"
+          + " r.created_index WHERE e.type = 'chat' AND e.text IS NOT NULL";
 
   private static final String DIRECT =
       "SELECT d.log_index, d.id, s.name AS user, 1 AS member, t.name AS \"to\", d.text, d.at,"
           + " (SELECT q.id FROM chat_reference f JOIN chat_dm q ON q.log_index = f.message"
           + " WHERE f.log_index = d.log_index) AS reply_to"
-          + " FROM chat_dm d JOIN chat_account s ON s.id = d.sender JOIN chat_account t"
-          + " ON t.id = d.recipient WHERE d.type = 'dm' AND d.text <> '' ORDER BY d.log_index";
+          + " FROM chat_dm d CROSS JOIN chat_account s ON s.id = d.sender CROSS JOIN chat_account t"
+          + " ON t.id = d.recipient WHERE d.type = 'dm' AND d.text <> ''";
 
   private LostMessages() {}
 
@@ -48,15 +61,48 @@ final class LostMessages {
       String where,
       String text,
       long atMillis,
-      ObjectNode fields) {}
-
-  static List<Message> in(Path folder) {
-    try (ReadOnlyDatabase chat = ReadOnlyDatabase.open(folder, "chat.db")) {
-      return Stream.concat(
-              chat.rows(IN_ROOMS).stream().map(row -> message(row, "room")),
-              chat.rows(DIRECT).stream().map(row -> message(row, "to")))
-          .toList();
+      ObjectNode fields) {
+    boolean isDirect() {
+      return where.startsWith("@");
     }
+
+    /** Returns a short value that is the same for a copy of this message in another folder. */
+    UUID fingerprint() {
+      return UUID.nameUUIDFromBytes(String.join(" ", user, where, id).getBytes(UTF_8));
+    }
+  }
+
+  /** Returns all messages in pages. */
+  static Iterable<List<Message>> pagesIn(ReadOnlyDatabase chat) {
+    return () ->
+        Stream.iterate(
+                pageAfter(chat, 0),
+                page -> !page.isEmpty(),
+                page -> pageAfter(chat, page.getLast().index()))
+            .iterator();
+  }
+
+  private static List<Message> pageAfter(ReadOnlyDatabase chat, long index) {
+    return where(chat, "> " + index);
+  }
+
+  /** Returns the messages with these log indexes, of which there may be a {@link #PAGE}. */
+  static List<Message> at(ReadOnlyDatabase chat, long... indexes) {
+    return where(
+        chat, LongStream.of(indexes).mapToObj(Long::toString).collect(joining(",", "IN (", ")")));
+  }
+
+  /** Returns the first page of the messages whose log index meets a condition. */
+  private static List<Message> where(ReadOnlyDatabase chat, String condition) {
+    String page = " AND %1$s.log_index %2$s ORDER BY %1$s.log_index LIMIT " + PAGE;
+    return Stream.concat(
+            chat.rows(IN_ROOMS + page.formatted("e", condition)).stream()
+                .map(row -> message(row, "room")),
+            chat.rows(DIRECT + page.formatted("d", condition)).stream()
+                .map(row -> message(row, "to")))
+        .sorted(Comparator.comparingLong(Message::index))
+        .limit(PAGE)
+        .toList();
   }
 
   /** Counts the messages in {@code folder} that the chat in {@code present} never accepted. */

@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
@@ -193,6 +194,33 @@ final class NodeClient implements AutoCloseable {
         .handle(
             (reply, failure) ->
                 failure == null ? recovery(reply, preview) : new Recovery.NotNow(reason(failure)));
+  }
+
+  /** Returns those of the messages that the chat lacks, or empty if the node doesn't tell. */
+  CompletableFuture<Optional<List<LostMessages.Message>>> lacking(
+      URI node, List<LostMessages.Message> messages) {
+    ObjectNode body = JSON.createObjectNode();
+    for (LostMessages.Message message : messages) {
+      ObjectNode one = body.withArrayProperty("messages").addObject().put("id", message.id());
+      if (message.isDirect()) {
+        one.put("from", message.user());
+      }
+    }
+    return send(HttpRequest.newBuilder(node.resolve("/v1/cluster/message-lookup"))
+            .header("Content-Type", "application/json")
+            .POST(HttpRequest.BodyPublishers.ofString(body.toString())))
+        .thenApply(reply -> json(reply.body()).map(answer -> answer.path("known")))
+        .exceptionally(failure -> Optional.empty())
+        .thenApply(
+            answer ->
+                answer
+                    .filter(known -> known.isArray() && known.size() == messages.size())
+                    .map(
+                        known ->
+                            IntStream.range(0, messages.size())
+                                .filter(i -> !known.get(i).asBoolean())
+                                .mapToObj(messages::get)
+                                .toList()));
   }
 
   private static Recovery recovery(HttpResponse<String> reply, boolean preview) {

@@ -10,6 +10,7 @@ import dchat.node.StartException.InTheWay;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import dchat.storage.DataFolder;
+import dchat.storage.ReadOnlyDatabase;
 import dchat.storage.SetAside;
 import dchat.storage.StorageException;
 import java.io.BufferedReader;
@@ -31,8 +32,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -112,9 +115,6 @@ final class RecoverCommand implements Callable<Integer> {
     this.out = out;
   }
 
-  /** The messages of one folder that the chat lacks. */
-  private record Missing(Path folder, List<Message> messages) {}
-
   @Override
   public Integer call() throws IOException, InterruptedException {
     Optional<AdminToken> token = adminTokenFile.map(RecoverCommand::readToken);
@@ -127,12 +127,11 @@ final class RecoverCommand implements Callable<Integer> {
       owner = LostMessages.ownerOf(data);
     }
     try (NodeClient client = NodeClient.ofOperator(ca, token)) {
-      List<Missing> missing = new ArrayList<>();
-      Set<List<String>> listed = new HashSet<>();
+      List<MissingMessages> missing = new ArrayList<>();
       boolean isAllRead = true;
       for (Path aside : asides) {
         try {
-          missing.add(findMissing(client, aside, listed));
+          missing.add(findMissing(client, aside, missing));
         } catch (StorageException e) {
           // A node also sets damaged databases aside. They must not block the other folders.
           out.println("Skipped, so its messages are unknown: " + e.getMessage());
@@ -140,16 +139,16 @@ final class RecoverCommand implements Callable<Integer> {
         }
       }
       if (readsOwn) {
-        missing.add(findMissing(client, data, listed));
+        missing.add(findMissing(client, data, missing));
       }
-      if (!listed.isEmpty() && !isConfirmed()) {
+      if (missing.stream().anyMatch(one -> one.count() > 0) && !isConfirmed()) {
         return Main.FAILED;
       }
       // First, because a repetition doesn't look at messages that were posted.
       missing.forEach(this::saveFiles);
       List<Path> unfinished = new ArrayList<>();
-      for (Missing one : missing) {
-        if (!post(client, one.messages())) {
+      for (MissingMessages one : missing) {
+        if (!post(client, one)) {
           unfinished.add(one.folder());
         }
       }
@@ -192,30 +191,56 @@ final class RecoverCommand implements Callable<Integer> {
   }
 
   /**
-   * @param listed the missing messages of the folders before. They aren't listed again
+   * @param above the missing messages of the folders before. They aren't listed again
    */
-  private Missing findMissing(NodeClient client, Path folder, Set<List<String>> listed)
+  private MissingMessages findMissing(NodeClient client, Path folder, List<MissingMessages> above)
       throws InterruptedException {
-    List<Message> all = LostMessages.in(folder);
-    List<Message> missing = new ArrayList<>();
-    int repeated = 0;
-    for (Message message : all) {
-      List<String> key = List.of(message.user(), message.where(), message.id());
-      if (listed.contains(key)) {
-        repeated++;
-      } else if (!(send(client, message, true) instanceof Recovery.Known)) {
-        listed.add(key);
-        missing.add(message);
+    Set<UUID> listed = new HashSet<>();
+    for (MissingMessages earlier : above) {
+      earlier.pages().forEach(page -> page.forEach(message -> listed.add(message.fingerprint())));
+    }
+    LongStream.Builder indexes = LongStream.builder();
+    long all = 0;
+    long repeated = 0;
+    try (ReadOnlyDatabase chat = ReadOnlyDatabase.open(folder, "chat.db")) {
+      for (List<Message> page : LostMessages.pagesIn(chat)) {
+        all += page.size();
+        for (Message message : unknown(client, page)) {
+          if (listed.contains(message.fingerprint())) {
+            repeated++;
+          } else {
+            indexes.add(message.index());
+          }
+        }
       }
     }
+    var missing = new MissingMessages(folder, indexes.build().toArray());
     out.printf(
         "%s: %d messages, %d of which the chat lacks%s%n",
         folder,
-        all.size(),
-        missing.size() + repeated,
+        all,
+        missing.count() + repeated,
         repeated == 0 ? "" : " (" + repeated + " are in a folder above, too)");
     show(missing);
-    return new Missing(folder, missing);
+    return missing;
+  }
+
+  /**
+   * Returns the messages that the chat lacks. If the node doesn't answer for all at once, as 0.3.0
+   * can't, asks for each.
+   */
+  private List<Message> unknown(NodeClient client, List<Message> page) throws InterruptedException {
+    Optional<List<Message>> answered = client.lacking(node, page).join();
+    if (answered.isPresent()) {
+      return answered.get();
+    }
+    List<Message> unknown = new ArrayList<>();
+    for (Message message : page) {
+      if (!(send(client, message, true) instanceof Recovery.Known)) {
+        unknown.add(message);
+      }
+    }
+    return unknown;
   }
 
   private Path setAside() {
@@ -227,21 +252,22 @@ final class RecoverCommand implements Callable<Integer> {
     return aside;
   }
 
-  private void saveFiles(Missing missing) {
-    List<LostFiles.Saved> files;
+  private void saveFiles(MissingMessages missing) {
+    List<String> lines = new ArrayList<>();
     try {
-      files = LostFiles.save(missing.folder(), missing.messages());
+      LostFiles.save(
+          missing,
+          (message, path) ->
+              lines.add("  " + message.where() + "  " + message.user() + ": " + path));
     } catch (IOException e) {
       throw new InTheWay(
           "can't save the messages' files in " + missing.folder() + ", so nothing was posted: " + e,
           e);
     }
-    if (!files.isEmpty()) {
+    if (!lines.isEmpty()) {
       out.println("These files aren't posted. Give them to their authors, then delete them here:");
     }
-    for (LostFiles.Saved file : files) {
-      out.printf("  %s  %s: %s%n", file.message().where(), file.message().user(), file.path());
-    }
+    lines.forEach(out::println);
   }
 
   /** A node that was started alone may not be a member of this chat yet. */
@@ -263,8 +289,8 @@ final class RecoverCommand implements Callable<Integer> {
     }
   }
 
-  private void show(List<Message> missing) {
-    for (Message message : missing.subList(0, Math.min(MAX_SHOWN, missing.size()))) {
+  private void show(MissingMessages missing) {
+    for (Message message : missing.first(MAX_SHOWN)) {
       out.printf(
           "  %s  %s  %s: %s%n",
           Instant.ofEpochMilli(message.atMillis()).truncatedTo(ChronoUnit.SECONDS),
@@ -272,8 +298,8 @@ final class RecoverCommand implements Callable<Integer> {
           message.user(),
           InspectCommand.shown(message.text()));
     }
-    if (missing.size() > MAX_SHOWN) {
-      out.printf("  and %d more%n", missing.size() - MAX_SHOWN);
+    if (missing.count() > MAX_SHOWN) {
+      out.printf("  and %d more%n", missing.count() - MAX_SHOWN);
     }
     out.flush();
   }
@@ -294,17 +320,19 @@ final class RecoverCommand implements Callable<Integer> {
   }
 
   /** Returns whether the chat took all messages. */
-  private boolean post(NodeClient client, List<Message> missing) throws InterruptedException {
+  private boolean post(NodeClient client, MissingMessages missing) throws InterruptedException {
     int posted = 0;
     Map<String, Integer> refusals = new LinkedHashMap<>();
-    for (Message message : missing) {
-      if (send(client, message, false) instanceof Recovery.Refused(String reason)) {
-        refusals.merge(message.where() + ". The chat " + reason, 1, Integer::sum);
-      } else {
-        posted++;
+    for (List<Message> page : missing.pages()) {
+      for (Message message : page) {
+        if (send(client, message, false) instanceof Recovery.Refused(String reason)) {
+          refusals.merge(message.where() + ". The chat " + reason, 1, Integer::sum);
+        } else {
+          posted++;
+        }
       }
     }
-    if (!missing.isEmpty()) {
+    if (missing.count() > 0) {
       out.printf("Posted: %d%n", posted);
     }
     refusals.forEach((refusal, count) -> out.printf("Not posted: %d to %s%n", count, refusal));

@@ -212,7 +212,7 @@ paths:
                     Whether the room was private. Its messages aren't posted to a public room of the same name
                 to: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$", description: "The other person's name"}
                 text: {type: string}
-                at: {type: integer, format: int64, description: Milliseconds since 1970}
+                at: {type: integer, format: int64, description: Milliseconds since 1970. A later time than now becomes now}
                 replyTo: {type: string, description: "The id of the message that it answers, ignored if that is gone"}
                 readers:
                   type: array
@@ -228,6 +228,39 @@ paths:
                 type: object
                 required: [known]
                 properties: {known: {type: boolean}, index: {type: integer, format: int64}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/cluster/message-lookup:
+    post:
+      operationId: lookUpMessages
+      summary: Find out which of many messages the chat has (administrators)
+      description: "`dchat recover` uses it. Only the size of a request limits the number of messages."
+      security: [{admin: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                messages:
+                  type: array
+                  items:
+                    type: object
+                    additionalProperties: false
+                    required: [id]
+                    properties:
+                      id: {type: string}
+                      from: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$", description: The sender of a direct message}
+      responses:
+        "200":
+          description: Whether the chat has each message, in the same order
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [known]
+                properties: {known: {type: array, items: {type: boolean}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/cluster/leader:
     post:

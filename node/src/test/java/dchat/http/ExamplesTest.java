@@ -127,6 +127,7 @@ class ExamplesTest extends HttpTest {
       imported-messages   ann POST /v1/imports/C1/messages {"messages":[{"id":"i1","user":"ann","text":"old","at":1}]}
       -                   ann POST /v1/imports/C1/end
       recovered-message   administrator PUT /v1/cluster/messages/l1 {"user":"eve","room":"ops","text":"lost","at":1}
+      message-lookup      administrator POST /v1/cluster/message-lookup {"messages":[{"id":"l1"},{"id":"l2","from":"ann"}]}
 
       health              guest GET /live
       leader              guest GET /leader

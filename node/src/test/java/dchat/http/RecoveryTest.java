@@ -141,6 +141,25 @@ class RecoveryTest extends HttpTest {
   }
 
   @Test
+  void one_request_tells_which_messages_the_chat_has() throws Exception {
+    start();
+    var chat = new PopulatedChat(node);
+    chat.join("ann");
+    chat.join("bob");
+    recover("m1", "\"user\":\"ann\",\"room\":\"general\",\"text\":\"x\",\"at\":1");
+    recover("d1", "\"user\":\"ann\",\"member\":true,\"to\":\"bob\",\"text\":\"x\",\"at\":1");
+    String path = "/v1/cluster/message-lookup";
+    String messages =
+        """
+        {"messages":[{"id":"m1"},{"id":"d1"},{"id":"d1","from":"ann"},{"id":"d1","from":"bob"}]}
+        """;
+
+    assertThat(chat.ask("administrator", "POST", path, messages).json())
+        .hasToString("{\"known\":[true,false,true,false]}");
+    assertThat(chat.ask("ann", "POST", path, messages).status()).as("an owner").isIn(401, 403);
+  }
+
+  @Test
   void only_administrators_can_do_that() throws Exception {
     start();
 

@@ -129,6 +129,32 @@ class RecoverCommandTest {
   }
 
   @Test
+  void a_large_folder_takes_a_request_for_each_page_and_for_each_missing_message()
+      throws Exception {
+    try (var sql =
+        new Statements(DriverManager.getConnection("jdbc:sqlite:" + data.resolve("chat.db")))) {
+      sql.update(
+          "WITH RECURSIVE n (i) AS (SELECT 1 UNION SELECT i + 1 FROM n WHERE i < ?)"
+              + " INSERT INTO chat_event (log_index, type, id, author, room, text, at)"
+              + " SELECT 1000 + i, 'chat', 'n' || i, 'una', 'ops', 'text', 1 FROM n",
+          2 * LostMessages.PAGE - 5);
+    }
+    String known = "true,".repeat(LostMessages.PAGE - 1);
+    try (var chat =
+        new FakeNode(
+            Answer.json(200, "{\"known\":[" + known + "true]}"),
+            Answer.json(200, "{\"known\":[" + known + "false]}"),
+            Answer.json(200, "{\"known\":false}"))) {
+      assertThat(recover(data, chat.url())).as(this::output).isZero();
+
+      assertThat(output()).contains("800 messages, 1 of which", "Posted: 1");
+      assertThat(chat.requests).filteredOn(request -> request.contains("/message")).hasSize(3);
+      assertThat(chat.requests.get(0)).contains("{\"id\":\"m1\"}", "\"d1\",\"from\":\"ann\"");
+      assertThat(chat.requests.get(2)).startsWith("PUT /v1/cluster/messages/n795 ");
+    }
+  }
+
+  @Test
   void files_are_saved_and_named() throws Exception {
     try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
       recover(data, chat.url());

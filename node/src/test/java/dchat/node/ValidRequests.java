@@ -36,6 +36,7 @@ final class ValidRequests {
       """
       POST /chat | user=olga text!=hello
       .* /v1/cluster/messages/.* | room!=general
+      POST /v1/cluster/message-lookup | messages!=one messages/id=<new> messages/from=olga
       PUT /v1/cluster/members/.id. | id=<new> raft=<address> http=http://<address> observer!=true
       DELETE /v1/cluster/members/.id. | id=<new>
       .* /v1/cluster/(members/.*|leader) | id=node0 ip=127.0.0.1 to=<leader>

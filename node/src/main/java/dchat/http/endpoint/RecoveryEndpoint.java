@@ -1,7 +1,10 @@
 package dchat.http.endpoint;
 
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
@@ -19,11 +22,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /**
  * {@code /v1/cluster/messages/{id}}: brings back a message that only the data of a single node
- * still contains. Used by {@code dchat recover}.
+ * still contains. {@code /v1/cluster/message-lookup}: finds out which are missing. Used by {@code
+ * dchat recover}.
  */
 public final class RecoveryEndpoint extends Endpoint {
   private static final int MAX_READERS = 10_000;
@@ -34,9 +39,30 @@ public final class RecoveryEndpoint extends Endpoint {
 
   @Override
   public Route routes() {
-    return api.resource(
-        "/v1/cluster/messages/{id}",
-        id -> put(() -> api.administrator(request -> recover(request, id))));
+    return concat(
+        api.resource(
+            "/v1/cluster/messages/{id}",
+            id -> put(() -> api.administrator(request -> recover(request, id)))),
+        api.resource(
+            "/v1/cluster/message-lookup",
+            () -> Directives.post(() -> api.administrator(this::lookUp))));
+  }
+
+  /** Tells which of many messages the chat has. The size of a request limits their number. */
+  private CompletionStage<HttpResponse> lookUp(Request request) {
+    request.parameters();
+    return request
+        .fields("messages")
+        .thenCompose(fields -> answerFromDatabase(() -> known(fields)));
+  }
+
+  private ObjectNode known(JsonFields fields) {
+    ObjectNode answer = Json.object();
+    ArrayNode known = answer.putArray("known");
+    for (JsonFields message : fields.objects("messages", "id", "from")) {
+      known.add(isKnown(message.requiredId("id"), message.optionalName("from")));
+    }
+    return answer;
   }
 
   private CompletionStage<HttpResponse> recover(Request request, String id) {
@@ -76,18 +102,21 @@ public final class RecoveryEndpoint extends Endpoint {
 
   /** Tells whether the chat has the message, without posting it. */
   private CompletionStage<HttpResponse> preview(ModerationCommand.Recover message) {
-    return answerFromDatabase(() -> Json.object().put("known", isKnown(message)));
+    Optional<String> from = message.recipient().map(to -> message.user());
+    return answerFromDatabase(() -> Json.object().put("known", isKnown(message.id(), from)));
   }
 
-  private boolean isKnown(ModerationCommand.Recover message) {
-    if (message.recipient().isEmpty()) {
-      return services.history().findAccepted(message.id()).isPresent();
+  /**
+   * @param from the sender of a direct message; empty for a message in a room
+   */
+  private boolean isKnown(String id, Optional<String> from) {
+    if (from.isEmpty()) {
+      return services.history().findAccepted(id).isPresent();
     }
     return services
         .accounts()
-        .named(message.user())
-        .flatMap(
-            sender -> services.history().findAccepted(RequestIds.direct(sender.id(), message.id())))
+        .named(from.get())
+        .flatMap(sender -> services.history().findAccepted(RequestIds.direct(sender.id(), id)))
         .isPresent();
   }
 
