@@ -1,21 +1,25 @@
 package dchat.client.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Session;
 import dchat.client.exports.Export;
 import dchat.client.exports.People;
+import dchat.client.exports.Readers;
 import dchat.client.exports.Room;
 import dchat.client.exports.Spool;
 import dchat.client.tui.terminal.Shell;
+import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -71,7 +75,7 @@ final class ImportCommand implements Callable<Integer> {
       description = {
         "The account of a person in the export. Repeat it for several people. Without an account"
             + " after the = the person gets none.",
-        "Default: the account with the same name."
+        "Default: the account with the same name, unless several people have that name."
       })
   private Map<String, String> chosen = Map.of();
 
@@ -83,17 +87,38 @@ final class ImportCommand implements Callable<Integer> {
               + " imported rooms, or 'skip' them.")
   private Optional<Old> old = Optional.empty();
 
+  @Option(
+      names = "--public-team",
+      paramLabel = "TEAM",
+      description =
+          "Make the public channels of this team or workspace public rooms, although not everybody"
+              + " could read them. Repeat it for several teams.")
+  private List<String> publicTeams = List.of();
+
+  @Option(
+      names = "--keep-readers",
+      paramLabel = "ROOM",
+      description =
+          "Add messages to this room of an earlier import, although it has readers who couldn't"
+              + " read its channel. Repeat it for several rooms.")
+  private List<String> keptReaders = List.of();
+
   private PrintWriter out;
-  private Importer importer;
+  private ImportRequests requests;
+  private ImportPolicy policy;
+  private JsonNode accounts;
+
+  /** How many bytes of files this account may still send today. */
+  private long fileAllowance;
 
   @Override
   public Integer call() throws IOException {
     out = spec.commandLine().getOut();
     try (ClusterClient client = nodes.connectAsUser(name.given(), adminToken.token());
         Spool spool = new Spool()) {
-      importer = new Importer(spec, client);
+      requests = new ImportRequests(spec, client);
       return run(client, spool);
-    } catch (Importer.StoppedException e) {
+    } catch (ImportRequests.StoppedException e) {
       return e.exitCode;
     } finally {
       out.flush();
@@ -102,49 +127,51 @@ final class ImportCommand implements Callable<Integer> {
 
   private int run(ClusterClient client, Spool spool) throws IOException {
     // Reading a large export takes a while, so find out first whether this person may import it.
-    importer.preview(new Room("dchat", "general", "", Optional.empty()));
-    People people = new People(importer.accounts(), chosen);
-    Optional<Long> keptDays = importer.keptDays();
+    JsonNode preview =
+        requests.done(
+            requests.begin(
+                new Room("dchat", "general", "", "", Optional.empty()),
+                JsonNodeFactory.instance.objectNode().put("room", "general").put("preview", true)));
+    accounts = requests.accounts();
+    policy = new ImportPolicy(requests.done(requests.get("/v1/policy")));
+    fileAllowance = preview.path("fileAllowance").asLong(policy.fileBytesPerDay());
+    var people =
+        new People(accounts.path("names").valueStream().map(JsonNode::asText).toList(), chosen);
+    var readers = new Readers(people, policy.guestsMayRead(), Set.copyOf(publicTeams));
     // An administrator has no account that could store files.
     Optional<String> sender =
         client.session().filter(user -> adminToken.token().isEmpty()).map(Session::name);
-    try (Export export = Export.open(file, people, spool, sender)) {
-      return run(export, spool, people, keptDays);
+    try (Export export = Export.open(file, people, readers, spool, sender)) {
+      refuse("--account: ", people.wrongChoices());
+      refuse("--public-team: the export has no public channels in ", readers.unknownTeams());
+      return run(export, spool, people, readers);
     }
   }
 
-  private int run(Export export, Spool spool, People people, Optional<Long> keptDays)
-      throws IOException {
-    List<String> unknown = people.unknownChoices();
-    if (!unknown.isEmpty()) {
+  private void refuse(String start, List<String> mistakes) {
+    if (!mistakes.isEmpty()) {
       throw new ParameterException(
-          spec.commandLine(),
-          "--account: there is no "
-              + String.join(", ", unknown)
-              + "; --dry-run shows the names in the export");
+          spec.commandLine(), Sanitizer.line(start + String.join(", ", mistakes)));
     }
-    long since =
-        keptDays.map(days -> System.currentTimeMillis() - days * DAY_MILLIS).orElse(Long.MIN_VALUE);
-    long tooOld = spool.rooms().stream().mapToLong(room -> room.sizeBefore(since)).sum();
-    Map<Room, JsonNode> places = new HashMap<>();
-    for (Spool.Contents room : spool.rooms()) {
-      places.put(room.room(), importer.preview(room.room()));
-    }
-    new ImportPlan(out).print(export.chat(), spool, people, places);
-    if (tooOld > 0) {
-      out.printf(
-          "%nThis chat keeps messages for %d days, and %,d of these are older. %s%n",
-          keptDays.orElseThrow(),
-          tooOld,
-          old.map(
-                  what ->
-                      what == Old.KEEP
-                          ? "The imported rooms keep all messages for ever."
-                          : "They are left out.")
-              .orElse(
-                  "Add --old-messages=keep to keep all messages in the imported rooms, or"
-                      + " --old-messages=skip to leave the old ones out."));
-    }
+  }
+
+  private int run(Export export, Spool spool, People people, Readers readers) throws IOException {
+    long oldest =
+        policy
+            .keptDays()
+            .map(days -> System.currentTimeMillis() - days * DAY_MILLIS)
+            .orElse(Long.MIN_VALUE);
+    long tooOld = spool.rooms().stream().mapToLong(room -> room.sizeBefore(oldest)).sum();
+    boolean keeps = tooOld > 0 && old.equals(Optional.of(Old.KEEP));
+    long since = keeps ? Long.MIN_VALUE : oldest;
+    var counts = new ImportCounts(spool);
+    var files = new ImportFiles(requests, export, spool.files(), policy);
+    List<ImportTarget> targets =
+        plan(spool, new ImportPlanner(requests, files, counts, since, Set.copyOf(keptReaders)));
+    new ImportPlan(out).print(export.chat(), spool, people, targets, files);
+    counts.printPlan(out);
+    warn(targets, people, readers, files);
+    warnOfOldMessages(tooOld);
     if (dryRun) {
       out.println("\nNothing was changed.");
       return ExitCode.OK;
@@ -156,10 +183,51 @@ final class ImportCommand implements Callable<Integer> {
     if (!agrees()) {
       return ExitCode.FAILED;
     }
-    boolean keeps = tooOld > 0 && old.equals(Optional.of(Old.KEEP));
-    int code = importer.take(export, spool, places, keeps, keeps ? Long.MIN_VALUE : since);
-    importer.takeNames(people);
-    return code;
+    var importer = new Importer(spec, requests, files, counts);
+    importer.take(targets, keeps, since);
+    importer.takeNames(people, accounts.path("accounts"));
+    return ExitCode.OK;
+  }
+
+  private List<ImportTarget> plan(Spool spool, ImportPlanner planner) throws IOException {
+    List<ImportTarget> targets = new ArrayList<>();
+    for (Spool.Contents room : spool.rooms()) {
+      targets.add(planner.plan(room));
+    }
+    List<String> unknown = new ArrayList<>(keptReaders);
+    unknown.removeAll(targets.stream().map(ImportTarget::name).toList());
+    refuse("--keep-readers: this import has no room ", unknown);
+    return targets;
+  }
+
+  private void warn(List<ImportTarget> targets, People people, Readers readers, ImportFiles files) {
+    var warnings = new ImportWarnings(out, policy, targets);
+    warnings.printOldNodes();
+    warnings.printReaders(people, readers);
+    // The admin token can't list rooms. Then only general is certain to exist.
+    warnings.printRooms(
+        requests.get("/v1/rooms").answer().map(body -> body.path("rooms").size()).orElse(1));
+    if (files.missingCount() > 0) {
+      long space = requests.done(requests.get("/v1/files")).path("left").asLong(Long.MAX_VALUE);
+      warnings.printFiles(files.missingBytes(), fileAllowance, space);
+    }
+  }
+
+  private void warnOfOldMessages(long tooOld) {
+    if (tooOld > 0) {
+      out.printf(
+          "%nThis chat keeps messages for %d days, and %,d of these are older. %s%n",
+          policy.keptDays().orElseThrow(),
+          tooOld,
+          old.map(
+                  what ->
+                      what == Old.KEEP
+                          ? "The imported rooms keep all messages for ever."
+                          : "They are left out.")
+              .orElse(
+                  "Add --old-messages=keep to keep all messages in the imported rooms, or"
+                      + " --old-messages=skip to leave the old ones out."));
+    }
   }
 
   private boolean agrees() {

@@ -1,6 +1,6 @@
 package dchat.client.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.SharedFile;
 import dchat.client.exports.People;
 import dchat.client.exports.Room;
 import dchat.client.exports.Spool;
@@ -11,9 +11,8 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 
-/** Says what an import would take over, from whom, and what it would leave out. */
+/** Prints the rooms, files and people of an import. */
 final class ImportPlan {
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
@@ -24,10 +23,8 @@ final class ImportPlan {
     this.out = out;
   }
 
-  /**
-   * @param places what the chat would do with each room
-   */
-  void print(String chat, Spool spool, People people, Map<Room, JsonNode> places) {
+  void print(
+      String chat, Spool spool, People people, List<ImportTarget> targets, ImportFiles files) {
     long messages = spool.rooms().stream().mapToLong(Spool.Contents::size).sum();
     out.print(
         chat
@@ -41,25 +38,25 @@ final class ImportPlan {
       out.print(", " + day(first) + (day(last).equals(day(first)) ? "" : " to " + day(last)));
     }
     out.println("\n");
-    for (Spool.Contents room : spool.rooms()) {
-      line(room.size(), place(room.room(), places.get(room.room())));
+    boolean hasTeams =
+        targets.stream().map(each -> each.contents().room().team()).distinct().count() > 1;
+    for (ImportTarget target : targets) {
+      line(out, target.contents().size(), Sanitizer.line(place(target, hasTeams)));
     }
-    if (!spool.files().isEmpty()) {
+    if (files.missingCount() > 0) {
       out.println();
-      line(spool.files().size(), spool.files().size() == 1 ? "file" : "files");
+      String noun = files.missingCount() == 1 ? "file" : "files";
+      line(
+          out, files.missingCount(), noun + " to store, " + SharedFile.words(files.missingBytes()));
     }
     people("has an account here", "have an account here", people, true);
     if (people(
         "has none, and looks like a guest", "have none, and look like guests", people, false)) {
       out.println("When they have registered, import again to give them their messages.");
     }
-    if (!spool.omitted().isEmpty()) {
-      out.println("\nWhat can't be taken over:");
-      spool.omitted().forEach((what, number) -> line(number, what.description()));
-    }
   }
 
-  private void line(long number, String text) {
+  static void line(PrintWriter out, long number, String text) {
     out.printf(Locale.ROOT, "%,10d  %s%n", number, text);
   }
 
@@ -85,22 +82,24 @@ final class ImportPlan {
     return !names.isEmpty();
   }
 
-  private static String place(Room room, JsonNode place) {
-    if (place.path("gone").asBoolean()) {
-      return room.name() + ": left out, because the room was imported and then deleted here";
-    }
-    String here = place.path("room").asText();
-    String as = here.equals(room.name()) ? room.name() : room.name() + " = " + here;
-    if (room.members().isPresent()) {
-      as +=
-          room.members().get().isEmpty()
-              ? ": left out, because it is private and nobody in it has an account here"
-              // Members have to add those who have registered since.
-              : place.path("visible").asBoolean()
-                  ? ", private"
-                  : ", private, for " + String.join(", ", room.members().get());
-    }
-    return Sanitizer.line(as + (place.path("known").asBoolean() ? ", continues an import" : ""));
+  private static String place(ImportTarget target, boolean hasTeams) {
+    Room room = target.contents().room();
+    String from = room.name() + (hasTeams ? " (" + room.team() + ")" : "");
+    String as = target.name().equals(room.name()) ? from : from + " = " + target.name();
+    boolean isLeftOut = target.rejection().isPresent();
+    return switch (target.state()) {
+      case DELETED -> from + ": left out, because the room was imported and then deleted here";
+      case VISIBLE -> as + (isLeftOut ? ": left as it is, see below" : ", continues an import");
+      case NEW, HIDDEN ->
+          isLeftOut
+              ? from + ": left out, because it is private and nobody in it has an account here"
+              : as
+                  + target
+                      .members()
+                      .map(all -> ", private, for " + String.join(", ", all))
+                      .orElse("")
+                  + (target.state() == ImportTarget.State.HIDDEN ? ", continues an import" : "");
+    };
   }
 
   private static String day(long millis) {

@@ -19,7 +19,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -40,9 +39,18 @@ final class Archive implements AutoCloseable {
 
   private static final int MOST_NESTED = 3;
 
-  /** One file. */
-  private interface Source {
+  /** Mattermost keeps attachments ten levels down. */
+  private static final int MAX_DEPTH = 16;
+
+  private interface Content {
     InputStream open() throws IOException;
+  }
+
+  /** One file. */
+  private record Source(long size, Content content) {
+    static Source of(Path file) {
+      return new Source(file.toFile().length(), () -> Files.newInputStream(file));
+    }
   }
 
   private final Map<String, Source> files;
@@ -65,8 +73,7 @@ final class Archive implements AutoCloseable {
       throw new UnusableExportException("there is no file " + name);
     }
     if (!isZip(path)) {
-      return new Archive(
-          Map.of(path.getFileName().toString(), () -> Files.newInputStream(path)), () -> {});
+      return new Archive(Map.of(path.getFileName().toString(), Source.of(path)), () -> {});
     }
     ZipFile zip;
     try {
@@ -101,13 +108,13 @@ final class Archive implements AutoCloseable {
 
   private static Archive ofFolder(Path folder) throws IOException {
     Map<String, Source> files = new TreeMap<>();
-    try (Stream<Path> all = Files.walk(folder, 8)) {
+    try (Stream<Path> all = Files.walk(folder, MAX_DEPTH)) {
       all.filter(Files::isRegularFile)
           .forEach(
               file -> {
                 String name = folder.relativize(file).toString().replace('\\', '/');
                 if (!isClutter(name)) {
-                  files.put(normal(name), () -> Files.newInputStream(file));
+                  files.put(normal(name), Source.of(file));
                 }
               });
     } catch (UncheckedIOException e) {
@@ -135,7 +142,7 @@ final class Archive implements AutoCloseable {
       }
       unpacked += Math.max(0, entry.getSize());
       packed += Math.max(0, entry.getCompressedSize());
-      files.put(normal(name), () -> checked(zip, entry, archive));
+      files.put(normal(name), new Source(entry.getSize(), () -> checked(zip, entry, archive)));
     }
     if (unpacked > HARMLESS_BYTES && unpacked / MOST_SHRUNK > packed) {
       throw new UnusableExportException(
@@ -252,15 +259,9 @@ final class Archive implements AutoCloseable {
     return List.copyOf(files.keySet());
   }
 
-  /** Finds the file that is in the fewest folders. */
-  Optional<String> find(Predicate<String> condition) {
-    return files.keySet().stream()
-        .filter(condition)
-        .min(
-            (one, other) ->
-                Long.compare(
-                    one.chars().filter(c -> c == '/').count(),
-                    other.chars().filter(c -> c == '/').count()));
+  /** Returns the size in bytes of a file that exists. */
+  long size(String name) {
+    return files.get(name).size();
   }
 
   boolean has(String name) {
@@ -272,7 +273,7 @@ final class Archive implements AutoCloseable {
     if (file == null) {
       throw new FileNotFoundException(name);
     }
-    return file.open();
+    return file.content().open();
   }
 
   @Override

@@ -5,8 +5,9 @@ package dchat.client.exports;
  *
  * @param id the same in each export
  * @param path where the export has it
+ * @param size in bytes
  */
-public record Attachment(String id, String path) {
+public record Attachment(String id, String path, long size) {
   public String name() {
     return path.substring(path.lastIndexOf('/') + 1);
   }

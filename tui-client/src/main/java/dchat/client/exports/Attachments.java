@@ -9,6 +9,7 @@ final class Attachments {
   /** A message has no more here. */
   private static final int MOST = 10;
 
+  private final Archive archive;
   private final Spool spool;
   private final Optional<String> sender;
   private final List<Attachment> found = new ArrayList<>();
@@ -17,7 +18,8 @@ final class Attachments {
   /**
    * @param sender the account that stores the files; empty if nobody is signed in
    */
-  Attachments(Spool spool, Optional<String> sender) {
+  Attachments(Archive archive, Spool spool, Optional<String> sender) {
+    this.archive = archive;
     this.spool = spool;
     this.sender = sender;
   }
@@ -28,9 +30,10 @@ final class Attachments {
    */
   void add(String id, Optional<String> path, String name, String link) {
     if (path.isPresent() && sender.isPresent() && found.size() < MOST) {
-      found.add(new Attachment(Ids.of(id, sender.get()), path.get()));
+      found.add(new Attachment(Ids.of(id, sender.get()), path.get(), archive.size(path.get())));
     } else {
-      spool.omit(path.isPresent() && sender.isEmpty() ? Omitted.FILES_OF_NOBODY : Omitted.FILES, 1);
+      Omitted why = sender.isEmpty() ? Omitted.FILES_OF_NOBODY : Omitted.EXCESS_FILES;
+      spool.omit(path.isPresent() ? why : Omitted.FILES, 1);
       mentions.add("📎 " + (name + " " + link).strip());
     }
   }

@@ -6,6 +6,9 @@ import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /** An export of another chat. */
@@ -27,11 +30,12 @@ public final class Export implements AutoCloseable {
    * @param sender the account that stores the files; empty if nobody is signed in
    * @throws UnusableExportException if it isn't an export
    */
-  public static Export open(Path path, People people, Spool spool, Optional<String> sender)
+  public static Export open(
+      Path path, People people, Readers readers, Spool spool, Optional<String> sender)
       throws IOException {
     Archive archive = Archive.open(path);
     try {
-      return new Export(archive, read(archive, path, people, spool, sender));
+      return new Export(archive, read(archive, path, people, readers, spool, sender));
     } catch (IOException | RuntimeException e) {
       archive.close();
       throw e;
@@ -39,20 +43,27 @@ public final class Export implements AutoCloseable {
   }
 
   private static String read(
-      Archive archive, Path path, People people, Spool spool, Optional<String> sender)
+      Archive archive,
+      Path path,
+      People people,
+      Readers readers,
+      Spool spool,
+      Optional<String> sender)
       throws IOException {
-    Optional<String> list =
-        archive
-            .find(name -> isCalled("channels.json", name))
-            .or(() -> archive.find(name -> isCalled("groups.json", name)));
-    if (list.isPresent()) {
-      String root = list.get().substring(0, list.get().lastIndexOf('/') + 1);
-      new SlackExport(archive, root, people, spool, sender).read();
-      return "Slack";
-    }
-    for (String name : archive.names()) {
-      if (name.matches("(?i).*\\.jsonl?") && isMattermost(archive, name)) {
-        new MattermostExport(archive, name, people, spool, sender).read();
+    // People may have attached files of any name and content, but those lie further down.
+    List<String> candidates =
+        archive.names().stream()
+            .filter(name -> name.matches("(?i).*\\.jsonl?"))
+            .sorted(Comparator.comparingLong(Export::depth).thenComparing(Export::isListOfSlack))
+            .toList();
+    for (String name : candidates) {
+      if (isListOfSlack(name)) {
+        String root = name.replaceFirst("(?:(?<=^|/)teams/[^/]+/)?[^/]+$", "");
+        new SlackExport(archive, people, readers, spool, sender).read(root);
+        return "Slack";
+      }
+      if (isMattermost(archive, name)) {
+        new MattermostExport(archive, name, people, readers, spool, sender).read();
         return "Mattermost";
       }
     }
@@ -74,8 +85,13 @@ public final class Export implements AutoCloseable {
     archive.close();
   }
 
-  private static boolean isCalled(String wanted, String path) {
-    return path.substring(path.lastIndexOf('/') + 1).equalsIgnoreCase(wanted);
+  private static long depth(String path) {
+    return path.chars().filter(c -> c == '/').count();
+  }
+
+  private static boolean isListOfSlack(String path) {
+    String name = path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
+    return name.equals("channels.json") || name.equals("groups.json");
   }
 
   private static boolean isMattermost(Archive archive, String name) throws IOException {

@@ -18,14 +18,12 @@ final class Ids {
     return joined.length() <= LONGEST
             && joined.chars().allMatch(c -> c > ' ' && c < 0x7f && c != '/')
         ? joined
-        : chat.replaceFirst("\\..*", "") + "." + hash(joined);
+        : chat.replaceFirst("\\..*", "") + "." + HexFormat.of().formatHex(sha256(joined), 0, 16);
   }
 
-  private static String hash(String text) {
+  static byte[] sha256(String text) {
     try {
-      byte[] hash =
-          MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
-      return HexFormat.of().formatHex(hash, 0, 16);
+      return MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8));
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every Java runtime has SHA-256", e);
     }

@@ -4,11 +4,12 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.client.unicode.Sanitizer;
+import dchat.slack.SlackContent;
+import dchat.slack.SlackReader;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,8 @@ import java.util.stream.Stream;
  * with their replies. The posts aren't in the order of their times.
  */
 final class MattermostExport {
+  private static final long MAX_MILLIS = Long.MAX_VALUE / 1_000;
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Archive archive;
@@ -33,69 +37,95 @@ final class MattermostExport {
   private final Optional<String> sender;
   private final EmojiNames emoji = new EmojiNames();
   private final Map<String, JsonNode> channels = new LinkedHashMap<>();
-  private final Map<String, List<String>> members = new HashMap<>();
+  private final MattermostTeams teams;
+  private final SlackReader slack = new SlackReader(emoji::find);
+  private final UsedIds ids = new UsedIds();
   private final Map<String, Spool.Contents> rooms = new HashMap<>();
 
   MattermostExport(
-      Archive archive, String file, People people, Spool spool, Optional<String> sender) {
+      Archive archive,
+      String file,
+      People people,
+      Readers readers,
+      Spool spool,
+      Optional<String> sender) {
     this.sender = sender;
     this.archive = archive;
     this.file = file;
     this.people = people;
     this.spool = spool;
+    teams = new MattermostTeams(people, readers);
   }
 
+  /** Reads the file twice, because other programs than Mattermost may write users after posts. */
   void read() throws IOException {
+    each(this::readList);
+    addRooms();
+    each(this::readPost);
+  }
+
+  private interface Line {
+    void read(String line) throws IOException;
+  }
+
+  private void each(Line reader) throws IOException {
     try (var lines =
         new BufferedReader(
             new InputStreamReader(archive.open(file), StandardCharsets.UTF_8), 1 << 16)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-        if (line.isBlank()) {
-          continue;
-        }
-        try {
-          JsonNode object = JSON.readTree(line);
-          read(object, object.path(text(object, "type")));
-        } catch (JacksonException e) {
-          spool.omit(Omitted.DAMAGED, 1);
+        if (!line.isBlank()) {
+          reader.read(line.startsWith("\uFEFF") ? line.substring(1) : line);
         }
       }
     }
-    addRooms();
   }
 
-  private void read(JsonNode line, JsonNode content) throws IOException {
-    switch (text(line, "type")) {
-      case "channel" -> channels.put(key(content, "name"), content);
-      case "user" -> {
-        String name = text(content, "username");
-        people.add(
-            name,
-            List.of(name),
-            content.path("delete_at").asLong() > 0,
-            text(content, "first_name") + " " + text(content, "last_name"));
-        for (JsonNode team : content.path("teams")) {
-          for (JsonNode channel : team.path("channels")) {
-            members
-                .computeIfAbsent(
-                    text(team, "name") + '/' + text(channel, "name"), c -> new ArrayList<>())
-                .add(name);
-          }
-        }
-      }
-      case "post" -> {
-        addRooms();
-        Spool.Contents room = rooms.get(key(content, "channel"));
-        if (room == null) {
-          spool.omit(Omitted.DELETED_ROOMS, rooms.containsKey(key(content, "channel")) ? 0 : 1);
-          rooms.put(key(content, "channel"), null);
-        } else {
-          add(room, content);
-        }
-      }
-      case "direct_post" ->
-          spool.omit(Omitted.DIRECT_MESSAGES, 1L + content.path("replies").size());
+  private static Optional<JsonNode> parsed(String line) {
+    try {
+      return Optional.of(JSON.readTree(line));
+    } catch (JacksonException e) {
+      return Optional.empty();
+    }
+  }
+
+  private void readList(String line) {
+    if (line.startsWith("{\"type\":\"post\"")) {
+      return;
+    }
+    Optional<JsonNode> object = parsed(line);
+    if (object.isEmpty()) {
+      teams.addDamagedLine();
+      return;
+    }
+    String type = text(object.get(), "type");
+    JsonNode content = object.get().path(type);
+    switch (type) {
+      case "team" -> teams.addTeam(content);
+      case "user" -> teams.addUser(content);
+      case "channel" ->
+          channels.merge(
+              key(content, "name"),
+              content,
+              (one, other) -> text(one, "type").equals("O") ? other : one);
       default -> {}
+    }
+  }
+
+  private void readPost(String line) throws IOException {
+    Optional<JsonNode> object = parsed(line);
+    if (object.isEmpty()) {
+      spool.omit(Omitted.DAMAGED, 1);
+      return;
+    }
+    String type = text(object.get(), "type");
+    JsonNode post = object.get().path(type);
+    long messages = 1L + post.path("replies").size();
+    if (type.equals("direct_post")) {
+      spool.omit(Omitted.DIRECT_MESSAGES, messages);
+    } else if (type.equals("post") && rooms.containsKey(key(post, "channel"))) {
+      add(rooms.get(key(post, "channel")), post);
+    } else if (type.equals("post")) {
+      spool.omit(Omitted.UNKNOWN_CHANNELS, messages);
     }
   }
 
@@ -103,7 +133,6 @@ final class MattermostExport {
     return text(content, "team") + '/' + text(content, channel);
   }
 
-  /** Who can see them is known only when all people have been read. */
   private void addRooms() {
     Set<String> taken = new HashSet<>();
     channels.forEach(
@@ -120,27 +149,18 @@ final class MattermostExport {
               key,
               spool.add(
                   new Room(
-                      Ids.of("mattermost", key.replace('/', '.')),
+                      ids.unique(Ids.of("mattermost", key.replace('/', '.'))),
                       room,
+                      text(channel, "team"),
                       Topics.of(isSimilar ? "" : title, emoji.inText(about)),
-                      text(channel, "type").equals("O")
-                          ? Optional.empty()
-                          : Optional.of(accounts(key)))));
+                      teams.readers(channel))));
         });
-    channels.clear();
-  }
-
-  private List<String> accounts(String channel) {
-    return members.getOrDefault(channel, List.of()).stream()
-        .flatMap(name -> people.of(name).account().stream())
-        .toList();
   }
 
   private void add(Spool.Contents room, JsonNode post) throws IOException {
-    String id = id(room.room(), post);
-    add(room, post, id, Optional.empty());
+    Optional<String> id = add(room, post, Optional.empty());
     for (JsonNode reply : post.path("replies")) {
-      add(room, reply, id(room.room(), reply), Optional.of(id));
+      add(room, reply, id);
     }
   }
 
@@ -152,19 +172,21 @@ final class MattermostExport {
     return Ids.of(room.id(), byProgram ? key + '.' + text(post, "message") : key);
   }
 
-  private void add(Spool.Contents room, JsonNode post, String id, Optional<String> replyTo)
+  /** Returns the id, or empty if the post is left out. */
+  private Optional<String> add(Spool.Contents room, JsonNode post, Optional<String> replyTo)
       throws IOException {
     if (text(post, "type").startsWith("system_")) {
       spool.omit(Omitted.NOTICES, 1);
-      return;
+      return Optional.empty();
     }
     Attachments files = files(post);
     String text = Sanitizer.sendable(files.in(text(post)));
     long at = post.path("create_at").asLong();
-    if (text.isBlank() || at <= 0) {
+    if (text.isBlank() || at <= 0 || at > MAX_MILLIS) {
       spool.omit(Omitted.EMPTY, 1);
-      return;
+      return Optional.empty();
     }
+    String id = ids.unique(id(room.room(), post));
     String program = text(post.path("props"), "override_username");
     room.add(
         new Message(
@@ -179,28 +201,27 @@ final class MattermostExport {
             post.path("is_pinned").asBoolean(),
             reactions(post.path("reactions")),
             files.found()));
+    return Optional.of(id);
   }
 
   private String text(JsonNode post) {
-    List<String> parts = new ArrayList<>();
-    parts.add(emoji.inText(text(post, "message")));
-    for (JsonNode attachment : post.path("props").path("attachments")) {
-      String body = (text(attachment, "title") + "\n" + text(attachment, "text")).strip();
-      parts.add(emoji.inText(text(attachment, "pretext")));
-      parts.add(emoji.inText(body.isEmpty() ? text(attachment, "fallback") : body));
-      attachment.path("fields").forEach(field -> parts.add(emoji.inText(Fields.line(field))));
-    }
-    parts.removeIf(String::isBlank);
-    return String.join("\n", parts);
+    // Webhooks of Mattermost take the attachments of Slack.
+    SlackContent attached =
+        slack.read(
+            JSON.createObjectNode().set("attachments", post.path("props").get("attachments")));
+    spool.omit(Omitted.INTERACTIVE, attached.notShown());
+    return Stream.of(emoji.inText(text(post, "message")), attached.text())
+        .filter(part -> !part.isBlank())
+        .collect(Collectors.joining("\n"));
   }
 
   private Attachments files(JsonNode post) {
-    var files = new Attachments(spool, sender);
+    var files = new Attachments(archive, spool, sender);
     String folder = file.substring(0, file.lastIndexOf('/') + 1);
     for (JsonNode attachment : post.path("attachments")) {
       String path = Archive.normal(text(attachment, "path"));
       files.add(
-          Ids.of("mattermost", path),
+          ids.unique(Ids.of("mattermost", path)),
           Stream.of(folder + "data/" + path, folder + path).filter(archive::has).findFirst(),
           path.substring(path.lastIndexOf('/') + 1),
           "");

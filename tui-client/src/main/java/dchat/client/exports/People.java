@@ -2,8 +2,7 @@ package dchat.client.exports;
 
 import dchat.client.api.Names;
 import java.text.Normalizer;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,31 +11,28 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Finds names and accounts for the people of another chat. An account belongs to one of them at
- * most.
- */
+/** Finds names and accounts for the people of another chat. */
 public final class People {
   private static final int LONGEST_NAME = 32;
 
   /**
    * A person here.
    *
-   * @param former the name in the other chat
+   * @param former the name in the other chat, with the real name if the account is called
+   *     differently
    * @param account empty without an account
    */
   public record Author(String former, String name, Optional<String> account) {}
 
-  private record Known(List<String> names, boolean gone, String realName) {}
-
-  private final Map<String, String> accounts = new HashMap<>();
-  private final Map<String, String> chosen = new HashMap<>();
-  private final Map<String, Known> known = new LinkedHashMap<>();
+  private final Map<String, String> accounts = new TreeMap<>();
+  private final Map<String, String> chosen = new LinkedHashMap<>();
+  private final Map<String, Person> known = new LinkedHashMap<>();
   private final Map<String, Author> authors = new LinkedHashMap<>();
   private final Set<String> taken = new HashSet<>();
-  private boolean settled;
+  private Optional<AccountMatches> matches = Optional.empty();
 
   /**
    * @param accounts the names of all accounts
@@ -44,24 +40,57 @@ public final class People {
    */
   public People(List<String> accounts, Map<String, String> chosen) {
     accounts.forEach(account -> this.accounts.put(key(account), account));
-    chosen.forEach((former, account) -> this.chosen.put(key(former), account));
+    chosen.forEach((former, account) -> this.chosen.put(former.strip(), account));
   }
 
-  private static String key(String name) {
+  static String key(String name) {
     return name.strip().toLowerCase(Locale.ROOT);
   }
 
+  /** Adds a person before any message is read. The first entry for an id counts. */
+  void add(Person person) {
+    known.putIfAbsent(person.id(), person);
+  }
+
+  /** Returns the users that the export lists. */
+  Collection<Person> listed() {
+    return known.values();
+  }
+
   /**
-   * Adds a person before any message is read.
-   *
-   * @param names the best one first; some may be empty
-   * @param gone whether the account in the other chat is deactivated
-   * @param realName what others saw there; may be empty
+   * Returns the account that may read what this user could read. A deactivated user could read
+   * nothing, so a name alone isn't enough.
    */
-  void add(String id, List<String> names, boolean gone, String realName) {
-    known.put(
-        id,
-        new Known(names.stream().filter(name -> !name.isBlank()).toList(), gone, realName.strip()));
+  Optional<String> reader(String id) {
+    AccountMatches found = settle();
+    return found.account(id).filter(account -> known.get(id).isActive() || found.isChosen(id));
+  }
+
+  boolean mayHaveAccount(Person person) {
+    return settle().mayHaveAccount(person);
+  }
+
+  /** Returns the accounts that belong to no active user of the other chat. */
+  public List<String> strangers() {
+    Set<String> matched =
+        known.values().stream()
+            .filter(Person::isActive)
+            .flatMap(person -> reader(person.id()).stream())
+            .collect(Collectors.toSet());
+    return accounts.values().stream().filter(account -> !matched.contains(account)).toList();
+  }
+
+  /** Returns the guests of the other chat who have no account. */
+  public List<String> guestsWithoutAccount() {
+    return known.values().stream()
+        .filter(person -> person.kind() == Person.Kind.GUEST && !mayHaveAccount(person))
+        .map(Person::description)
+        .toList();
+  }
+
+  /** Returns the accounts that nobody gets because several people could, with these people. */
+  public Map<String, String> ambiguous() {
+    return settle().ambiguous();
   }
 
   /** Returns the author with this id, or makes up a name from the given ones. */
@@ -96,56 +125,21 @@ public final class People {
     return names;
   }
 
-  private void settle() {
-    if (settled) {
-      return;
+  private AccountMatches settle() {
+    if (matches.isEmpty()) {
+      var found = new AccountMatches(known.values(), accounts, chosen);
+      matches = Optional.of(found);
+      known.forEach((id, person) -> found.account(id).ifPresent(account -> add(person, account)));
+      known.forEach(
+          (id, person) -> authors.computeIfAbsent(id, i -> withoutAccount(person.names())));
     }
-    settled = true;
-    Map<String, String> found = new HashMap<>();
-    Set<String> free = new HashSet<>(accounts.values());
-    known.forEach(
-        (id, person) ->
-            Stream.concat(person.names().stream(), Stream.of(id))
-                .map(People::key)
-                .filter(chosen::containsKey)
-                .findFirst()
-                .ifPresent(
-                    name -> {
-                      String account = accounts.getOrDefault(key(chosen.get(name)), "");
-                      free.remove(account);
-                      found.put(id, account);
-                    }));
-    // Those who still use the other chat come first, and the last name is the one to sign in with.
-    for (boolean gone : new boolean[] {false, true}) {
-      // Their other names come last, because somebody else's account may be called like that.
-      for (int names : new int[] {1, Integer.MAX_VALUE}) {
-        known.forEach(
-            (id, person) -> {
-              if (person.gone() == gone && !found.containsKey(id)) {
-                person.names().reversed().stream()
-                    .limit(names)
-                    .map(name -> accounts.getOrDefault(key(name), ""))
-                    .filter(free::remove)
-                    .findFirst()
-                    .ifPresent(account -> found.put(id, account));
-              }
-            });
-      }
-    }
-    known.forEach(
-        (id, person) -> {
-          String account = found.getOrDefault(id, "");
-          if (!account.isEmpty()) {
-            taken.add(key(account));
-            authors.put(id, new Author(person.names().getFirst(), account, Optional.of(account)));
-          }
-        });
-    known.forEach((id, person) -> authors.computeIfAbsent(id, i -> withoutAccount(named(i))));
+    return matches.get();
   }
 
-  private List<String> named(String id) {
-    List<String> names = known.get(id).names();
-    return names.isEmpty() ? List.of(id) : names;
+  private void add(Person person, String account) {
+    taken.add(key(account));
+    String former = person.login().equalsIgnoreCase(account) ? account : person.description();
+    authors.put(person.id(), new Author(former, account, Optional.of(account)));
   }
 
   private Author withoutAccount(List<String> names) {
@@ -179,23 +173,8 @@ public final class People {
     return free;
   }
 
-  /** Returns the names in the other chat that were chosen, but don't exist there or here. */
-  public List<String> unknownChoices() {
-    Set<String> names = new HashSet<>();
-    known.forEach(
-        (id, person) -> {
-          names.add(key(id));
-          person.names().forEach(name -> names.add(key(name)));
-        });
-    List<String> unknown = new ArrayList<>();
-    chosen.forEach(
-        (former, account) -> {
-          if (!names.contains(former)) {
-            unknown.add(former);
-          } else if (!account.isBlank() && !accounts.containsKey(key(account))) {
-            unknown.add(account);
-          }
-        });
-    return unknown;
+  /** Returns what is wrong with the accounts that were chosen. */
+  public List<String> wrongChoices() {
+    return settle().mistakes();
   }
 }

@@ -8,6 +8,8 @@ import java.util.Optional;
  *
  * @param id the same in each export
  * @param name a name that rooms can have here
+ * @param team its team or workspace
  * @param members the accounts that may see it; empty for a public room
  */
-public record Room(String id, String name, String topic, Optional<List<String>> members) {}
+public record Room(
+    String id, String name, String team, String topic, Optional<List<String>> members) {}

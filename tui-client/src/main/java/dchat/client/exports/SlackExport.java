@@ -1,17 +1,16 @@
 package dchat.client.exports;
 
-import com.fasterxml.jackson.core.JacksonException;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.client.exports.SlackConversation.Kind;
 import dchat.client.unicode.Sanitizer;
-import java.io.CharConversionException;
+import dchat.slack.SlackContent;
+import dchat.slack.SlackNames;
+import dchat.slack.SlackReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -67,143 +65,146 @@ final class SlackExport {
 
   private static final BigDecimal MAX_SECONDS = BigDecimal.valueOf(Long.MAX_VALUE / 1_000_000);
 
-  private static final ObjectMapper JSON = new ObjectMapper();
-
   private final Archive archive;
   private final People people;
+  private final Readers readers;
   private final Spool spool;
-  private final String root;
+  private final Optional<String> sender;
+  private final SlackFiles json;
   private final EmojiNames emoji = new EmojiNames();
-  private final Map<String, String> names = new HashMap<>();
-  private final SlackText texts;
 
-  /** The files of each folder, in the order of their days. */
-  private final Map<String, List<String>> days = new TreeMap<>();
+  /** The names of the rooms by Slack's ids. */
+  private final Map<String, String> names = new HashMap<>();
+
+  private final Set<String> privateIds = new HashSet<>();
 
   /** Slack exports only links to files, but other programs add the files by their ids. */
   private final Map<String, String> uploads = new HashMap<>();
 
-  private final Optional<String> sender;
+  SlackExport(
+      Archive archive, People people, Readers readers, Spool spool, Optional<String> sender) {
+    this.archive = archive;
+    this.people = people;
+    this.readers = readers;
+    this.spool = spool;
+    this.sender = sender;
+    json = new SlackFiles(archive, spool);
+  }
 
   /**
-   * @param root the folder with {@code channels.json}, empty or ending with a slash
+   * A channel with the files of all its entries. Several workspaces may list it.
+   *
+   * @param entry the most restricted one
    */
-  SlackExport(Archive archive, String root, People people, Spool spool, Optional<String> sender) {
-    this.sender = sender;
-    this.archive = archive;
-    this.root = root;
-    this.people = people;
-    this.spool = spool;
-    texts = new SlackText(people, names, emoji);
+  private record Channel(
+      SlackConversation entry, Optional<List<String>> members, List<String> days) {}
+
+  /** Resolves the mentions in one channel. Slack hides the names of other private channels. */
+  private final class Mentions implements SlackNames {
+    private final String channel;
+
+    Mentions(String channel) {
+      this.channel = channel;
+    }
+
+    @Override
+    public String user(String id, String label) {
+      return people.of(id, label).name();
+    }
+
+    @Override
+    public String channel(String id, String label) {
+      if (privateIds.contains(id) && !id.equals(channel)) {
+        return label.isEmpty() ? "private-channel" : label;
+      }
+      return names.getOrDefault(id, SlackNames.super.channel(id, label));
+    }
+
+    @Override
+    public Optional<String> emoji(String name) {
+      return emoji.find(name);
+    }
+  }
+
+  /**
+   * @param root the export's top folder, empty or ending with a slash
+   */
+  void read(String root) throws IOException {
+    List<String> paths = new ArrayList<>();
     for (String file : archive.names()) {
       Matcher upload = UPLOAD.matcher(file);
       if (upload.find()) {
         uploads.put(upload.group(1), file);
+      } else if (file.startsWith(root) && file.endsWith(".json")) {
+        paths.add(file.substring(root.length()));
+      }
+    }
+    var workspaces = new SlackWorkspaces(json, people, root);
+    for (Channel channel : channels(workspaces.read(paths))) {
+      read(channel);
+    }
+    count(workspaces.unassigned(), Omitted.UNKNOWN_CHANNELS);
+  }
+
+  private List<Channel> channels(List<SlackConversation> conversations) throws IOException {
+    Map<String, List<SlackConversation>> byId = new LinkedHashMap<>();
+    conversations.forEach(
+        each -> byId.computeIfAbsent(each.id(), id -> new ArrayList<>()).add(each));
+    List<Channel> channels = new ArrayList<>();
+    Set<String> taken = new HashSet<>();
+    for (List<SlackConversation> entries : byId.values()) {
+      SlackConversation entry =
+          Collections.min(entries, Comparator.comparing(SlackConversation::kind));
+      List<String> days = entries.stream().flatMap(each -> each.days().stream()).toList();
+      if (entry.kind() == Kind.DIRECT) {
+        count(days, Omitted.DIRECT_MESSAGES);
         continue;
       }
-      int slash = file.lastIndexOf('/');
-      if (file.startsWith(root) && slash >= root.length() && file.endsWith(".json")) {
-        days.computeIfAbsent(file.substring(root.length(), slash), f -> new ArrayList<>())
-            .add(file);
+      String otherwise = People.valid("room-" + People.valid(entry.id(), "1"), "room");
+      String name = People.unique(People.valid(entry.name(), otherwise), taken);
+      taken.add(name.toLowerCase(Locale.ROOT));
+      names.put(entry.id(), name);
+      Optional<List<String>> members =
+          entry.kind() == Kind.PUBLIC
+              ? readers.ofPublic(entry.team(), entry.members())
+              : Optional.of(readers.ofPrivate(entry.members()));
+      if (entry.kind() == Kind.PRIVATE) {
+        privateIds.add(entry.id());
       }
+      channels.add(new Channel(entry, members, days));
+    }
+    return channels;
+  }
+
+  private void count(List<String> days, Omitted why) throws IOException {
+    for (String day : days) {
+      json.each(day, message -> spool.omit(why, 1));
     }
   }
 
-  private interface Element {
-    void read(JsonNode element) throws IOException;
-  }
-
-  /** Reads an array without holding all of it. */
-  private void each(String file, Element reader) throws IOException {
-    try (InputStream content = archive.open(file)) {
-      try (JsonParser json = JSON.createParser(content)) {
-        json.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
-        boolean isList = json.nextToken() == JsonToken.START_ARRAY;
-        while (isList && json.nextToken() == JsonToken.START_OBJECT) {
-          reader.read(JSON.readTree(json));
-        }
-        spool.omit(Omitted.DAMAGED, isList ? 0 : 1);
-      } catch (JacksonException | CharConversionException e) {
-        // Jackson takes a file that begins with zeros for UTF-32.
-        spool.omit(Omitted.DAMAGED, 1);
-      }
-      // At the end of a file, the archive finds out whether it is damaged.
-      content.transferTo(OutputStream.nullOutputStream());
-    }
-  }
-
-  private List<JsonNode> list(String name) throws IOException {
-    List<JsonNode> elements = new ArrayList<>();
-    if (archive.has(root + name)) {
-      each(root + name, elements::add);
-    }
-    return elements;
-  }
-
-  void read() throws IOException {
-    for (String file : List.of("users.json", "org_users.json")) {
-      for (JsonNode user : list(file)) {
-        JsonNode profile = user.path("profile");
-        people.add(
-            text(user, "id"),
-            List.of(text(profile, "display_name"), text(user, "real_name"), text(user, "name")),
-            user.path("deleted").asBoolean(),
-            text(profile, "real_name").isBlank()
-                ? text(user, "real_name")
-                : text(profile, "real_name"));
-      }
-    }
-    Map<JsonNode, Room> rooms = new LinkedHashMap<>();
-    Set<String> taken = new HashSet<>();
-    for (String file : List.of("channels.json", "groups.json")) {
-      for (JsonNode channel : list(file)) {
-        String id = text(channel, "id").isEmpty() ? text(channel, "name") : text(channel, "id");
-        String name = text(channel, "name");
-        String byId = People.valid("room-" + People.valid(id, "1"), "room");
-        String room = People.unique(People.valid(name, byId), taken);
-        taken.add(room.toLowerCase(Locale.ROOT));
-        names.put(id, room);
-        boolean isPrivate = file.equals("groups.json") || channel.path("is_private").asBoolean();
-        rooms.put(
-            channel,
-            new Room(
-                Ids.of("slack", id),
-                room,
-                topic(channel, name, room),
-                isPrivate ? Optional.of(members(channel)) : Optional.empty()));
-      }
-    }
-    for (Map.Entry<JsonNode, Room> room : rooms.entrySet()) {
-      read(room.getKey(), room.getValue());
-    }
-    countDirectMessages();
-  }
-
-  private String topic(JsonNode channel, String name, String room) {
-    String topic = text(channel.path("topic"), "value");
-    return Topics.of(
-        name.equalsIgnoreCase(room) ? "" : name,
-        texts.plain(topic.isBlank() ? text(channel.path("purpose"), "value") : topic));
-  }
-
-  private List<String> members(JsonNode channel) {
-    List<String> members = new ArrayList<>();
-    channel
-        .path("members")
-        .forEach(member -> people.of(member.asText()).account().ifPresent(members::add));
-    return members;
-  }
-
-  private void read(JsonNode channel, Room room) throws IOException {
-    String id = text(channel, "id");
+  private void read(Channel channel) throws IOException {
+    SlackConversation entry = channel.entry();
+    var texts = new SlackReader(new Mentions(entry.id()));
+    String name = names.get(entry.id());
+    String topic = text(entry.json().path("topic"), "value");
+    var room =
+        new Room(
+            Ids.of("slack", entry.id()),
+            name,
+            entry.team().name(),
+            Topics.of(
+                entry.name().equalsIgnoreCase(name) ? "" : entry.name(),
+                texts.plain(topic.isBlank() ? text(entry.json().path("purpose"), "value") : topic)),
+            channel.members());
     Set<String> pinned = new HashSet<>();
-    channel.path("pins").forEach(pin -> pinned.add(text(pin, "id")));
+    entry.json().path("pins").forEach(pin -> pinned.add(text(pin, "id")));
     Spool.Contents contents = spool.add(room);
-    for (String day : days(text(channel, "name"), id)) {
-      each(
+    var ids = new UsedIds();
+    for (String day : channel.days()) {
+      json.each(
           day,
           message -> {
-            Optional<Message> converted = message(message, room.id(), pinned);
+            Optional<Message> converted = message(message, room.id(), pinned, texts, ids);
             if (converted.isPresent()) {
               contents.add(converted.get());
             }
@@ -211,59 +212,31 @@ final class SlackExport {
     }
   }
 
-  /** Programs that pack the folders again sometimes lose letters of their names. */
-  private List<String> days(String name, String id) {
-    for (String folder : List.of(Archive.normal(name), id)) {
-      List<String> found = days.remove(folder);
-      if (found != null) {
-        return found;
-      }
-    }
-    String rest = ascii(name);
-    List<String> similar =
-        days.keySet().stream()
-            .filter(folder -> !ascii(name).equals(name) && ascii(folder).equals(rest))
-            .toList();
-    return similar.size() == 1 ? days.remove(similar.getFirst()) : List.of();
-  }
-
-  private static String ascii(String name) {
-    return name.replaceAll("[^A-Za-z0-9_-]+", "");
-  }
-
-  private void countDirectMessages() throws IOException {
-    for (String file : List.of("dms.json", "mpims.json")) {
-      for (JsonNode conversation : list(file)) {
-        for (String day : days(text(conversation, "name"), text(conversation, "id"))) {
-          each(day, message -> spool.omit(Omitted.DIRECT_MESSAGES, 1));
-        }
-      }
-    }
-    // Folders of uploads have no days.
-    spool.omit(
-        Omitted.DELETED_ROOMS,
-        days.values().stream()
-            .filter(files -> files.getFirst().matches(".*/\\d{4}-\\d\\d-\\d\\d\\.json"))
-            .count());
-  }
-
-  private Optional<Message> message(JsonNode message, String room, Set<String> pinned) {
+  private Optional<Message> message(
+      JsonNode message, String room, Set<String> pinned, SlackReader texts, UsedIds ids) {
     String subtype = text(message, "subtype");
     if (NOTICES.contains(subtype) || message.path("hidden").asBoolean()) {
       spool.omit(Omitted.NOTICES, 1);
       return Optional.empty();
     }
+    if (!ids.add(identity(message))) {
+      spool.omit(Omitted.DUPLICATES, 1);
+      return Optional.empty();
+    }
     OptionalLong at = micros(message.path("ts"));
-    Attachments files = files(message, room);
-    String text = Sanitizer.sendable(files.in(text(message)));
+    Attachments files = files(message, room, ids);
+    SlackContent content = texts.readWithoutPreviews(message);
+    String text = Sanitizer.sendable(files.in(content.text()));
     if (at.isEmpty() || text.isBlank()) {
       spool.omit(Omitted.EMPTY, 1);
       return Optional.empty();
     }
+    spool.omit(Omitted.INTERACTIVE, content.notShown());
+    spool.omit(Omitted.PREVIEWS, content.previews());
     OptionalLong thread = micros(message.path("thread_ts"));
     return Optional.of(
         new Message(
-            id(room, at.getAsLong()),
+            ids.unique(id(room, at.getAsLong())),
             author(message),
             text,
             at.getAsLong(),
@@ -274,6 +247,20 @@ final class SlackExport {
             !message.path("pinned_to").isEmpty() || pinned.contains(text(message, "ts")),
             reactions(message.path("reactions")),
             files.found()));
+  }
+
+  /**
+   * Exports may have a message twice, such as a reply that was also sent to the channel. Those of
+   * other programs may have different messages with the same time.
+   */
+  private static String identity(JsonNode message) {
+    String text = text(message, "text");
+    String content =
+        text.isEmpty()
+            ? List.of(message.path("blocks"), message.path("attachments"), message.path("files"))
+                .toString()
+            : text;
+    return String.join(" ", text(message, "ts"), text(message, "user"), content);
   }
 
   private static String id(String room, long micros) {
@@ -297,7 +284,8 @@ final class SlackExport {
   private People.Author author(JsonNode message) {
     JsonNode profile = message.path("user_profile");
     String bot = text(message, "username") + text(message.path("bot_profile"), "name");
-    String user = text(message, "user");
+    String user =
+        message.hasNonNull("user") ? text(message, "user") : text(message.path("comment"), "user");
     return user.isEmpty() || text(message, "subtype").equals("bot_message") && !bot.isEmpty()
         ? people.of(
             "bot " + bot + text(message, "bot_id"),
@@ -307,34 +295,16 @@ final class SlackExport {
         : people.of(user, text(profile, "display_name"), text(profile, "name"));
   }
 
-  private String text(JsonNode message) {
-    List<String> parts = new ArrayList<>();
-    parts.add(texts.message(text(message, "text")));
-    for (JsonNode attachment : message.path("attachments")) {
-      // Slack also attaches a preview of each link.
-      if (!attachment.has("from_url") && !attachment.has("original_url")) {
-        String title = text(attachment, "title");
-        String body = text(attachment, "text");
-        String all =
-            title.isBlank() && body.isBlank() ? text(attachment, "fallback") : title + "\n" + body;
-        parts.add(texts.message((text(attachment, "pretext") + "\n" + all).strip()));
-        attachment.path("fields").forEach(field -> parts.add(texts.message(Fields.line(field))));
-      }
-    }
-    parts.removeIf(String::isBlank);
-    return String.join("\n", parts);
-  }
-
   /** Somebody may have shared one file in several messages, but here it belongs to a single one. */
-  private Attachments files(JsonNode message, String room) {
-    var files = new Attachments(spool, sender);
+  private Attachments files(JsonNode message, String room, UsedIds ids) {
+    var files = new Attachments(archive, spool, sender);
     for (JsonNode file : message.path("files")) {
       String id = text(file, "id");
       String name = text(file, "name").isBlank() ? text(file, "title") : text(file, "name");
       if (!name.isBlank()) {
         // Other links contain a password for the file.
         files.add(
-            Ids.of(room, text(message, "ts"), id),
+            ids.unique(Ids.of(room, text(message, "ts"), id)),
             Optional.ofNullable(uploads.get(id)),
             name,
             text(file, "permalink"));

@@ -1,6 +1,7 @@
 package dchat.client.exports;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.tui.text.TextSplitter;
 import java.io.BufferedOutputStream;
@@ -45,10 +46,10 @@ public final class Spool implements AutoCloseable {
   /** Passes on a message. */
   public interface Reader {
     /**
-     * @param json an element for {@code POST /v1/imports/{id}/messages}
-     * @return whether to continue
+     * @param position identifies the message in its room
+     * @param parts elements for {@code POST /v1/imports/{id}/messages}; several for a long text
      */
-    boolean read(byte[] json) throws IOException;
+    void read(int position, List<ObjectNode> parts) throws IOException;
   }
 
   /** The messages of one room. */
@@ -87,21 +88,23 @@ public final class Spool implements AutoCloseable {
     void add(Message message) throws IOException {
       message.files().forEach(file -> files.put(file.id(), file));
       List<String> parts = TextSplitter.of(message.text());
+      ArrayNode all = JSON.createArrayNode();
       for (int i = 0; i < parts.size(); i++) {
         // The first part has everything that belongs to the message.
-        byte[] json = json(message, parts.get(i), i == 0 ? "" : "." + (i + 1), i == 0);
-        if (size == times.length) {
-          times = Arrays.copyOf(times, 2 * size);
-          offsets = Arrays.copyOf(offsets, 2 * size);
-          lengths = Arrays.copyOf(lengths, 2 * size);
-        }
-        times[size] = message.atMicros();
-        offsets[size] = end;
-        lengths[size] = json.length;
-        size++;
-        out.write(json);
-        end += json.length;
+        all.add(json(message, parts.get(i), i == 0 ? "" : "." + (i + 1), i == 0));
       }
+      byte[] json = JSON.writeValueAsBytes(all);
+      if (size == times.length) {
+        times = Arrays.copyOf(times, 2 * size);
+        offsets = Arrays.copyOf(offsets, 2 * size);
+        lengths = Arrays.copyOf(lengths, 2 * size);
+      }
+      times[size] = message.atMicros();
+      offsets[size] = end;
+      lengths[size] = json.length;
+      size++;
+      out.write(json);
+      end += json.length;
     }
 
     /** Reads all messages since a time, oldest first. */
@@ -121,15 +124,13 @@ public final class Spool implements AutoCloseable {
             throw new IOException("the temporary file " + file + " was shortened");
           }
         }
-        if (!reader.read(json.array())) {
-          return;
-        }
+        reader.read(
+            i, JSON.readTree(json.array()).valueStream().map(ObjectNode.class::cast).toList());
       }
     }
   }
 
-  private static byte[] json(Message message, String text, String part, boolean isFirst)
-      throws IOException {
+  private static ObjectNode json(Message message, String text, String part, boolean isFirst) {
     ObjectNode json = JSON.createObjectNode().put("id", message.id() + part);
     json.put("user", message.author().name());
     message.author().account().ifPresent(account -> json.put("account", account));
@@ -137,7 +138,7 @@ public final class Spool implements AutoCloseable {
     if (isFirst) {
       putDetails(json, message);
     }
-    return JSON.writeValueAsBytes(json);
+    return json;
   }
 
   private static void putDetails(ObjectNode json, Message message) {

@@ -32,6 +32,7 @@ class ImportCommandTest {
         "[{\"user\":\"U1\",\"text\":\"hi\",\"ts\":\"1355517523.000005\"}]");
     cluster.node(0).respond("/v1/accounts", "{\"names\":[\"ann\"],\"next\":null}");
     cluster.node(0).respond("/v1/policy", "{\"retention\":\"forever\"}");
+    cluster.node(0).respond("/v1/rooms", "{\"rooms\":[{\"name\":\"general\"}]}");
     cluster
         .node(0)
         .respond("/v1/imports/", "{\"room\":\"ops-imported\",\"known\":false,\"added\":1}");
@@ -94,6 +95,72 @@ class ImportCommandTest {
     assertThat(run("--yes", "--old-messages=keep")).as("%s", err).isZero();
     assertThat(cluster.node(0).requests())
         .anyMatch(request -> request.body().contains("\"retention\":\"forever\""));
+  }
+
+  @Test
+  void messages_that_a_retried_request_finds_count_as_imported() {
+    cluster.node(0).respond("/v1/imports/slack.C1/messages", "{\"added\":0,\"known\":1}");
+
+    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("1  imported\n         0  already here");
+  }
+
+  @Test
+  void the_numbers_add_up_when_an_import_stops() {
+    cluster.node(0).refuse("/v1/imports/slack.C1/messages", "not-allowed", "No.");
+
+    assertThat(run("--yes")).isEqualTo(ExitCode.REJECTED);
+    assertThat(out.toString())
+        .contains("1  in the export\n         0  imported\n         1  not confirmed");
+    assertThat(err.toString()).contains("import again");
+  }
+
+  @Test
+  void a_private_room_never_asks_for_the_name_general() throws IOException {
+    Files.writeString(
+        folder.resolve("groups.json"),
+        "[{\"id\":\"G1\",\"name\":\"general\",\"members\":[\"U1\"]}]");
+    cluster.node(0).respond("/v1/imports/slack.G1", "{\"room\":\"general-private\"}");
+
+    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(cluster.node(0).requests())
+        .filteredOn(request -> request.path().equals("/v1/imports/slack.G1"))
+        .hasSize(2)
+        .allMatch(request -> request.body().contains("\"room\":\"general-private\""));
+  }
+
+  @Test
+  void a_room_whose_readers_an_old_node_doesnt_name_needs_a_decision() throws IOException {
+    Files.move(folder.resolve("channels.json"), folder.resolve("groups.json"));
+    cluster.node(0).respond("/v1/imports/", "{\"room\":\"ops\",\"known\":true,\"visible\":true}");
+    cluster
+        .node(0)
+        .respond("/v1/imports/slack.C1/messages", "{\"missing\":[\"slack.C1.1355517523.000005\"]}");
+
+    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(out.toString())
+        .contains(
+            "1  left out: messages of rooms that may have other readers", "--keep-readers=ops");
+    assertThat(changes()).isEmpty();
+
+    assertThat(run("--yes", "--keep-readers=ops")).as("%s", err).isZero();
+    assertThat(changes()).contains("/v1/imports/slack.C1/messages");
+  }
+
+  @Test
+  void a_dry_run_warns_of_new_readers_and_of_the_limit_of_rooms() {
+    cluster.node(0).respond("/v1/accounts", "{\"names\":[\"ann\",\"zed\"],\"next\":null}");
+    cluster.node(0).respond("/v1/policy", "{\"guests\":\"allow\",\"rooms.max\":2}");
+
+    assertThat(run("--dry-run")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("guests=deny", "of the export: zed", "rooms.max (2)");
+  }
+
+  @Test
+  void a_misspelt_team_or_room_is_reported() {
+    assertThat(run("--public-team=slak")).isEqualTo(ExitCode.USAGE);
+    assertThat(run("--keep-readers=opps")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("no public channels in slak", "has no room opps");
   }
 
   @Test

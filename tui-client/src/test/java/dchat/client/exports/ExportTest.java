@@ -3,7 +3,6 @@ package dchat.client.exports;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -16,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -55,6 +55,7 @@ class ExportTest {
 
   @TempDir private Path folder;
   private final People people = new People(List.of("ANN", "caro"), Map.of("carol", "caro"));
+  private final Readers readers = new Readers(people, true, Set.of());
   private Spool spool;
 
   @BeforeEach
@@ -94,7 +95,7 @@ class ExportTest {
   }
 
   private String read(Path path) throws IOException {
-    try (Export export = Export.open(path, people, spool, Optional.of("ann"))) {
+    try (Export export = Export.open(path, people, readers, spool, Optional.of("ann"))) {
       return export.chat();
     }
   }
@@ -104,7 +105,7 @@ class ExportTest {
     spool
         .rooms()
         .get(room)
-        .read(0, json -> messages.add(new ObjectMapper().readTree(json).toString()));
+        .read(0, (position, parts) -> parts.forEach(part -> messages.add(part.toString())));
     return messages;
   }
 
@@ -150,14 +151,14 @@ class ExportTest {
     assertThat(spool.rooms())
         .extracting(Spool.Contents::room)
         .containsExactly(
-            new Room("slack.C1", "ops", "On call: @bob.k", Optional.empty()),
-            new Room("slack.C2", "cafe-grosse", "café-größe", Optional.empty()));
+            new Room("slack.C1", "ops", "slack", "On call: @bob.k", Optional.empty()),
+            new Room("slack.C2", "cafe-grosse", "slack", "café-größe", Optional.empty()));
     assertThat(messages(0))
         .containsExactly(
             "{\"id\":\"slack.C1.1355517523.000005\",\"user\":\"ANN\",\"account\":\"ANN\",\"text\":\"a"
                 + " <b> @bob.k #cafe-grosse docs (https://x.org) @here 🎉\",\"at\":1355517523000,"
                 + "\"pinned\":true,\"reactions\":[{\"emoji\":\"👍🏼\",\"accounts\":[\"ANN\"]}]}",
-            "{\"id\":\"slack.C1.1355517525.000100\",\"user\":\"bob.k\",\"text\":\"reply\\n\","
+            "{\"id\":\"slack.C1.1355517525.000100\",\"user\":\"bob.k\",\"text\":\"reply\","
                 + "\"at\":1355517525000,\"replyTo\":\"slack.C1.1355517523.000005\","
                 + "\"editedAt\":1355517530000}",
             "{\"id\":\"slack.C1.1355517526.000000\",\"user\":\"Jenkins-CI\",\"text\":\"Build"
@@ -203,7 +204,7 @@ class ExportTest {
             unpacked);
     for (Path path : all) {
       try (Spool each = new Spool()) {
-        Export.open(path, people, each, Optional.of("ann")).close();
+        Export.open(path, people, readers, each, Optional.of("ann")).close();
         assertThat(each.rooms())
             .as(path.toString())
             .extracting(Spool.Contents::size)
@@ -248,7 +249,7 @@ class ExportTest {
             Map.of(
                 Omitted.DAMAGED, 1L,
                 Omitted.NOTICES, 1L,
-                Omitted.DELETED_ROOMS, 1L,
+                Omitted.UNKNOWN_CHANNELS, 1L,
                 Omitted.DIRECT_MESSAGES, 1L));
   }
 
@@ -265,7 +266,7 @@ class ExportTest {
     files.put("__uploads/F1/a.png", "picture");
     Path zip = file(zip(files, StandardCharsets.UTF_8));
 
-    try (Export export = Export.open(zip, people, spool, Optional.of("ann"))) {
+    try (Export export = Export.open(zip, people, readers, spool, Optional.of("ann"))) {
       assertThat(messages(0))
           .containsExactly(
               "{\"id\":\"slack.C1.1.000000\",\"user\":\"U1\",\"text\":\"📎 b.png\",\"at\":1000,"
@@ -276,7 +277,7 @@ class ExportTest {
       assertThat(export.open(spool.files().get("slack.C1.1.F1.ann"))).hasContent("picture");
     }
     try (Spool other = new Spool()) {
-      Export.open(zip, people, other, Optional.empty()).close();
+      Export.open(zip, people, readers, other, Optional.empty()).close();
       assertThat(other.omitted()).containsEntry(Omitted.FILES_OF_NOBODY, 2L);
     }
   }
