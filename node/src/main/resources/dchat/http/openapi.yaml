@@ -790,6 +790,7 @@ paths:
         content:
           application/json: {schema: {type: object}}
           application/x-www-form-urlencoded: {schema: {type: object, properties: {payload: {type: string}}}}
+          multipart/form-data: {schema: {type: object, properties: {payload: {type: string}}}}
           text/plain: {schema: {type: string}}
       responses:
         "200": {description: "`ok`", content: {text/plain: {schema: {type: string}}}}

@@ -42,7 +42,8 @@ final class SlackAttachments {
               "\n",
               author.isEmpty() ? "Forwarded:" : "Forwarded from " + author + ":",
               content,
-              urls(attachment, "title_link", "image_url", "from_url")));
+              urls(attachment, "title_link", "image_url", "from_url"),
+              footer));
     }
     String shown =
         joined(

@@ -37,6 +37,7 @@ final class GitHubEvent {
           "member",
           "blocked_user",
           "invitation",
+          "membership",
           "team");
 
   /** Where the subject has its title. */
@@ -70,6 +71,8 @@ final class GitHubEvent {
     subject =
         event.path(
             Stream.concat(Stream.of(kind), SUBJECTS.stream())
+                // It is the place of an event about one of its members.
+                .filter(name -> !name.equals("organization"))
                 .filter(name -> event.path(name).isObject())
                 .findFirst()
                 .orElse(""));
@@ -155,7 +158,7 @@ final class GitHubEvent {
       case "deployment_status", "pull_request_review" -> text(subject, "state");
       case "page_build" -> text(subject, "status");
       case "repository_import" -> text(event, "status");
-      default -> first(subject, "/conclusion", "/security_advisory/severity", "/rule/severity");
+      default -> first(subject, "/conclusion", "/security_advisory/severity");
     };
   }
 

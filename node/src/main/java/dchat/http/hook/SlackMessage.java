@@ -50,8 +50,14 @@ final class SlackMessage {
     slack.put("text", text(message, "text", "msg", "message", "content", "body"));
     String text = READER.read(slack).text();
     String title = text(message, "title", "subject");
+    // Discord's embeds and Mattermost's card. Alone, they make an empty message, which is refused.
+    String other =
+        joined(
+            "\n",
+            message.path("embeds").isEmpty() ? "" : "[not shown: embeds]",
+            text(message.path("props"), "card").isEmpty() ? "" : "[not shown: card]");
     return new ProgramMessage(
-        text.startsWith(title) ? text : joined("\n", title, text),
+        joined("\n", text.startsWith(title) ? "" : title, text, text.isEmpty() ? "" : other),
         optional(message, "username", "alias"),
         optional(message, "channel"),
         "");

@@ -89,7 +89,8 @@ class ProgramMessageTest {
             + " https://a.test/?a=1&text=foo",
         "status=failed&host=db1 → status=failed&host=db1",
         "key=secret&text=K%C3%B6ln+down → Köln down\\n[not shown: field \"key\"]",
-        "{\"title\":\"Backup\",\"message\":\"failed\"} → Backup\\nfailed"
+        "{\"title\":\"Backup\",\"message\":\"failed\"} → Backup\\nfailed",
+        "{\"content\":\"Down\",\"embeds\":[{\"title\":\"db1\"}]} → Down\\n[not shown: embeds]"
       })
   void no_part_of_a_form_or_text_is_lost(String body, String text) {
     assertThat(of(body).text()).isEqualTo(text.replace("\\n", "\n"));
