@@ -231,10 +231,10 @@ final class ImportCommand implements Callable<Integer> {
   }
 
   private boolean agrees() {
+    out.flush();
     if (agreed) {
       return true;
     }
-    out.flush();
     if (System.console() == null || !Shell.isTyped()) {
       throw new ParameterException(
           spec.commandLine(), "nothing was changed; add --yes to import this without a question");

@@ -86,7 +86,9 @@ final class ImportWarnings {
               + target.name()
               + (target.gaps().isPresent() ? " has" : " may have")
               + " readers here who couldn't read its channel, so this import doesn't change it.",
-          "Make it private or remove these members, or add --keep-readers=" + target.name() + ".");
+          "Check who reads it. To import into it anyway, add --keep-readers="
+              + target.name()
+              + ".");
     } else if (named < all) {
       warn(
           "The room " + target.name() + " starts with " + named + " of its " + all + " members.",
@@ -137,7 +139,9 @@ final class ImportWarnings {
     if (targets.stream().anyMatch(target -> target.gaps().isEmpty())) {
       warn(
           "Nodes of version 0.3.0 can't report which messages are here already, so all count as"
-              + " new.");
+              + " new.",
+          "They name the readers of a private room only to its members. Upgrade them for exact"
+              + " results.");
     }
   }
 
