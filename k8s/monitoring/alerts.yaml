@@ -63,7 +63,7 @@ spec:
             severity: critical
           annotations:
             summary: "{{ $labels.replica }} differs from another node in {{ $labels.table }}, and no majority shows which is right"
-            description: "Nothing is repaired, and backups are refused. See dchat cluster status, and \"Replicas differ\" in the manual."
+            description: "Nothing is repaired, and backups are refused. See dchat cluster status, and \"Replicas differ\" in docs/operate/repair.md."
         - alert: DChatReplicaOutvoted
           expr: max by (cluster, replica, table) (dchat_verification_difference{state!="disputed"}) == 1
           for: 0m

@@ -14,7 +14,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import dchat.raft.RaftActor;
 import java.util.List;
 
-/** Holds the layers of the code, which node/docs/architecture.md describes. */
+/** Holds the layers of the code, which docs/develop/architecture.md describes. */
 @AnalyzeClasses(packages = "dchat", importOptions = ImportOption.DoNotIncludeTests.class)
 class ArchitectureTest {
 

@@ -84,7 +84,7 @@ class MonitoringTest {
 
   @Test
   void the_documentation_has_exactly_the_metrics_of_a_node() {
-    String document = Manifests.text(Path.of("docs", "operations.md"));
+    String document = Manifests.text(Path.of("docs", "operate", "monitoring.md"));
     String section = document.substring(document.indexOf("\n## Metrics"));
     Set<String> described =
         Pattern.compile("`((?:raft|http|ready|verification|warnings|file)[a-z_]*)(?:\\{[a-z,]+})?`")

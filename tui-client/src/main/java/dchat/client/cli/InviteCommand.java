@@ -26,7 +26,7 @@ final class InviteCommand implements Callable<Integer> {
   private static final String TRUSTED = "trusted";
   private static final String WARNING =
       "Browsers will show a warning at this link, because they don't know the chat's certificate."
-          + " How to avoid that: \"One name for the chat\" in operations.md.";
+          + " How to avoid that: \"One name for the chat\" in docs/install/certificates.md.";
 
   @Mixin private ApiOptions api;
 
