@@ -251,6 +251,7 @@ public final class Proposals {
       Request request,
       List<? extends LogCommand> commands,
       Supplier<CompletionStage<HttpResponse>> accepted) {
+    request.refuseRest();
     count(request, commands.subList(0, 1));
     return consensus
         .submitAll(commands, redirects.forwards(request))
