@@ -136,7 +136,7 @@ paths:
         "200":
           description: >-
             Server-sent events. The data of each is JSON: Snapshot, Event, ReadMarker, RoleChange, PeopleChange,
-            Typing, ClusterState, SessionEnded or StreamEnd
+            SessionsChange, AccessChange, Typing, ClusterState, SessionEnded or StreamEnd
           content: {text/event-stream: {schema: {type: string}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/cluster:
@@ -340,10 +340,10 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     get:
       operationId: findAccounts
-      summary: "Find names by their first letters; moderators get all accounts with role, last use and bans"
+      summary: List accounts, or find names by their first letters
       description: >-
-        Without a prefix, moderators get everyone. So do members, without bans and mutes, unless registration is open.
-        Others have to know at least two letters, and get only names.
+        Moderators get the full list: all accounts with role, last use, bans and mutes. Unless registration is open,
+        members get it, too, without bans and mutes. Others have to give at least two letters, and get only names.
       security: [{}, {session: []}, {admin: []}]
       parameters:
         - {$ref: "#/components/parameters/prefix"}
@@ -1682,7 +1682,7 @@ components:
     prefix:
       name: prefix
       in: query
-      description: "The first letters of the names, at least two. Moderators may leave it out, or give one letter"
+      description: "The first letters of the names, at least two. For the full list, it may be missing or one letter"
       schema: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
     searchName:
       name: search
@@ -1692,12 +1692,12 @@ components:
     afterName:
       name: after
       in: query
-      description: "The next page: `next` of the previous one (moderators)"
+      description: "The next page: `next` of the previous one (only for the full list)"
       schema: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
     withRole:
       name: role
       in: query
-      description: Only accounts with this role (moderators)
+      description: Only accounts with this role (only for the full list)
       schema: {type: string, enum: [member, bot, moderator, owner]}
     beforeInvitation:
       name: before
@@ -2201,8 +2201,8 @@ components:
       required: [names]
       properties:
         names: {type: array, items: {type: string}}
-        accounts: {type: array, description: only for moderators, items: {$ref: "#/components/schemas/Account"}}
-        next: {type: [string, "null"], description: "send it as `after` to get more; only for moderators"}
+        accounts: {type: array, description: only in the full list, items: {$ref: "#/components/schemas/Account"}}
+        next: {type: [string, "null"], description: "send it as `after` to get more; only in the full list"}
     Account:
       type: object
       required: [name, role, createdAt, online, lastUsed, restrictions]
@@ -2980,6 +2980,14 @@ components:
       type: object
       required: [index, type]
       properties: {index: {type: integer, format: int64}, type: {const: people}}
+    SessionsChange:
+      type: object
+      required: [index, type]
+      properties: {index: {type: integer, format: int64}, type: {const: session}}
+    AccessChange:
+      type: object
+      required: [index, type]
+      properties: {index: {type: integer, format: int64}, type: {const: access}}
     Typing:
       type: object
       required: [user]
