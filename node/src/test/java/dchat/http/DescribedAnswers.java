@@ -23,7 +23,7 @@ final class DescribedAnswers {
   private static final List<String> JSON_TYPES =
       List.of("application/json", "application/problem+json");
 
-  private final JsonNode api =
+  final JsonNode api =
       new ObjectMapper().valueToTree(new Yaml().<Object>load(OpenApiEndpoint.text()));
 
   /** Returns what is wrong with an answer; empty if nothing is. */
@@ -91,7 +91,7 @@ final class DescribedAnswers {
   }
 
   /** Prefers paths without parameters, such as {@code /v1/accounts/me}. */
-  private JsonNode operation(String method, String path) {
+  JsonNode operation(String method, String path) {
     String plain = path.replaceAll("\\?.*", "");
     return api.path("paths").properties().stream()
         .filter(entry -> plain.matches(entry.getKey().replaceAll("\\{\\w+}", "[^/]+")))

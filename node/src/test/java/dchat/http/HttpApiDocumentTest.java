@@ -1,116 +1,82 @@
 package dchat.http;
 
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.http.endpoint.OpenApiEndpoint;
+import com.fasterxml.jackson.databind.JsonNode;
 import dchat.http.message.ProblemType;
+import dchat.http.push.FakePushService;
+import dchat.manual.ManualPage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.yaml.snakeyaml.Yaml;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Compares the generated tables in {@code docs/http-api.md} with {@code openapi.yaml}. To
- * regenerate them: {@code mvn test -pl node -Dtest=HttpApiDocumentTest -Ddchat.docs.write=true}.
+ * The pages about the API show what {@code openapi.yaml} describes and what a node sends. To update
+ * them: {@code mvn test -pl node -Dtest=HttpApiDocumentTest -Ddchat.docs.write=true}.
  */
-class HttpApiDocumentTest {
-  private static final Path DOCUMENT = Path.of("docs", "http-api.md");
-  private static final List<String> METHODS = List.of("get", "put", "patch", "post", "delete");
-
-  private final Map<String, Object> api = new Yaml().load(OpenApiEndpoint.text());
+class HttpApiDocumentTest extends HttpTest {
+  private final DescribedAnswers description = new DescribedAnswers();
 
   @Test
-  void the_tables_match_the_api_description() throws IOException {
-    String document = Files.readString(DOCUMENT);
-    String expected =
-        with(with(with(document, "calls", calls()), "errors", errors()), "fields", fields());
-    if (Boolean.getBoolean("dchat.docs.write")) {
-      Files.writeString(DOCUMENT, expected);
+  void the_reference_shows_every_call_with_its_least_role_and_an_example() throws Exception {
+    try (var push = new FakePushService()) {
+      start("push.allowed-services = [\"" + push.origin() + "\"]");
+      JsonNode subscription = Transcript.parse(push.subscribe("phone"));
+      Map<String, CallExamples.Call> calls =
+          new CallExamples(node, description, subscription).play();
+
+      assertThat(calls.keySet())
+          .as("the calls with an example in src/test/examples/calls.txt")
+          .containsAll(description.api.findValuesAsText("operationId"));
+      new ManualPage("reference/api.md")
+          .assertSection("calls", new ApiReference(description.api, calls).markdown());
     }
-    assertThat(Files.readString(DOCUMENT)).isEqualTo(expected);
   }
 
-  private static String with(String document, String name, String table) {
-    Matcher section =
-        Pattern.compile("(?s)(<!-- generated: " + name + " -->\n).*?(<!-- end -->)")
-            .matcher(document);
-    assertThat(section.find()).as(name).isTrue();
-    return section.replaceFirst("$1\n" + Matcher.quoteReplacement(table) + "\n$2");
+  @ParameterizedTest
+  @ValueSource(strings = {"integrate/api.md", "integrate/events.md", "reference/errors.md"})
+  void curl_commands_get_the_responses_that_the_page_shows(String name) throws Exception {
+    var chat = new PopulatedChat(start());
+    chat.join("olga");
+    chat.join("bob");
+    var transcript = new Transcript(node, description);
+    transcript.define("$TOKEN", "token-olga");
+    var page = new ManualPage(name);
+
+    assertThat(page.codeBlocks("console")).isNotEmpty();
+    page.assertText(new CurlExamples(node, transcript).withResponses(page.text()));
   }
 
-  private String calls() {
-    return table(
-        "call | what it does",
-        object(api, "paths").entrySet().stream()
-            .flatMap(
-                path ->
-                    METHODS.stream()
-                        .filter(object(path)::containsKey)
-                        .map(
-                            method ->
-                                "`%s %s` | %s"
-                                    .formatted(
-                                        method.toUpperCase(Locale.ROOT),
-                                        path.getKey(),
-                                        object(object(path), method).get("summary"))))
-            .toList());
+  @Test
+  void every_error_is_listed() throws IOException {
+    List<List<String>> rows =
+        Stream.of(ProblemType.values())
+            .map(type -> List.of("" + type.status(), "`" + type.code() + "`", type.title()))
+            .toList();
+    new ManualPage("reference/errors.md")
+        .assertSection("errors", SchemaTables.table(List.of("status", "code", "meaning"), rows));
   }
 
-  private static String errors() {
-    return table(
-        "status | code | meaning",
-        Arrays.stream(ProblemType.values())
-            .map(type -> "%d | `%s` | %s".formatted(type.status(), type.code(), type.title()))
-            .toList());
-  }
-
-  private String fields() {
-    return table(
-        "object | fields",
-        object(object(api, "components"), "schemas").entrySet().stream()
-            .filter(schema -> object(schema).get("properties") != null)
-            .filter(schema -> !schema.getKey().equals("Problem"))
-            .map(
-                schema ->
-                    "%s | %s"
-                        .formatted(
-                            schema.getKey(),
-                            object(object(schema), "properties").entrySet().stream()
-                                .map(HttpApiDocumentTest::field)
-                                .collect(joining(", "))))
-            .toList());
-  }
-
-  private static String field(Map.Entry<String, Object> field) {
-    return "`%s`%s"
-        .formatted(
-            field.getKey(),
-            Optional.ofNullable(object(field).get("description"))
-                .map(text -> " (" + text + ")")
-                .orElse(""));
-  }
-
-  private static String table(String head, List<String> rows) {
-    String line = head.replaceAll("[^|]+", "---");
-    return "| %s |\n|%s|\n%s\n"
-        .formatted(head, line, rows.stream().map(row -> "| " + row + " |").collect(joining("\n")));
-  }
-
-  private static Map<String, Object> object(Map.Entry<String, Object> entry) {
-    return object(Map.of("it", entry.getValue()), "it");
-  }
-
-  @SuppressWarnings("unchecked")
-  private static Map<String, Object> object(Map<String, Object> parent, String key) {
-    return (Map<String, Object>) parent.get(key);
+  @Test
+  void every_event_is_explained_and_shown() throws IOException {
+    var page = new ManualPage("integrate/events.md");
+    String table = page.text().replaceAll("(?m)^[^|].*", "");
+    var examples = new StringBuilder();
+    try (Stream<Path> files = Files.list(ExamplesTest.event("chat").getParent())) {
+      for (Path file : new TreeSet<>(files.toList())) {
+        String type = file.getFileName().toString().replace(".json", "");
+        assertThat(table).contains("`" + type + "`");
+        String data = Transcript.format(Transcript.parse(Files.readString(file)));
+        examples.append("`%s`\n\n```json\n%s\n```\n\n".formatted(type, data));
+      }
+    }
+    page.assertSection("events", examples.toString());
   }
 }
