@@ -139,10 +139,10 @@ final class RandomChat {
     }
   }
 
-  /** Returns true choices for some of the accounts. */
+  /** Returns true choices for some of the accounts. A choice says that a user has no other one. */
   List<String> accountOptions() {
     return some(ACCOUNTS, 30).stream()
-        .filter(owners::containsKey)
+        .filter(account -> Collections.frequency(owners.values(), owners.get(account)) == 1)
         .map(account -> "--account=" + owners.get(account).login() + "=" + account)
         .toList();
   }
