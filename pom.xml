@@ -11,6 +11,13 @@
   <name>DChat</name>
   <description>A team chat that keeps working when machines fail.</description>
 
+  <licenses>
+    <license>
+      <name>Apache-2.0</name>
+      <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
+    </license>
+  </licenses>
+
   <modules>
     <module>node</module>
     <!-- After node/: its end-to-end tests start the packaged node. -->
@@ -27,17 +34,17 @@
     <pekko-http.version>1.3.0</pekko-http.version>
     <pekko-persistence-jdbc.version>1.1.1</pekko-persistence-jdbc.version>
     <sqlite-jdbc.version>3.54.1.0</sqlite-jdbc.version>
-    <postgresql.version>42.7.13</postgresql.version>
+    <postgresql.version>42.7.15</postgresql.version>
     <!-- The line that Slick is made for. -->
     <hikaricp.version>4.0.3</hikaricp.version>
     <flyway.version>11.20.0</flyway.version>
     <jdbi.version>3.55.0</jdbi.version>
-    <jackson.version>2.21.8</jackson.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
-    <logback.version>1.5.32</logback.version>
+    <jackson.version>2.21.9</jackson.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <logback.version>1.5.38</logback.version>
     <kubernetes-client.version>27.0.0</kubernetes-client.version>
     <snakeyaml.version>2.5</snakeyaml.version>
-    <micrometer.version>1.17.2</micrometer.version>
+    <micrometer.version>1.17.3</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <picocli.version>4.7.7</picocli.version>
     <lanterna.version>3.1.5</lanterna.version>
@@ -45,8 +52,8 @@
     <archunit.version>1.5.0</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- Where libraries ask for different versions of these: the newest of them. -->
-    <typesafe-config.version>1.4.9</typesafe-config.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <typesafe-config.version>1.4.10</typesafe-config.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <scala.version>2.13.18</scala.version>
     <google-java-format.version>1.35.0</google-java-format.version>
 
@@ -60,6 +67,8 @@
     <tests.train>false</tests.train>
     <!-- Only releases need a bill of materials. -->
     <cyclonedx.skip>true</cyclonedx.skip>
+    <!-- Only releases and images empty node/target/lib. Copying it again makes the JVM's cache invalid. -->
+    <former-libraries.phase>none</former-libraries.phase>
     <!-- What JDK 21+ wants to hear before the libraries may do what they do. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED</jvm.flags>
     <!-- For tests, most of which are over before code worth optimizing gets hot. -->
@@ -357,6 +366,9 @@
                       <exclude>META-INF/*.SF</exclude>
                       <exclude>META-INF/*.DSA</exclude>
                       <exclude>META-INF/*.RSA</exclude>
+                      <!-- They would pass for DChat's own. THIRD-PARTY-NOTICES.txt has their texts. -->
+                      <exclude>META-INF/NOTICE*</exclude>
+                      <exclude>META-INF/LICENSE.*</exclude>
                       <exclude>module-info.class</exclude>
                       <exclude>META-INF/versions/*/module-info.class</exclude>
                     </excludes>
@@ -493,6 +505,26 @@
                 </arguments>
               </configuration>
             </execution>
+            <!-- Puts the licences of all libraries into the jar. Fails if one is unknown. -->
+            <execution>
+              <id>notices</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>exec</goal>
+              </goals>
+              <configuration>
+                <executable>java</executable>
+                <classpathScope>runtime</classpathScope>
+                <arguments>
+                  <argument>-XX:TieredStopAtLevel=1</argument>
+                  <argument>-XX:+UseSerialGC</argument>
+                  <argument>${project.basedir}/../conf/package/Notices.java</argument>
+                  <argument>${project.basedir}/..</argument>
+                  <argument>${project.build.outputDirectory}</argument>
+                  <classpath />
+                </arguments>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
       </plugins>
@@ -556,6 +588,7 @@
       </modules>
       <properties>
         <cyclonedx.skip>false</cyclonedx.skip>
+        <former-libraries.phase>prepare-package</former-libraries.phase>
         <!-- mvn verify runs them. -->
         <maven.test.skip>true</maven.test.skip>
       </properties>

@@ -25,6 +25,13 @@
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-cluster-typed_${scala.binary.version}</artifactId>
+      <exclusions>
+        <!-- For durable distributed data, which DChat doesn't use. It brings eleven more jars. -->
+        <exclusion>
+          <groupId>org.lmdbjava</groupId>
+          <artifactId>lmdbjava</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -152,6 +159,27 @@
   <build>
     <finalName>dchat-node</finalName>
     <plugins>
+      <!-- Releases and images take all of target/lib, so it must not keep a library's former version. -->
+      <plugin>
+        <artifactId>maven-clean-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>former-libraries</id>
+            <phase>${former-libraries.phase}</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${project.build.directory}/lib</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -297,6 +325,7 @@
       <id>image</id>
       <properties>
         <dchat.image.base>debian:13-slim</dchat.image.base>
+        <former-libraries.phase>prepare-package</former-libraries.phase>
       </properties>
       <build>
         <plugins>

@@ -18,9 +18,8 @@ import java.util.zip.ZipOutputStream;
  * <p>{@code java Slim.java TARGET_FOLDER JAR...}
  */
 final class Slim {
-  /** Libraries for Scala's compiler, and for durable distributed data, which DChat doesn't use. */
-  private static final Pattern UNUSED_JAR =
-      Pattern.compile("(scala-reflect|lmdbjava|jnr-|jffi|asm-|jspecify).*");
+  /** Libraries that only compilers need. */
+  private static final Pattern UNUSED_JAR = Pattern.compile("(scala-reflect|jspecify).*");
 
   /**
    * Native code for other systems; Bouncy Castle's providers, because only its password hash and
@@ -32,8 +31,8 @@ final class Slim {
               + "|net/jpountz/util/(?!linux/amd64/)[^/]+/.*"
               + "|org/bouncycastle/(pqc|jce|jcajce|x509|i18n|ldap)/.*"
               + "|META-INF/(versions|proguard|native-image)/.*"
-              // The browser client finds its library's version there.
-              + "|META-INF/maven/(?!org\\.webjars).*"
+              // The browser client finds its library's version there, and SQLite's licences stay.
+              + "|META-INF/maven/(?!org\\.webjars|.*/LICENSE).*"
               + "|META-INF/[^/]+\\.(SF|RSA|DSA)"
               + "|(.*/)?module-info\\.class");
 

@@ -52,6 +52,10 @@
             <phase>none</phase>
           </execution>
           <execution>
+            <id>notices</id>
+            <phase>none</phase>
+          </execution>
+          <execution>
             <id>build-packages</id>
             <phase>package</phase>
             <goals>

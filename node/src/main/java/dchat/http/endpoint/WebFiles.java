@@ -230,7 +230,9 @@ final class WebFiles {
       throw new UncheckedIOException(e);
     }
     String folder = "/META-INF/resources/webjars/preact/" + about.getProperty("version");
-    return read(folder + "/dist/preact.module.js");
+    // Its licence has to accompany every copy.
+    String licence = text(read(folder + "/LICENSE"));
+    return bytes("/*! Preact\n" + licence + "*/\n" + text(read(folder + "/dist/preact.module.js")));
   }
 
   private static byte[] read(String path) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,6 +18,15 @@ class WebFilesTest {
   @Test
   void the_browser_client_is_small() {
     assertThat(WebFiles.load().compressedSize()).isLessThan(MAX_BYTES);
+  }
+
+  @Test
+  void browsers_get_preact_with_its_licence() {
+    WebFiles files = WebFiles.load();
+    assertThat(files.find("/web/" + files.version() + "/preact.js").orElseThrow().plain())
+        .asString(StandardCharsets.UTF_8)
+        .startsWith("/*! Preact")
+        .contains("Jason Miller", "Permission is hereby granted");
   }
 
   @Test
