@@ -140,7 +140,7 @@ final class TrainingRun {
         .thenApply(HttpResponse::statusCode);
   }
 
-  /** Fails the build of a release whose jars lack a part of the browser's page. */
+  /** Loads the browser's page, so that a release whose jars lack a part of it isn't built. */
   private void requirePage() {
     int status = send(HttpRequest.newBuilder(urls.getFirst().resolve("/"))).join();
     if (status != OK) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,9 @@ final class NodeJar {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final Path JAR = TARGET.resolve("dchat-node.jar");
   private static final Path CACHE = TARGET.resolve("dchat-node.aot");
+
+  /** The log of a failed training run. The cache is optional, so the run isn't repeated. */
+  private static final Path FAILED = TARGET.resolve("training-failed.log");
 
   /** The first release that makes such a cache in one step (JEP 514). */
   private static final int CACHES_FROM = 25;
@@ -54,11 +58,15 @@ final class NodeJar {
       return List.of();
     }
     synchronized (NodeJar.class) {
-      if (!Files.exists(CACHE) || timeOf(CACHE).compareTo(timeOf(path())) < 0) {
+      if (!isCurrent(CACHE) && !isCurrent(FAILED)) {
         train();
       }
+      return isCurrent(CACHE) ? List.of("-XX:AOTCache=" + CACHE) : List.of();
     }
-    return List.of("-XX:AOTCache=" + CACHE);
+  }
+
+  private static boolean isCurrent(Path file) {
+    return Files.exists(file) && timeOf(file).compareTo(timeOf(path())) >= 0;
   }
 
   private static void train() {
@@ -77,7 +85,9 @@ final class NodeJar {
               .redirectOutput(log.toFile())
               .start();
       if (training.waitFor() != 0) {
-        throw new AssertionError("the training run failed, see " + log);
+        Files.deleteIfExists(CACHE);
+        Files.move(log, FAILED, StandardCopyOption.REPLACE_EXISTING);
+        System.err.println("The training run failed, so nodes start without a cache: " + FAILED);
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

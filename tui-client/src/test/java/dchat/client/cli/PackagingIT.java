@@ -1,0 +1,138 @@
+package dchat.client.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.jar.JarFile;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the notices in the packaged jars, and the tools in {@code conf/package}. */
+class PackagingIT {
+  private static final Path CLIENT = Path.of("target/dchat.jar");
+  private static final Path NODE = Path.of("../node/target/dchat-node.jar");
+  private static final Path TOOLS = Path.of("../conf/package");
+  private static final String NOTICES = "META-INF/THIRD-PARTY-NOTICES.txt";
+
+  @TempDir private Path folder;
+
+  private record Result(int code, String output) {}
+
+  @Test
+  void the_client_has_the_licences_of_what_it_bundles() throws IOException {
+    assertThat(read(CLIENT, "META-INF/LICENSE")).isEqualTo(Files.readString(Path.of("../LICENSE")));
+    assertThat(read(CLIENT, NOTICES))
+        .contains("com.googlecode.lanterna:lanterna:", "info.picocli:picocli:")
+        .contains(licence("LGPL-3.0.txt"), licence("GPL-3.0.txt"), licence("Apache-2.0.txt"))
+        .contains("Jackson JSON processor", "Gil Tene", "Miles Johnson")
+        .doesNotContain("org.apache.pekko", "org.junit");
+  }
+
+  @Test
+  void the_nodes_notices_name_every_library_that_it_loads() throws IOException {
+    String notices = read(NODE, NOTICES);
+    String listed = notices.replace(':', '-');
+    try (JarFile jar = new JarFile(NODE.toFile())) {
+      assertThat(jar.getManifest().getMainAttributes().getValue("Class-Path").split(" "))
+          .hasSizeGreaterThan(50)
+          .allSatisfy(
+              library -> assertThat(listed).contains(library.replaceAll("^lib/|\\.jar$", "")));
+    }
+    assertThat(notices)
+        .contains("Jason Miller", "Legion of the Bouncy Castle", licence("slick.txt"));
+  }
+
+  @Test
+  void a_library_without_a_known_licence_text_fails_the_build() throws Exception {
+    Path unknown = emptyJar("org/example/unknown/1/unknown-1.jar");
+    Path withoutText = emptyJar("org/slf4j/slf4j-api/9/slf4j-api-9.jar");
+    Result result =
+        run(
+            Map.of(),
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            TOOLS.resolve("Notices.java").toString(),
+            "..",
+            folder.toString(),
+            unknown + File.pathSeparator + withoutText);
+    assertThat(result.output())
+        .contains("unknown-1.jar is unknown", "slf4j-api-9.jar contains no licence text");
+    assertThat(result.code()).isEqualTo(1);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void a_failed_training_run_leaves_no_cache_and_fails_no_build() throws Exception {
+    Result result = train("1", "echo '[0.5s][warning][aot] NoClassDefFoundError'; exit 1");
+    assertThat(result.output()).contains("the training run failed");
+    assertThat(result.code()).isZero();
+    assertThat(folder.resolve("cache")).doesNotExist();
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void a_training_run_that_finds_the_jars_incomplete_fails_the_build() throws Exception {
+    assertThat(train("1", "echo java.lang.NoClassDefFoundError; exit 1").code()).isEqualTo(1);
+  }
+
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void training_can_be_turned_off() throws Exception {
+    assertThat(train("1", "").code()).isZero();
+    assertThat(folder.resolve("cache")).exists();
+    assertThat(train("0", "").code()).isZero();
+    assertThat(folder.resolve("cache")).doesNotExist();
+  }
+
+  /** Trains with a JVM that writes its cache and then runs {@code script}. */
+  private Result train(String setting, String script) throws Exception {
+    Path java = Files.writeString(folder.resolve("java"), "#!/bin/sh\n: > \"${1#*=}\"\n" + script);
+    assertThat(java.toFile().setExecutable(true)).isTrue();
+    return run(
+        Map.of("DCHAT_TRAIN", setting),
+        TOOLS.resolve("train").toString(),
+        folder.resolve("cache").toString(),
+        folder.resolve("log").toString(),
+        java.toString());
+  }
+
+  private static Result run(Map<String, String> environment, String... command) throws Exception {
+    ProcessBuilder builder = new ProcessBuilder(List.of(command)).redirectErrorStream(true);
+    builder.environment().putAll(environment);
+    Process process = builder.start();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return new Result(process.waitFor(), output);
+  }
+
+  private Path emptyJar(String name) throws IOException {
+    Path jar = folder.resolve(name);
+    Files.createDirectories(jar.getParent());
+    try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
+      out.putNextEntry(new ZipEntry("META-INF/NOTICE"));
+    }
+    return jar;
+  }
+
+  private static String licence(String name) throws IOException {
+    return Files.readString(TOOLS.resolve("licenses").resolve(name)).strip();
+  }
+
+  private static String read(Path file, String name) throws IOException {
+    try (JarFile jar = new JarFile(file.toFile())) {
+      assertThat(jar.getEntry(name)).as(name + " in " + file).isNotNull();
+      try (InputStream in = jar.getInputStream(jar.getEntry(name))) {
+        return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+      }
+    }
+  }
+}
