@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Runs PMD for .ci/lint. It isn't a module of the build, so that linting compiles nothing. -->
+<!-- Runs Checkstyle for .ci/lint. It isn't a module of the build, so that linting compiles nothing. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -11,38 +11,26 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <pmd.version>7.29.0</pmd.version>
   </properties>
 
   <build>
     <sourceDirectory>${lint.work}/files</sourceDirectory>
-    <directory>${lint.work}/pmd</directory>
+    <directory>${lint.work}/checkstyle</directory>
     <plugins>
       <plugin>
-        <artifactId>maven-pmd-plugin</artifactId>
-        <version>3.28.0</version>
+        <artifactId>maven-checkstyle-plugin</artifactId>
+        <version>3.6.0</version>
         <configuration>
-          <rulesets>
-            <ruleset>${project.basedir}/pmd.xml</ruleset>
-          </rulesets>
-          <targetJdk>21</targetJdk>
-          <format>txt</format>
-          <linkXRef>false</linkXRef>
-          <!-- A file that PMD can't read must not pass. -->
-          <skipPmdError>false</skipPmdError>
-          <!-- Without findings, no web page is rendered. -->
-          <skipEmptyReport>true</skipEmptyReport>
+          <configLocation>${project.basedir}/checkstyle.xml</configLocation>
+          <includeResources>false</includeResources>
+          <includeTestResources>false</includeTestResources>
         </configuration>
         <dependencies>
           <dependency>
-            <groupId>net.sourceforge.pmd</groupId>
-            <artifactId>pmd-core</artifactId>
-            <version>${pmd.version}</version>
-          </dependency>
-          <dependency>
-            <groupId>net.sourceforge.pmd</groupId>
-            <artifactId>pmd-java</artifactId>
-            <version>${pmd.version}</version>
+            <groupId>com.puppycrawl.tools</groupId>
+            <artifactId>checkstyle</artifactId>
+            <!-- The last one that runs on Java 17, as Maven may. -->
+            <version>12.3.1</version>
           </dependency>
         </dependencies>
       </plugin>

@@ -33,7 +33,11 @@ test('a room that a node of 0.2.0 has created public is made private before it i
 });
 
 test('a room that could not be made private is not opened', async () => {
-  const seen = await createPrivate({ PUT: done(201), GET: refused(503, 'no-quorum'), PATCH: refused(503, 'no-quorum') });
+  const seen = await createPrivate({
+    PUT: done(201),
+    GET: refused(503, 'no-quorum'),
+    PATCH: refused(503, 'no-quorum'),
+  });
   assert.equal(seen.opened, false);
   assert.match(seen.problem, /#board may be public/);
 });
@@ -58,8 +62,22 @@ test('a change of the policy that lets more people in is sent only after a quest
     assert.notEqual(seen.asked, seen.sent);
     return seen.asked;
   };
-  for (const [setting, closed, between, open] of [['guests', 'deny', 'read-only', 'allow'], ['registration', 'closed', 'invite', 'open']]) {
-    for (const change of [[closed, between], [closed, open], [between, open], [undefined, between]]) assert.equal(await asks(setting, ...change), true);
-    for (const change of [[open, between], [between, closed], [undefined, closed]]) assert.equal(await asks(setting, ...change), false);
+  for (const [setting, closed, between, open] of [
+    ['guests', 'deny', 'read-only', 'allow'],
+    ['registration', 'closed', 'invite', 'open'],
+  ]) {
+    for (const change of [
+      [closed, between],
+      [closed, open],
+      [between, open],
+      [undefined, between],
+    ])
+      assert.equal(await asks(setting, ...change), true);
+    for (const change of [
+      [open, between],
+      [between, closed],
+      [undefined, closed],
+    ])
+      assert.equal(await asks(setting, ...change), false);
   }
 });

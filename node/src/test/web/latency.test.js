@@ -20,7 +20,15 @@ function network(t, delayOf) {
     net.open[url] = (net.open[url] ?? 0) + 1;
     if (/health|cluster/.test(pathname)) net.maxOpen = Math.max(net.maxOpen, net.open[url]);
     const delay = net.delayOf(origin, pathname);
-    const reply = { node: host, role: host === net.leader ? 'leader' : 'follower', leader: net.leader, term: 1, lastLogIndex: 5, commitIndex: 5, members };
+    const reply = {
+      node: host,
+      role: host === net.leader ? 'leader' : 'follower',
+      leader: net.leader,
+      term: 1,
+      lastLogIndex: 5,
+      commitIndex: 5,
+      members,
+    };
     return new Promise((resolve, reject) => {
       signal.addEventListener('abort', () => reject(signal.reason));
       if (delay === REFUSED) reject(new TypeError('Failed to fetch'));
@@ -43,7 +51,11 @@ function watching(t, { nodes }) {
   const watcher = new Watcher({ nodes, model: () => model, dispatch: ({ change }) => Object.assign(model, change) });
   watcher.watch(true);
   t.after(() => watcher.watch(false));
-  return () => ({ roles: model.watch.nodes.map(({ role }) => role), story: model.watch.story.map(({ text }) => text), slow: model.watch.slow });
+  return () => ({
+    roles: model.watch.nodes.map(({ role }) => role),
+    story: model.watch.story.map(({ text }) => text),
+    slow: model.watch.slow,
+  });
 }
 
 test('on a slow connection, all requests share a few probes and stay with their node', async (t) => {
@@ -61,7 +73,10 @@ test('on a slow connection, all requests share a few probes and stay with their 
   assert.ok(net.count('/health') <= 6, `${net.count('/health')} probes`);
 });
 
-for (const [latency, within] of [[50, 1000], [2000, 6000]]) {
+for (const [latency, within] of [
+  [50, 1000],
+  [2000, 6000],
+]) {
   test(`with a latency of ${latency} ms, a node that hangs is left`, async (t) => {
     const net = network(t, (node) => (node === URLS[0] ? Infinity : latency));
     net.nodes.attempt('POST', '/chat', { body: {} });

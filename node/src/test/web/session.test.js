@@ -7,7 +7,12 @@ globalThis.addEventListener = () => {};
 globalThis.navigator ??= {};
 const { effects } = await import('./effects.js');
 
-const SECRETS = { messages: [line(9, { text: 'secret' })], rooms: [{ name: 'secret' }], code: 'secret', link: 'secret' };
+const SECRETS = {
+  messages: [line(9, { text: 'secret' })],
+  rooms: [{ name: 'secret' }],
+  code: 'secret',
+  link: 'secret',
+};
 
 const REQUESTS = {
   'direct messages': (world) => effects(world)({ do: 'load', chat: '@bob', latest: true }),

@@ -4,20 +4,23 @@
  * The terminal client's PhotoLocation gives the same bytes.
  */
 
-// biome-ignore-all lint/suspicious/noControlCharactersInRegex: these patterns search bytes
+/* eslint-disable no-control-regex -- these patterns search bytes */
 
 /** JPEG, PNG, GIF, WebP, TIFF and raw formats, JPEG XL, and HEIF with AVIF and Canon's raw. */
-const PHOTO = /^(\xff\xd8\xff|\x89PNG|GIF8|RIFF....WEBP|II[*U]\0|IIR[OS]|MM\0\*|FUJIFILM|....JXL |....ftyp(hei.|hev.|mif.|msf1|avi[fs]|crx ))/s;
+const PHOTO =
+  /^(\xff\xd8\xff|\x89PNG|GIF8|RIFF....WEBP|II[*U]\0|IIR[OS]|MM\0\*|FUJIFILM|....JXL |....ftyp(hei.|hev.|mif.|msf1|avi[fs]|crx ))/s;
 const HEAD_BYTES = 16;
 
 /** Exif has the form of a TIFF file. Canon's box CMT4 has the coordinates at its top level. */
 const EXIF = /(CMT4)?(II\*\0|MM\0\*|^II[RU])/g;
 
 /** Coordinates in XMP, and in the video that phones append to a motion photo (ISO 6709). */
-const TEXT = /(?:GPS|Gps)(?:Dest)?(?:Latitude|Longt?itude)(?:=["']|>)([-+]?\d[^"'<]{0,63})|([-+]\d\d\.\d{2,9}[-+]\d{3}\.\d{2,9})/g;
+const TEXT =
+  /(?:GPS|Gps)(?:Dest)?(?:Latitude|Longt?itude)(?:=["']|>)([-+]?\d[^"'<]{0,63})|([-+]\d\d\.\d{2,9}[-+]\d{3}\.\d{2,9})/g;
 
 /** PNG chunks with Exif or XMP that is compressed or hexadecimal, so it can't be searched. */
-const OPAQUE_CHUNK = /^((tEXt|zTXt|iTXt)Raw profile type (exif|xmp|APP1)|zTXtXML:com\.adobe\.xmp|iTXtXML:com\.adobe\.xmp\0\x01)/;
+const OPAQUE_CHUNK =
+  /^((tEXt|zTXt|iTXt)Raw profile type (exif|xmp|APP1)|zTXtXML:com\.adobe\.xmp|iTXtXML:com\.adobe\.xmp\0\x01)/;
 
 const GPS_TAG = 0x8825;
 const ENTRY_BYTES = 12;
@@ -54,7 +57,9 @@ function clearExif(photo, text) {
     const little = header.startsWith('I');
     const tiff = { view, bytes, little };
     const first = bytes.length < 8 ? 0 : view.getUint32(4, little);
-    const pointers = entries(tiff, first).filter((entry) => view.getUint16(entry, little) === GPS_TAG && view.getUint32(entry + 4, little) === 1);
+    const pointers = entries(tiff, first).filter(
+      (entry) => view.getUint16(entry, little) === GPS_TAG && view.getUint32(entry + 4, little) === 1,
+    );
     for (const directory of canon ? [first] : pointers.map((entry) => view.getUint32(entry + 8, little))) {
       changed = clearDirectory(tiff, directory) || changed;
     }
@@ -65,8 +70,9 @@ function clearExif(photo, text) {
 /** Returns where each entry begins; none for bytes that only look like a directory. @param {Tiff} tiff @param {number} directory */
 function entries({ view, bytes, little }, directory) {
   const count = directory < 8 || directory > bytes.length - 2 ? 0 : view.getUint16(directory, little);
-  return Array.from({ length: count > MAX_ENTRIES ? 0 : count }, (_, at) => directory + 2 + ENTRY_BYTES * at)
-    .filter((entry) => entry + ENTRY_BYTES <= bytes.length);
+  return Array.from({ length: count > MAX_ENTRIES ? 0 : count }, (_, at) => directory + 2 + ENTRY_BYTES * at).filter(
+    (entry) => entry + ENTRY_BYTES <= bytes.length,
+  );
 }
 
 /** @param {Tiff} tiff @param {number} directory */
@@ -77,7 +83,8 @@ function clearDirectory(tiff, directory) {
     const size = (TYPE_BYTES[view.getUint16(entry + 2, little)] ?? 0) * view.getUint32(entry + 4, little);
     const value = view.getUint32(entry + 8, little);
     // Values of up to four bytes are inside the entry.
-    if (size > 4 && size <= MAX_VALUE_BYTES && value >= 8 && value + size <= bytes.length) bytes.fill(0, value, value + size);
+    if (size > 4 && size <= MAX_VALUE_BYTES && value >= 8 && value + size <= bytes.length)
+      bytes.fill(0, value, value + size);
   }
   if (all.length) bytes.fill(0, directory, directory + 2 + ENTRY_BYTES * all.length);
   return all.length > 0;

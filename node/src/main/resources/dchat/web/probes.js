@@ -61,7 +61,10 @@ export class Probes {
     if (health.retryAt > Date.now()) await pause(Math.min(MAX_BACKOFF, health.retryAt - Date.now()));
     const began = Date.now();
     const stop = new AbortController();
-    const timer = setTimeout(() => stop.abort(), Math.min(MAX_TIMEOUT, TIMEOUT * 2 ** health.timeouts + 3 * this.latency));
+    const timer = setTimeout(
+      () => stop.abort(),
+      Math.min(MAX_TIMEOUT, TIMEOUT * 2 ** health.timeouts + 3 * this.latency),
+    );
     try {
       await fetch(`${node}/health`, { signal: stop.signal, cache: 'no-store' });
       const millis = Date.now() - began;

@@ -51,7 +51,9 @@ export function parseRestriction(kind, typed, chat) {
     else return `${word} isn’t a duration. Write one such as 30m, 2h, 3d or 1w.`;
   }
   const reason = words.join(' ');
-  return /^for \d/i.test(reason) ? 'Write the duration without “for”, such as 30m, 2h, 3d or 1w.' : { ...restriction, reason };
+  return /^for \d/i.test(reason)
+    ? 'Write the duration without “for”, such as 30m, 2h, 3d or 1w.'
+    : { ...restriction, reason };
 }
 
 /** @param {Restriction} restriction */
@@ -70,7 +72,9 @@ export function restrictionWords({ kind, room, duration }) {
  * @param {Restriction} wanted @param {import('./people.js').Restriction} present
  */
 export const includes = ({ kind, name, member, room }, present) =>
-  present.kind === kind && (member ? present.account : present.guest)?.toLowerCase() === name.toLowerCase() && (!room || present.room === room);
+  present.kind === kind &&
+  (member ? present.account : present.guest)?.toLowerCase() === name.toLowerCase() &&
+  (!room || present.room === room);
 
 /**
  * Says what applies after a ban or a mute was lifted.

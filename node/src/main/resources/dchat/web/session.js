@@ -7,8 +7,10 @@
  * @param {{nodes: import('./nodes.js').Nodes, model: () => import('./model.js').Model}} world
  * @returns {(place: string, options?: {after?: number, patience?: number}) => Promise<import('./nodes.js').Answer | null>}
  */
-export const sessionReader = ({ nodes, model }) => async (place, options) => {
-  const token = model().me?.token;
-  const answer = await nodes.ask('GET', place, { ...options, token });
-  return token === model().me?.token ? answer : null;
-};
+export const sessionReader =
+  ({ nodes, model }) =>
+  async (place, options) => {
+    const token = model().me?.token;
+    const answer = await nodes.ask('GET', place, { ...options, token });
+    return token === model().me?.token ? answer : null;
+  };
