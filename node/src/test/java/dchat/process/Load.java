@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -104,7 +105,10 @@ final class Load implements AutoCloseable {
     assertThat(messages).isNotEmpty();
     assertThat(messages).extracting(Message::id).doesNotHaveDuplicates();
     assertThat(messages).extracting(Message::index).isSorted();
-    assertThat(new HashSet<>(messages)).containsAll(acknowledged);
+    // AssertJ's containsAll is quadratic, which takes minutes after an hour of load.
+    Set<Message> lost = new HashSet<>(acknowledged);
+    messages.forEach(lost::remove);
+    assertThat(lost).as("acknowledged, but lost").isEmpty();
     return messages;
   }
 
