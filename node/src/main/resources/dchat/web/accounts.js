@@ -240,7 +240,11 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
       if (duration) body.duration = duration;
       if (room) body.room = room;
       if (reason) body.reason = reason;
-      if (!(await attempt('PUT', `/v1/restrictions/${key()}`, body)).status) return;
+      // Under a new id, an earlier and longer one would stay in force. Owners of rooms may not read the list.
+      const list = await get('/v1/restrictions');
+      if (!list) return;
+      const earlier = list.data?.restrictions?.find((one) => includes(restriction, one) && (one.room ?? '') === (room ?? ''));
+      if (!(await attempt('PUT', path`/v1/restrictions/${earlier?.id ?? key()}`, body)).status) return;
       close();
       notify(`${subjectOf(restriction)} is ${restrictionWords(restriction)}.`);
     },

@@ -90,19 +90,18 @@ final class Moderation {
 
   private static Step restrict(Model model, String kind, String argument) {
     return of(model, kind, argument)
-        .map(
-            restriction ->
-                restriction
-                    .unknownDuration()
-                    .map(
-                        word ->
-                            error(
-                                model,
-                                word
-                                    + " can't be the duration: write one such as 30m, 2h, 3d or 1w"
-                                    + " right after the name"))
-                    .orElseGet(() -> ask(model, PeopleRequest.restrict(restriction))))
+        .map(restriction -> restrict(model, restriction))
         .orElseGet(() -> error(model, usage(kind)));
+  }
+
+  private static Step restrict(Model model, Restriction restriction) {
+    if (restriction.reason().startsWith("#")) {
+      return error(model, "to limit this to one room, go there and write 'here'");
+    }
+    return restriction
+        .unknownDuration()
+        .map(word -> error(model, word + " can't be the duration: write 30m, 2h, 3d or 1w"))
+        .orElseGet(() -> ask(model, PeopleRequest.restrict(restriction)));
   }
 
   private static Step lift(Model model, String kind, String argument) {

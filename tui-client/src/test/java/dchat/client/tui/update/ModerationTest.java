@@ -113,7 +113,9 @@ class ModerationTest {
   }
 
   @Test
-  void a_mistyped_place_lifts_nothing() {
+  void a_mistyped_place_changes_nothing() {
+    c.enter("/mute bob #ops");
+    assertThat(requests()).isEmpty();
     c.enter("/unmute bob her");
     assertThat(c.commands).noneMatch(Cmd.Lift.class::isInstance);
   }
