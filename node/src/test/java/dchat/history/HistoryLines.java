@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reads and writes histories as text, with one JSON object per line. {@code docs/testing.md}
+ * Reads and writes histories as text, with one JSON object per line. {@code docs/develop/testing.md}
  * describes the fields.
  */
 public final class HistoryLines {

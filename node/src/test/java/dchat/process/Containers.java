@@ -27,7 +27,7 @@ final class Containers implements AutoCloseable {
 
   /** Loads the image, or skips the test if this machine can't run containers. */
   static Containers load(Class<?> test, Path folder, Path archive) throws IOException {
-    String problem = "no image: -Ddchat.image.tar=FILE, see node/docs/testing.md";
+    String problem = "no image: -Ddchat.image.tar=FILE, see node/docs/develop/testing.md";
     if (Files.isRegularFile(archive)) {
       try {
         return new Containers(folder, archive);
