@@ -130,8 +130,8 @@ final class HookCommand implements Runnable {
           String name = Sanitizer.line(hook.path("name").asText());
           lines.add(
               name
-                  + " has stopped: somebody who set it up lost a role, was banned or left."
-                  + " 'dchat hook renew "
+                  + " has stopped: a backup was restored, or somebody who set it up lost a role,"
+                  + " was banned or left. 'dchat hook renew "
                   + name
                   + "' starts it again");
         }
