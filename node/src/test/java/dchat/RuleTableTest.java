@@ -38,7 +38,8 @@ class RuleTableTest {
 
   private static Map<Integer, SortedSet<String>> table() throws IOException {
     Map<Integer, SortedSet<String>> table = new TreeMap<>();
-    for (MatchResult row : matches(ROW, Files.readString(Path.of("docs", "develop", "testing.md")))) {
+    for (MatchResult row :
+        matches(ROW, Files.readString(Path.of("docs", "develop", "testing.md")))) {
       SortedSet<String> classes = new TreeSet<>();
       matches(CLASS, row.group(2)).forEach(name -> classes.add(name.group(1)));
       table.put(Integer.valueOf(row.group(1)), classes);

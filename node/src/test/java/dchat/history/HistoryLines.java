@@ -18,8 +18,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Reads and writes histories as text, with one JSON object per line. {@code docs/develop/testing.md}
- * describes the fields.
+ * Reads and writes histories as text, with one JSON object per line. {@code
+ * docs/develop/testing.md} describes the fields.
  */
 public final class HistoryLines {
   private static final ObjectMapper JSON = new ObjectMapper();
