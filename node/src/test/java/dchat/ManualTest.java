@@ -1,0 +1,126 @@
+package dchat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The links of all Markdown files work, and the manual's index lists every page. */
+class ManualTest {
+  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final Path MANUAL = ROOT.resolve("node/docs");
+  private static final Path DECISIONS = MANUAL.resolve("develop/decisions");
+  private static final Set<String> NOT_SOURCES = Set.of(".git", "target", "data", "node_modules");
+
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```[^`\n]*$.*?^ *```$");
+  private static final Pattern CODE_SPAN = Pattern.compile("(`+)[^\n]+?\\1");
+  private static final Pattern LINK = Pattern.compile("(?:]\\(|<img src=\")([^\\s)\"]+)");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
+
+  @Test
+  void every_relative_link_and_anchor_resolves() throws IOException {
+    List<Path> pages = pages(ROOT);
+    assertThat(pages).contains(ROOT.resolve("README.md"), MANUAL.resolve("README.md"));
+    assertThat(brokenLinks(pages)).isEmpty();
+  }
+
+  @Test
+  void every_page_is_in_an_index() throws IOException {
+    Set<Path> listed = new HashSet<>();
+    for (Path index : List.of(MANUAL.resolve("README.md"), DECISIONS.resolve("README.md"))) {
+      listed.add(index);
+      links(index).forEach(link -> listed.add(target(index, link)));
+    }
+    assertThat(pages(MANUAL)).filteredOn(page -> !listed.contains(page)).isEmpty();
+  }
+
+  @Test
+  void missing_files_and_anchors_are_found(@TempDir Path folder) throws IOException {
+    Path page =
+        Files.writeString(
+            folder.resolve("a.md"),
+            """
+            # A node's `id`
+            ## Twice
+            ## Twice
+            [ok](#a-nodes-id) [ok](a.md#twice-1) [ok](https://example.org) `[code](c.md)`
+            ```sh
+            # comment
+            ```
+            [`file`](b.md) [anchor](a.md#comment) <img src="d.png">
+            """);
+    assertThat(brokenLinks(List.of(page)))
+        .containsExactly(page + ": b.md", page + ": a.md#comment", page + ": d.png");
+  }
+
+  private static List<Path> pages(Path folder) throws IOException {
+    List<Path> pages = new ArrayList<>();
+    try (Stream<Path> children = Files.list(folder)) {
+      for (Path child : children.sorted().toList()) {
+        String name = child.getFileName().toString();
+        if (name.endsWith(".md")) {
+          pages.add(child);
+        } else if (Files.isDirectory(child) && !NOT_SOURCES.contains(name)) {
+          pages.addAll(pages(child));
+        }
+      }
+    }
+    return pages;
+  }
+
+  private static List<String> brokenLinks(List<Path> pages) throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (Path page : pages) {
+      for (String link : links(page)) {
+        Path target = target(page, link);
+        int hash = link.indexOf('#');
+        if (!Files.exists(target)
+            || hash >= 0 && !anchors(target).contains(link.substring(hash + 1))) {
+          broken.add(page + ": " + link);
+        }
+      }
+    }
+    return broken;
+  }
+
+  private static List<String> links(Path page) throws IOException {
+    return LINK.matcher(CODE_SPAN.matcher(prose(page)).replaceAll(""))
+        .results()
+        .map(found -> found.group(1))
+        .filter(link -> !link.matches("[a-z]+:.*"))
+        .toList();
+  }
+
+  private static Path target(Path page, String link) {
+    String file = link.replaceFirst("#.*", "");
+    return file.isEmpty() ? page : page.resolveSibling(file).normalize();
+  }
+
+  /** Returns the anchors that GitHub gives to the headings. It numbers repeated ones. */
+  private static Set<String> anchors(Path page) throws IOException {
+    Set<String> anchors = new HashSet<>();
+    for (String heading : HEADING.matcher(prose(page)).results().map(h -> h.group(1)).toList()) {
+      String name =
+          heading.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-');
+      String anchor = name;
+      for (int repeat = 1; !anchors.add(anchor); repeat++) {
+        anchor = name + "-" + repeat;
+      }
+    }
+    return anchors;
+  }
+
+  private static String prose(Path page) throws IOException {
+    return CODE_BLOCK.matcher(Files.readString(page)).replaceAll("");
+  }
+}
