@@ -83,13 +83,21 @@ test('a change of the policy that lets more people in is sent only after a quest
 });
 
 test('a second ban of somebody in the same place replaces the first', async () => {
-  const restrictions = [{ id: 'in-ops', kind: 'ban', account: 'bob', room: 'ops' }, { id: 'everywhere', kind: 'ban', account: 'bob' }];
+  const restrictions = [
+    { id: 'in-ops', kind: 'ban', account: 'bob', room: 'ops' },
+    { id: 'everywhere', kind: 'ban', account: 'bob' },
+  ];
   const stored = [];
   const ask = async (method, path) => {
     if (method === 'PUT') stored.push(path);
     return { status: 200, data: { restrictions } };
   };
   const model = () => ({ me: { name: 'ann', token: 't' }, chats: {} });
-  await accounts({ nodes: { ask }, model, dispatch: () => {} }).restrict({ kind: 'ban', name: 'Bob', member: true, duration: '1h' });
+  await accounts({ nodes: { ask }, model, dispatch: () => {} }).restrict({
+    kind: 'ban',
+    name: 'Bob',
+    member: true,
+    duration: '1h',
+  });
   assert.deepEqual(stored, ['/v1/restrictions/everywhere']);
 });
