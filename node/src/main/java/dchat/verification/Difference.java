@@ -32,8 +32,8 @@ public record Difference(
     return switch (state) {
       case DISPUTED ->
           ("%s is damaged or differs from another node in %s. No majority shows which node is"
-               + " right, so nothing is repaired. See \"Replicas differ\" in"
-               + " docs/operate/repair.md.")
+                  + " right, so nothing is repaired. See \"Replicas differ\" in"
+                  + " docs/operate/repair.md.")
               .formatted(node, where);
       case REPAIRING ->
           ("%s differs from the majority in %s at index %d. It keeps its data aside and gets the"
