@@ -18,7 +18,7 @@ class FileChecksumsOnPostgresTest extends FileChecksumsTest {
 
   @Override
   void makeUnreadable() {
-    DiskDamage.loseChunks(POSTGRES.server(), "checksums");
+    DiskDamage.corruptChunks(POSTGRES.server(), "checksums");
   }
 
   @Override

@@ -36,8 +36,11 @@ public final class DiskDamage {
     dropCaches(database);
   }
 
-  /** Removes a piece of each large part of a file, so that reading it fails. */
-  public static void loseChunks(PostgresServer server, String database) {
+  /**
+   * Adds a stray chunk to each large part of a file, so that reading it fails. A deleted chunk
+   * would stay readable until its page is pruned, which any open transaction can delay.
+   */
+  public static void corruptChunks(PostgresServer server, String database) {
     // PostgreSQL lets nobody change a TOAST table, so it is an ordinary one for a moment.
     server.sql(
         database,
@@ -45,7 +48,8 @@ public final class DiskDamage {
         DO $$ DECLARE chunks regclass; BEGIN
           SELECT reltoastrelid INTO chunks FROM pg_class WHERE relname = 'chat_file_part';
           UPDATE pg_class SET relkind = 'r' WHERE oid = chunks;
-          EXECUTE 'DELETE FROM ' || chunks || ' WHERE chunk_seq = 3';
+          EXECUTE format('INSERT INTO %1$s SELECT chunk_id, 1000, chunk_data FROM %1$s'
+            || ' WHERE chunk_seq = 3', chunks);
           UPDATE pg_class SET relkind = 't' WHERE oid = chunks;
         END $$\
         """);
