@@ -118,6 +118,7 @@ class AccidentsTest {
   void seven_the_folder_of_a_running_node_is_deleted() throws Exception {
     start(0, 1, 2);
     post("a", 0, 1, 2);
+    requireReady(3);
     NodeProcess victim = cluster.node(2);
     ProcessCluster.delete(victim.data());
     assertThat(victim.awaitExit()).as("it stops by itself").isEqualTo(1);
