@@ -116,12 +116,15 @@ class BrowserFilesIT {
     byte[] exif =
         HexFormat.of()
             .parseHex(
-                "ffe1002e"
+                "ffe10040"
                     + "457869660000"
                     + "4d4d002a00000008"
                     + "0002"
                     + "011200030000000100060000"
-                    + "882500040000000100000000"
+                    + "882500040000000100000026"
+                    + "00000000"
+                    + "0001"
+                    + "00010002000000024e000000"
                     + "00000000");
     var photo = new ByteArrayOutputStream();
     photo.write(jpeg.toByteArray(), 0, 2);
@@ -153,10 +156,21 @@ class BrowserFilesIT {
       String sent = body(file(demo.page(""), message), ofString(StandardCharsets.ISO_8859_1));
       Assertions.assertThat(sent).startsWith("\u00ff\u00d8").doesNotContain("Exif");
 
+      // Chromium can't draw HEIC.
+      Path photos = Path.of("../node/src/test/examples/photos");
+      ann.locator(".composer input[type=file]").setInputFiles(photos.resolve("taken/photo.heic"));
+      assertThat(ann.locator(".attached li")).containsText("photo.heic");
+      ann.locator("#line").press("Enter");
+      assertThat(ann.locator("[data-id] .file")).containsText("photo.heic");
+      message = body(demo.page("").resolve("/v1/rooms/general/messages"), ofString());
+      Assertions.assertThat(photos.resolve("sent/photo.heic"))
+          .hasBinaryContent(
+              body(file(demo.page(""), message), HttpResponse.BodyHandlers.ofByteArray()));
+
       String log = "a line of a long log\n".repeat(500);
       DemoInBrowser.say(ann, log);
       ann.getByText("Send as a file").click();
-      assertThat(ann.locator("[data-id] .file")).containsText("text.txt");
+      assertThat(ann.locator("[data-id] .file").last()).containsText("text.txt");
       Assertions.assertThat(demo.browser.errors()).isEmpty();
     }
   }
