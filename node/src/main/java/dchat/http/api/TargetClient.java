@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.ClientTransport;
@@ -79,8 +80,17 @@ public final class TargetClient {
                         ClientTransport.withCustomResolver(
                             (host, port) ->
                                 CompletableFuture.supplyAsync(() -> address(url), blocking))));
+    var hasResponse = new AtomicBoolean();
     return Source.single(request)
         .via(url.getScheme().equalsIgnoreCase("https") ? connection.https() : connection.http())
+        .map(
+            response -> {
+              hasResponse.set(true);
+              return response;
+            })
+        // A reader that stops early breaks the connection, which must not cancel its result. If the
+        // body breaks off, the reader notices that itself.
+        .onErrorComplete(failure -> hasResponse.get())
         .mapAsync(1, reading::apply)
         .completionTimeout(within)
         .runWith(Sink.head(), system);
