@@ -128,8 +128,8 @@ final class HookRules {
    *
    * @return false if there is no other one
    */
-  boolean announceNextStopped(Moment now) throws SQLException {
-    Optional<Hook> stopped = tables.nextToAnnounce().flatMap(batch.moderation()::hook);
+  boolean announceNextStopped(HookTables.StopCause cause, Moment now) throws SQLException {
+    Optional<Hook> stopped = tables.nextToAnnounce(cause).flatMap(batch.moderation()::hook);
     if (stopped.isEmpty()) {
       return false;
     }
@@ -139,8 +139,9 @@ final class HookRules {
     audit(new Actor(Optional.empty(), Role.OWNER, ""), "hook-stop", name, room, now);
     if (room.isPresent()) {
       String text =
-          "This webhook has stopped, because the access of somebody who set it up has changed."
-              + " A moderator can start it again: dchat hook renew "
+          "This webhook has stopped, because "
+              + cause.words
+              + ". A moderator can start it again: dchat hook renew "
               + name;
       posting.postFromProgram(
           new Chat("hook-stop-" + now.index(), name, text, room.get().name()), now);

@@ -130,19 +130,51 @@ record HookTables(Statements sql) {
     sql.update("DELETE FROM chat_hook_holder WHERE hook = ?", hook.key());
   }
 
+  /** Why a webhook has stopped. */
+  enum StopCause {
+    ACCESS(1, "the access of somebody who set it up has changed"),
+    RESTORE(2, "the chat was restored from a backup");
+
+    /** As in {@code chat_hook_holder.to_announce}. */
+    final int stored;
+
+    final String words;
+
+    StopCause(int stored, String words) {
+      this.stored = stored;
+      this.words = words;
+    }
+  }
+
+  /** Stops the webhooks of a backup. Their rooms are told, or silence would pass for good news. */
+  void stopRestored() throws SQLException {
+    for (Hook hook : load().values()) {
+      if (!hook.isStopped()) {
+        saveStopped(hook.stopped(), StopCause.RESTORE);
+      }
+    }
+  }
+
   void saveStopped(Hook hook) throws SQLException {
+    saveStopped(hook, StopCause.ACCESS);
+  }
+
+  private void saveStopped(Hook hook, StopCause cause) throws SQLException {
     save(hook);
     sql.update("DELETE FROM chat_hook_call WHERE hook = ?", hook.key());
     deleteHolder(hook);
     sql.update(
-        "INSERT INTO chat_hook_holder (hook, account, to_announce) VALUES (?, 0, 1)", hook.key());
+        "INSERT INTO chat_hook_holder (hook, account, to_announce) VALUES (?, 0, ?)",
+        hook.key(),
+        cause.stored);
   }
 
   /** Returns the key of a stopped webhook that the audit log doesn't name yet. */
-  Optional<String> nextToAnnounce() throws SQLException {
+  Optional<String> nextToAnnounce(StopCause cause) throws SQLException {
     return sql.first(
-        "SELECT hook FROM chat_hook_holder WHERE to_announce = 1 ORDER BY hook",
-        row -> row.getString(1));
+        "SELECT hook FROM chat_hook_holder WHERE to_announce = ? ORDER BY hook",
+        row -> row.getString(1),
+        cause.stored);
   }
 
   void delete(Hook hook) throws SQLException {

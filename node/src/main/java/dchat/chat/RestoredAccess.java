@@ -41,7 +41,7 @@ public record RestoredAccess(int invitations, List<String> webhooks, List<String
     }
     endSessions(sql, tokens);
     if (tokens == Tokens.END) {
-      RestoredHooks.stopAll(sql);
+      new HookTables(sql).stopRestored();
       // The token of a bot is its password, too.
       sql.execute("DELETE FROM chat_password WHERE account IN " + BOTS);
     }

@@ -94,7 +94,6 @@ final class Rules {
   private final ErasureRules erasures;
   private final ImportRules imports;
   private final HookRules hooks;
-  private final RestoredHooks restoredHooks;
   private final HookCallRules hookCalls;
   private final PushRules pushes;
 
@@ -113,7 +112,6 @@ final class Rules {
     erasures = new ErasureRules(batch, accounts, policy, rooms);
     imports = new ImportRules(batch, rooms);
     hooks = new HookRules(batch, posting);
-    restoredHooks = new RestoredHooks(batch, posting);
     hookCalls = new HookCallRules(batch, posting);
     pushes = new PushRules(batch.tables().sql());
   }
@@ -258,8 +256,8 @@ final class Rules {
   private ChatResult cleanUp(CleanUp command, Moment now) throws SQLException {
     erasures.count(command.passedMillis(), now);
     if (restrictions.readmitNext(now)
-        || hooks.announceNextStopped(now)
-        || restoredHooks.announceNext(now)
+        || hooks.announceNextStopped(HookTables.StopCause.ACCESS, now)
+        || hooks.announceNextStopped(HookTables.StopCause.RESTORE, now)
         || signIns.announceNextExposedBot(now)) {
       return new Accepted(now.index(), false);
     }
