@@ -23,7 +23,7 @@ final class Agreement {
     if (agreed) {
       return true;
     }
-    if (System.console() == null || !Shell.isTyped()) {
+    if (!canAsk()) {
       throw new ParameterException(spec.commandLine(), warning + "; add --yes");
     }
     return word.equals(System.console().readLine("%s. Type %s: ", warning, word));
@@ -31,7 +31,11 @@ final class Agreement {
 
   /** Asks only a person at a terminal, because scripts have always made this change unasked. */
   boolean givenIfAsked(List<String> warnings) {
-    boolean isPerson = System.console() != null && Shell.isTyped();
-    return warnings.isEmpty() || !isPerson || given(String.join(", and ", warnings), "yes");
+    return warnings.isEmpty() || !canAsk() || given(String.join(", and ", warnings), "yes");
+  }
+
+  /** Returns whether a person at a terminal can answer. */
+  static boolean canAsk() {
+    return System.console() != null && Shell.isTyped();
   }
 }

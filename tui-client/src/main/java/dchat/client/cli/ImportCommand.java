@@ -9,7 +9,6 @@ import dchat.client.exports.People;
 import dchat.client.exports.Readers;
 import dchat.client.exports.Room;
 import dchat.client.exports.Spool;
-import dchat.client.tui.terminal.Shell;
 import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -235,7 +234,7 @@ final class ImportCommand implements Callable<Integer> {
     if (agreed) {
       return true;
     }
-    if (System.console() == null || !Shell.isTyped()) {
+    if (!Agreement.canAsk()) {
       throw new ParameterException(
           spec.commandLine(), "nothing was changed; add --yes to import this without a question");
     }
