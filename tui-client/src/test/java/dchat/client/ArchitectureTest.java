@@ -19,7 +19,14 @@ class ArchitectureTest {
   private static final List<String> LAYERS =
       List.of(
           "dchat.client.cli",
-          "dchat.client.exports",
+          "dchat.client.bench",
+          "dchat.client.demo",
+          "dchat.client.importer",
+          "dchat.client.importer.exports",
+          "dchat.client.cli.messages",
+          "dchat.client.cli.accounts",
+          "dchat.client.cli.cluster",
+          "dchat.client.cli.common",
           TUI,
           TUI + ".files",
           TUI + ".terminal",
@@ -27,8 +34,9 @@ class ArchitectureTest {
           TUI + ".view",
           TUI + ".model",
           TUI + ".text",
-          "dchat.client.bench",
-          "dchat.client.api",
+          "dchat.client.text",
+          "dchat.client.local",
+          "dchat.client.api..",
           "dchat.client.unicode");
 
   @ArchTest

@@ -1,6 +1,28 @@
 package dchat.client.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.accounts.Accounts;
+import dchat.client.api.cluster.ClusterChange;
+import dchat.client.api.cluster.StateRequest;
+import dchat.client.api.cluster.Survey;
+import dchat.client.api.events.EventStream;
+import dchat.client.api.events.Records;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.files.Download;
+import dchat.client.api.files.Downloads;
+import dchat.client.api.files.FileUpload;
+import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Command;
+import dchat.client.api.messages.CommandRequest;
+import dchat.client.api.messages.Library;
+import dchat.client.api.transport.Addresses;
+import dchat.client.api.transport.AdminTokens;
+import dchat.client.api.transport.ChatIds;
+import dchat.client.api.transport.Delivery;
+import dchat.client.api.transport.Failures;
+import dchat.client.api.transport.Json;
+import dchat.client.api.transport.Request;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -48,7 +70,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** Created on first use, because it takes a while and the first screen doesn't need it. */
-  synchronized HttpClient http() {
+  public synchronized HttpClient http() {
     if (http.isEmpty()) {
       HttpClient.Builder builder =
           HttpClient.newBuilder()
@@ -91,19 +113,19 @@ public final class ClusterClient implements AutoCloseable {
     return session.get();
   }
 
-  ChatIds chats() {
+  public ChatIds chats() {
     return chats;
   }
 
-  ClientSettings settings() {
+  public ClientSettings settings() {
     return settings;
   }
 
-  Addresses addresses() {
+  public Addresses addresses() {
     return addresses;
   }
 
-  AdminTokens adminTokens() {
+  public AdminTokens adminTokens() {
     return adminTokens;
   }
 
@@ -118,12 +140,12 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** Switches to that chat. */
-  void join(Optional<String> id) {
+  public void join(Optional<String> id) {
     chat.set(id);
   }
 
   /** Returns the chat of the current leader. */
-  Optional<String> chatOfLeader() {
+  public Optional<String> chatOfLeader() {
     try {
       Optional<URI> leader = addresses.leader();
       return leader.isPresent() ? chats.ask(leader.get()) : chat();
@@ -140,7 +162,7 @@ public final class ClusterClient implements AutoCloseable {
     unencryptedPasswords = true;
   }
 
-  boolean mayHavePasswords(URI node) {
+  public boolean mayHavePasswords(URI node) {
     return unencryptedPasswords || Addresses.isPrivate(node);
   }
 
@@ -158,11 +180,11 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** Remembers the last event, which the answers to later questions have to include. */
-  void hasSeen(long index) {
+  public void hasSeen(long index) {
     seen.set(index);
   }
 
-  long seen() {
+  public long seen() {
     return seen.get();
   }
 
@@ -220,11 +242,11 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** Returns whether requests that need authority use an admin token instead of the session. */
-  boolean isAdministrator() {
+  public boolean isAdministrator() {
     return adminTokens.isGiven() || session().isEmpty();
   }
 
-  Outcome deliver(Request request, Duration budget, Consumer<Progress> progress) {
+  public Outcome deliver(Request request, Duration budget, Consumer<Progress> progress) {
     try {
       return new Delivery(this, request, budget, progress).toLeader();
     } catch (InterruptedException e) {
@@ -234,7 +256,7 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** Sends a request that changes nothing to the first node that answers. */
-  Outcome askAnyNode(Request request) {
+  public Outcome askAnyNode(Request request) {
     try {
       return new Delivery(this, request, Duration.ZERO, progress -> {}).toAnyNode();
     } catch (InterruptedException e) {
@@ -373,13 +395,13 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** Starts a request to one node. */
-  HttpRequest.Builder get(URI node, String path) {
+  public HttpRequest.Builder get(URI node, String path) {
     // Send the session, because clusters without guests answer only signed-in users.
     return new Request("GET", path).as(sessionAt(node)).to(node);
   }
 
   /** Returns the session if {@code node} is known to serve its chat. */
-  Optional<Session> sessionAt(URI node) {
+  public Optional<Session> sessionAt(URI node) {
     return session().filter(s -> chats.isHome(s, node));
   }
 }

@@ -14,7 +14,7 @@ public record Session(String name, String token, Optional<String> chat) {
     this(name, token, Optional.empty());
   }
 
-  String authorization() {
+  public String authorization() {
     return "Bearer " + token;
   }
 

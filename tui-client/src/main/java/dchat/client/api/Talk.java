@@ -46,7 +46,7 @@ public final class Talk {
   }
 
   /** Encodes an id or an emoji for a path. An id may contain any visible ASCII character. */
-  static String encoded(String text) {
+  public static String encoded(String text) {
     return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 }

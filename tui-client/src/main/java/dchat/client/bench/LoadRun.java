@@ -1,9 +1,9 @@
 package dchat.client.bench;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Command;
 import dchat.client.api.Outcome;
-import dchat.client.api.Survey;
+import dchat.client.api.cluster.Survey;
+import dchat.client.api.messages.Command;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;

@@ -1,7 +1,27 @@
 package dchat.client.cli;
 
-import dchat.client.tui.files.PrivateFile;
-import dchat.client.tui.terminal.Shell;
+import dchat.client.bench.Bench;
+import dchat.client.cli.accounts.AccountCommand;
+import dchat.client.cli.accounts.AuditCommand;
+import dchat.client.cli.accounts.HookCommand;
+import dchat.client.cli.accounts.InviteCommand;
+import dchat.client.cli.accounts.LoginCommand;
+import dchat.client.cli.accounts.LogoutCommand;
+import dchat.client.cli.accounts.PolicyCommand;
+import dchat.client.cli.cluster.BackupCommand;
+import dchat.client.cli.cluster.ClockCommand;
+import dchat.client.cli.cluster.ClusterCommand;
+import dchat.client.cli.common.Answers;
+import dchat.client.cli.common.ExitCode;
+import dchat.client.cli.messages.FilesCommand;
+import dchat.client.cli.messages.PinCommand;
+import dchat.client.cli.messages.SaveCommand;
+import dchat.client.cli.messages.Send;
+import dchat.client.cli.messages.Tail;
+import dchat.client.demo.Demo;
+import dchat.client.importer.ImportCommand;
+import dchat.client.local.PrivateFile;
+import dchat.client.local.Shell;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;
@@ -90,7 +110,7 @@ public final class Main implements Runnable {
     System.exit(code);
   }
 
-  static int run(PrintWriter out, PrintWriter err, String... args) {
+  public static int run(PrintWriter out, PrintWriter err, String... args) {
     // The JVM puts this character in place of bytes that it can't decode.
     if (Stream.of(args).anyMatch(argument -> argument.indexOf('\uFFFD') >= 0)) {
       err.println(

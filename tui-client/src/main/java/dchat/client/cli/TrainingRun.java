@@ -1,8 +1,8 @@
 package dchat.client.cli;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.Room;
-import dchat.client.api.StreamEvent;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.rooms.Room;
 import dchat.client.tui.files.SettingsFile;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Model;

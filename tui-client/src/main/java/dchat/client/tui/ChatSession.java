@@ -2,9 +2,9 @@ package dchat.client.tui;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Session;
-import dchat.client.tui.files.NameFile;
+import dchat.client.local.NameFile;
+import dchat.client.local.SessionFolder;
 import dchat.client.tui.files.OutboxFolder;
-import dchat.client.tui.files.SessionFolder;
 import dchat.client.tui.files.SettingsFile;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;

@@ -1,14 +1,14 @@
 package dchat.client.tui;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Download;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
-import dchat.client.api.SharedFile;
-import dchat.client.tui.files.DownloadFolder;
-import dchat.client.tui.files.LocalFile;
-import dchat.client.tui.files.PrivateFile;
-import dchat.client.tui.files.TypedPaths;
+import dchat.client.api.files.Download;
+import dchat.client.api.files.SharedFile;
+import dchat.client.local.DownloadFolder;
+import dchat.client.local.LocalFile;
+import dchat.client.local.PrivateFile;
+import dchat.client.local.TypedPaths;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Msg;
 import dchat.client.unicode.Sanitizer;

@@ -1,6 +1,6 @@
 package dchat.client.tui;
 
-import dchat.client.tui.terminal.Shell;
+import dchat.client.local.Shell;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dchat.client.tui;
 
-import dchat.client.api.TimeOrderedIds;
+import dchat.client.api.messages.TimeOrderedIds;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;

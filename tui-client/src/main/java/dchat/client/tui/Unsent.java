@@ -1,8 +1,8 @@
 package dchat.client.tui;
 
 import dchat.client.api.ClusterClient;
+import dchat.client.local.PrivateFile;
 import dchat.client.tui.files.OutboxFolder;
-import dchat.client.tui.files.PrivateFile;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pending;

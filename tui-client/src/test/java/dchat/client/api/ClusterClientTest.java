@@ -2,10 +2,15 @@ package dchat.client.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.cluster.Survey;
+import dchat.client.api.cluster.VerificationStatus;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Command;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
 import dchat.client.fake.FakeNode.Behavior;
-import dchat.client.tui.text.PlainFormat;
+import dchat.client.text.PlainFormat;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -3,6 +3,9 @@ package dchat.client.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dchat.client.api.cluster.ClusterChange;
+import dchat.client.api.messages.Command;
+import dchat.client.api.transport.Addresses;
 import dchat.client.fake.ClosedPort;
 import dchat.client.fake.TlsServer;
 import java.net.InetAddress;

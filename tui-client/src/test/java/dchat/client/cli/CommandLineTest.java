@@ -2,9 +2,9 @@ package dchat.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.MessageDetails;
-import dchat.client.api.SharedFile;
+import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.fake.Examples;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;

@@ -4,7 +4,8 @@ import static dchat.client.fake.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dchat.client.api.ChatEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.fake.ChatInTmux;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.Tmux;
 import java.io.IOException;

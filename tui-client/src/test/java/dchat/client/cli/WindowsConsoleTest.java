@@ -2,6 +2,7 @@ package dchat.client.cli;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dchat.client.fake.Cli;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.Tmux;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package dchat.client.fake;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.MessageDetails;
-import dchat.client.api.SharedFile;
+import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageDetails;
 import java.net.URI;
 import java.time.InstantSource;
 import java.util.ArrayList;

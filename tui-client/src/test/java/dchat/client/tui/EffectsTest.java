@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Command;
-import dchat.client.api.Survey;
+import dchat.client.api.cluster.Survey;
+import dchat.client.api.messages.Command;
 import dchat.client.fake.Examples;
 import dchat.client.fake.FakeCluster;
-import dchat.client.tui.files.NameFile;
+import dchat.client.local.NameFile;
 import dchat.client.tui.files.OutboxFolder;
 import dchat.client.tui.files.SettingsFile;
 import dchat.client.tui.model.Cmd;

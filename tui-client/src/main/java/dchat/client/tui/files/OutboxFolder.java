@@ -1,5 +1,6 @@
 package dchat.client.tui.files;
 
+import dchat.client.local.PrivateFile;
 import dchat.client.tui.model.Pending;
 import java.io.IOException;
 import java.net.URI;

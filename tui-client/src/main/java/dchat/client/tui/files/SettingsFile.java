@@ -3,6 +3,7 @@ package dchat.client.tui.files;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import dchat.client.local.PrivateFile;
 import dchat.client.tui.model.Settings;
 import dchat.client.tui.text.Theme;
 import dchat.client.unicode.Sanitizer;

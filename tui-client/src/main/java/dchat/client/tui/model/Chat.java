@@ -1,10 +1,10 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.ChatEvent;
 import dchat.client.api.Names;
-import dchat.client.api.Room;
-import dchat.client.api.StreamEvent;
 import dchat.client.api.Talk;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.rooms.Room;
 import dchat.client.tui.text.Mentions;
 import java.time.Instant;
 import java.util.ArrayList;

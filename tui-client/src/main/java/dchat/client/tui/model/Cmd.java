@@ -1,10 +1,10 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Command;
-import dchat.client.api.Part;
 import dchat.client.api.Session;
-import dchat.client.api.SharedFile;
-import dchat.client.tui.text.Loss;
+import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.Command;
+import dchat.client.api.messages.Part;
+import dchat.client.text.Loss;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

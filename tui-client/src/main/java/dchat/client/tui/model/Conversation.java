@@ -1,9 +1,9 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.Part;
-import dchat.client.api.PartOutcome;
 import dchat.client.api.Talk;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Part;
+import dchat.client.api.messages.PartOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.DisplayName;
 import dchat.client.api.Talk;
+import dchat.client.api.accounts.DisplayName;
 import java.text.Normalizer;
 import java.util.Arrays;
 import java.util.Locale;

@@ -1,7 +1,7 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.MessageDetails;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.unicode.Sanitizer;
 import java.time.Instant;
 

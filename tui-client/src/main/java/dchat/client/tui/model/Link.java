@@ -1,7 +1,7 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.StreamEvent;
-import dchat.client.api.Survey;
+import dchat.client.api.cluster.Survey;
+import dchat.client.api.events.StreamEvent;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

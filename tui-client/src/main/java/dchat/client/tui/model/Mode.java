@@ -1,7 +1,7 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.SearchOutcome;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.SearchOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.ActivePeople;
 import dchat.client.api.Outcome;
-import dchat.client.api.Part;
-import dchat.client.api.PartOutcome;
 import dchat.client.api.Progress;
-import dchat.client.api.SearchOutcome;
-import dchat.client.api.SharedFile;
-import dchat.client.api.SignInOutcome;
-import dchat.client.api.StreamEvent;
-import dchat.client.api.Survey;
+import dchat.client.api.accounts.ActivePeople;
+import dchat.client.api.accounts.SignInOutcome;
+import dchat.client.api.cluster.Survey;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.Part;
+import dchat.client.api.messages.PartOutcome;
+import dchat.client.api.messages.SearchOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

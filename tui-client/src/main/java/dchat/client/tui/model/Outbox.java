@@ -1,6 +1,6 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Command;
+import dchat.client.api.messages.Command;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

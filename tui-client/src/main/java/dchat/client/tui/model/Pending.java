@@ -1,7 +1,7 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Command;
 import dchat.client.api.Talk;
+import dchat.client.api.messages.Command;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.ActivePeople;
-import dchat.client.api.ChatEvent;
+import dchat.client.api.accounts.ActivePeople;
+import dchat.client.api.messages.ChatEvent;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

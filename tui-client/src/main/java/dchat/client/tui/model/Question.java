@@ -1,6 +1,6 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Command;
+import dchat.client.api.messages.Command;
 import dchat.client.tui.text.TextSplitter;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;

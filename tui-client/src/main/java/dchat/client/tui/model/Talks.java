@@ -1,7 +1,7 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Room;
 import dchat.client.api.Talk;
+import dchat.client.api.rooms.Room;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.SharedFile;
+import dchat.client.api.files.SharedFile;
 
 /**
  * Files on their way to the cluster. Their message follows when all have arrived.

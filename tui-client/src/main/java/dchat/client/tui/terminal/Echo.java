@@ -1,5 +1,7 @@
 package dchat.client.tui.terminal;
 
+import dchat.client.local.Shell;
+
 /** Controls whether the terminal shows what is typed. Switched off for passwords. */
 public final class Echo implements AutoCloseable {
   private final boolean typed;

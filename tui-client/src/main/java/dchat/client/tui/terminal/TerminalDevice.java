@@ -3,6 +3,7 @@ package dchat.client.tui.terminal;
 import com.googlecode.lanterna.SGR;
 import com.googlecode.lanterna.TerminalSize;
 import com.googlecode.lanterna.terminal.ansi.UnixTerminal;
+import dchat.client.local.Shell;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.text.Frame;
 import dchat.client.tui.text.Theme;

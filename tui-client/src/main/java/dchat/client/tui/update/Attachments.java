@@ -1,7 +1,7 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Command;
-import dchat.client.api.SharedFile;
+import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Completion;
 import dchat.client.tui.model.Identity;

@@ -1,8 +1,8 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Command;
 import dchat.client.api.Names;
 import dchat.client.api.Talk;
+import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;

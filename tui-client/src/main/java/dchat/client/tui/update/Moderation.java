@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import dchat.client.api.Names;
 import dchat.client.api.Talk;
+import dchat.client.text.Loss;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;
@@ -9,7 +10,6 @@ import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Restriction;
 import dchat.client.tui.model.Step;
-import dchat.client.tui.text.Loss;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Command;
-import dchat.client.api.MessageDetails;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
 import dchat.client.api.Talk;
+import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Editor;

@@ -1,6 +1,6 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.ChatEvent;
+import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;

@@ -1,11 +1,11 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Command;
-import dchat.client.api.Part;
-import dchat.client.api.PartOutcome;
-import dchat.client.api.SearchOutcome;
-import dchat.client.api.SharedFile;
 import dchat.client.api.Talk;
+import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.Command;
+import dchat.client.api.messages.Part;
+import dchat.client.api.messages.PartOutcome;
+import dchat.client.api.messages.SearchOutcome;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Editor;

@@ -1,8 +1,8 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.Room;
 import dchat.client.api.Talk;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.rooms.Room;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Draft;

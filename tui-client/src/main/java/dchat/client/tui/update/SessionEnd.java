@@ -1,7 +1,7 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.Session;
-import dchat.client.api.StreamEvent;
+import dchat.client.api.events.StreamEvent;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;

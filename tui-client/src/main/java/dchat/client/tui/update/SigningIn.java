@@ -1,10 +1,10 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Codes;
 import dchat.client.api.Names;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
-import dchat.client.api.SignInOutcome;
+import dchat.client.api.accounts.Codes;
+import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Enrolment;
 import dchat.client.tui.model.Form;

@@ -1,12 +1,13 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.ClusterStatus;
-import dchat.client.api.Command;
 import dchat.client.api.Names;
-import dchat.client.api.Part;
-import dchat.client.api.Room;
-import dchat.client.api.Survey;
 import dchat.client.api.Talk;
+import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.cluster.Survey;
+import dchat.client.api.messages.Command;
+import dchat.client.api.messages.Part;
+import dchat.client.api.rooms.Room;
+import dchat.client.text.Loss;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mode;
@@ -14,7 +15,6 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
-import dchat.client.tui.text.Loss;
 import dchat.client.tui.view.Timeline;
 import java.util.ArrayList;
 import java.util.List;

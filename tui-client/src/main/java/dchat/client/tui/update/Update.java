@@ -1,11 +1,11 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.ActivePeople;
-import dchat.client.api.ChatEvent;
-import dchat.client.api.SearchOutcome;
-import dchat.client.api.StreamEvent;
-import dchat.client.api.Survey;
 import dchat.client.api.Talk;
+import dchat.client.api.accounts.ActivePeople;
+import dchat.client.api.cluster.Survey;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.SearchOutcome;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;

@@ -1,7 +1,7 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Command;
 import dchat.client.api.Talk;
+import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Editor;

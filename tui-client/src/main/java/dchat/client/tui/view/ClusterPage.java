@@ -1,7 +1,7 @@
 package dchat.client.tui.view;
 
+import dchat.client.text.PlainFormat;
 import dchat.client.tui.model.Model;
-import dchat.client.tui.text.PlainFormat;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
 import java.util.ArrayList;

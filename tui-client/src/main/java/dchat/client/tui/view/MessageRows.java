@@ -2,8 +2,8 @@ package dchat.client.tui.view;
 
 import static java.util.stream.Collectors.joining;
 
-import dchat.client.api.MessageDetails;
-import dchat.client.api.SharedFile;
+import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.text.Links;
 import dchat.client.tui.text.Paragraph;

@@ -1,8 +1,8 @@
 package dchat.client.tui.view;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.SearchOutcome;
 import dchat.client.api.Talk;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.SearchOutcome;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;

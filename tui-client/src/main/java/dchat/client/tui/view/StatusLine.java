@@ -1,8 +1,8 @@
 package dchat.client.tui.view;
 
-import dchat.client.api.ClusterStatus;
-import dchat.client.api.StreamEvent;
-import dchat.client.api.Survey;
+import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.cluster.Survey;
+import dchat.client.api.events.StreamEvent;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Link;

@@ -1,8 +1,8 @@
 package dchat.client.tui.view;
 
-import dchat.client.api.Command;
-import dchat.client.api.MessageDetails;
 import dchat.client.api.Talk;
+import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.DisplayNames;

@@ -3,7 +3,7 @@ package dchat.client.tui.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dchat.client.api.Command;
+import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Pending;
 import java.io.IOException;
 import java.net.URI;

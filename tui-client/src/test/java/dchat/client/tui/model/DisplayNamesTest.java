@@ -2,7 +2,7 @@ package dchat.client.tui.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.DisplayName;
+import dchat.client.api.accounts.DisplayName;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

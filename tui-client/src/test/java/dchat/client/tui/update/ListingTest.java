@@ -2,8 +2,8 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.ChatEvent;
 import dchat.client.api.Session;
+import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Key;
 import org.junit.jupiter.api.Test;

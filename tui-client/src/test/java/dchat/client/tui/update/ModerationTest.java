@@ -3,8 +3,8 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.Session;
-import dchat.client.api.SignInOutcome;
-import dchat.client.api.StreamEvent;
+import dchat.client.api.accounts.SignInOutcome;
+import dchat.client.api.events.StreamEvent;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Enrolment;
 import dchat.client.tui.model.Key;

@@ -2,13 +2,13 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.Command;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
-import dchat.client.api.Room;
 import dchat.client.api.Session;
-import dchat.client.api.StreamEvent;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Command;
+import dchat.client.api.rooms.Room;
 import dchat.client.fake.Examples;
 import dchat.client.tui.files.OutboxJson;
 import dchat.client.tui.model.Cmd;

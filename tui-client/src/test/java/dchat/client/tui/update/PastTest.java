@@ -2,11 +2,11 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.Part;
-import dchat.client.api.PartOutcome;
-import dchat.client.api.Room;
-import dchat.client.api.StreamEvent;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Part;
+import dchat.client.api.messages.PartOutcome;
+import dchat.client.api.rooms.Room;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Line;

@@ -2,14 +2,14 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.Command;
-import dchat.client.api.MessageDetails;
-import dchat.client.api.Part;
-import dchat.client.api.PartOutcome;
-import dchat.client.api.SearchOutcome;
 import dchat.client.api.Session;
-import dchat.client.api.StreamEvent;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.messages.Part;
+import dchat.client.api.messages.PartOutcome;
+import dchat.client.api.messages.SearchOutcome;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Msg;

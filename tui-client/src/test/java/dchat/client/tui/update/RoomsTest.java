@@ -2,13 +2,14 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.Command;
 import dchat.client.api.Outcome;
-import dchat.client.api.Room;
 import dchat.client.api.Session;
-import dchat.client.api.StreamEvent;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Command;
+import dchat.client.api.rooms.Room;
 import dchat.client.fake.Examples;
+import dchat.client.text.Loss;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
@@ -16,7 +17,6 @@ import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Pending;
 import dchat.client.tui.model.PeopleRequest;
-import dchat.client.tui.text.Loss;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -1,14 +1,14 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.ChatEvent;
-import dchat.client.api.ClusterStatus;
 import dchat.client.api.Outcome;
-import dchat.client.api.Room;
 import dchat.client.api.Session;
-import dchat.client.api.SignInOutcome;
-import dchat.client.api.StreamEvent;
-import dchat.client.api.Survey;
-import dchat.client.api.VerificationStatus;
+import dchat.client.api.accounts.SignInOutcome;
+import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.cluster.Survey;
+import dchat.client.api.cluster.VerificationStatus;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.rooms.Room;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Line;

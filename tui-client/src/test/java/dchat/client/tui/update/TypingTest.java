@@ -2,7 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.StreamEvent;
+import dchat.client.api.events.StreamEvent;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Key;
 import java.time.Duration;

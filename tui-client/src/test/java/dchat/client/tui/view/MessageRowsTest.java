@@ -2,7 +2,7 @@ package dchat.client.tui.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.ChatEvent;
+import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;

@@ -1,0 +1,169 @@
+package dchat.client.api.accounts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.Session;
+import dchat.client.api.transport.Json;
+import dchat.client.api.transport.Request;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.text.Normalizer;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Registers accounts, signs in, and changes or deletes accounts. Each call blocks until its outcome
+ * is certain or its time is up. Repeating a call with the same key is safe.
+ */
+public final class Accounts {
+  /** Longer than for other requests, because nodes hash passwords slowly, especially under load. */
+  private static final Duration PATIENCE = Duration.ofSeconds(5);
+
+  /** How long signing out may take, so that an unreachable cluster doesn't delay the user. */
+  private static final Duration GOODBYE = Duration.ofSeconds(3);
+
+  /**
+   * The code if this client itself refuses to send a password over an unencrypted connection. The
+   * detail is the node's address.
+   */
+  public static final String UNENCRYPTED = "unencrypted";
+
+  private static final String WRONG_PASSWORD = "bad-credentials";
+
+  private final ClusterClient cluster;
+  private final Duration budget;
+
+  public Accounts(ClusterClient cluster, Duration budget) {
+    this.cluster = cluster;
+    this.budget = budget;
+  }
+
+  /** Registers an account. The index of the outcome has no meaning. */
+  public Outcome register(String name, String password, String key) {
+    return register(name, password, "", key);
+  }
+
+  /**
+   * Same as the other method.
+   *
+   * @param invitation the invitation's code; empty for none
+   */
+  public Outcome register(String name, String password, String invitation, String key) {
+    ObjectNode body = Json.object().put("name", name).put("password", usual(password));
+    if (!invitation.isEmpty()) {
+      body.put("invitation", Codes.clean(invitation));
+    }
+    return run(secret("POST", "/v1/accounts", body).key(key));
+  }
+
+  /** Replaces a lost password with the one-time code of a moderator. */
+  public Outcome resetPassword(String name, String code, String fresh, String key) {
+    ObjectNode body = Json.object().put("resetCode", Codes.clean(code)).put("new", usual(fresh));
+    return run(secret("PUT", "/v1/accounts/" + name + "/password", body).key(key));
+  }
+
+  /**
+   * Starts a session. {@link ClusterClient#use} makes the client use it.
+   *
+   * @param takeover whether to end the session of another device
+   */
+  public SignInOutcome signIn(String name, String password, boolean takeover, String key) {
+    ObjectNode who = Json.object().put("name", name).put("takeover", takeover);
+    who.put("device", "terminal on " + hostName());
+    Outcome outcome =
+        proven(password, form -> secret("POST", "/v1/session", who.put("password", form)).key(key));
+    return switch (outcome) {
+      case Outcome.Done(JsonNode body, boolean replayed) ->
+          new SignInOutcome.SignedIn(
+              new Session(
+                  asRegistered(name, body), Json.text(body, "token"), cluster.chatOfLeader()));
+      case Outcome.Failed failed -> SignInOutcome.of(failed);
+    };
+  }
+
+  private static String hostName() {
+    try {
+      return InetAddress.getLocalHost().getHostName();
+    } catch (UnknownHostException e) {
+      return "an unnamed computer";
+    }
+  }
+
+  /**
+   * Returns the name as registered, from a node's answer. It may differ from the user's input only
+   * in case.
+   */
+  private static String asRegistered(String name, JsonNode body) {
+    return Json.optional(body, "name").filter(name::equalsIgnoreCase).orElse(name);
+  }
+
+  /** Ends the session. No node accepts its token afterwards. */
+  public Outcome signOut(Session session) {
+    Request request = Request.command("DELETE", "/v1/session").waiting(PATIENCE);
+    return cluster.deliver(request.as(Optional.of(session)), GOODBYE, progress -> {});
+  }
+
+  /**
+   * Sets a new password. That ends all sessions and starts a new one.
+   *
+   * @param renewed receives the new session, unless an earlier attempt has already started it
+   */
+  public Outcome changePassword(
+      Session session, String old, String fresh, String key, Consumer<Session> renewed) {
+    ObjectNode change = Json.object().put("new", usual(fresh));
+    Outcome outcome =
+        proven(
+            old,
+            form -> endingSession(session, "PUT", "/password", change.put("old", form)).key(key));
+    outcome
+        .answer()
+        .flatMap(body -> Json.optional(body, "token"))
+        .ifPresent(token -> renewed.accept(new Session(session.name(), token, session.chat())));
+    return outcome;
+  }
+
+  /** Deletes the account. Its messages stay and are marked. */
+  public Outcome delete(Session session, String password) {
+    return proven(
+        password,
+        form -> endingSession(session, "DELETE", "", Json.object().put("password", form)));
+  }
+
+  /** Returns a request that contains a password. */
+  private static Request secret(String method, String path, ObjectNode body) {
+    return Request.command(method, path).json(body).waiting(PATIENCE).with(Request.Trait.SECRET);
+  }
+
+  /** Returns a request about the user's own account that ends the session. */
+  private static Request endingSession(
+      Session session, String method, String below, ObjectNode body) {
+    return secret(method, "/v1/accounts/me" + below, body)
+        .as(Optional.of(session))
+        .with(Request.Trait.ENDS_SESSION);
+  }
+
+  /** Returns a new password in NFC, so that all systems and programs send the same characters. */
+  private static String usual(String password) {
+    return Normalizer.normalize(password, Normalizer.Form.NFC);
+  }
+
+  /**
+   * Sends a request with a password that must match. If NFC is refused, sends the password as it
+   * was typed, because an older client may have registered it like that.
+   */
+  private Outcome proven(String password, Function<String, Request> request) {
+    String usual = usual(password);
+    Outcome first = run(request.apply(usual));
+    return first.isRejected(WRONG_PASSWORD) && !usual.equals(password)
+        ? run(request.apply(password))
+        : first;
+  }
+
+  private Outcome run(Request request) {
+    return cluster.deliver(request, budget, progress -> {});
+  }
+}

@@ -1,0 +1,58 @@
+package dchat.client.api.cluster;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.transport.Json;
+import dchat.client.api.transport.Request;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** A change of the cluster's members or leader. Safe to repeat. */
+public final class ClusterChange {
+  /** A change waits for a majority, so its answer takes longer than a message's. */
+  private static final Duration PATIENCE = Duration.ofSeconds(8);
+
+  private static final String MEMBERS = "/v1/cluster/members/";
+
+  private final Request request;
+
+  private ClusterChange(Request request) {
+    this.request = request.waiting(PATIENCE).with(Request.Trait.ADMINISTRATIVE);
+  }
+
+  /**
+   * Adds a member. It starts as a learner and becomes a voter when it has caught up.
+   *
+   * @param raft {@code host:port} where the members reach it
+   * @param http where clients reach it; if empty, the node announces it itself
+   */
+  public static ClusterChange add(String id, String raft, Optional<URI> http) {
+    ObjectNode body = Json.object().put("raft", raft);
+    http.ifPresent(url -> body.put("http", url.toString()));
+    return new ClusterChange(new Request("PUT", MEMBERS + id).json(body));
+  }
+
+  /** Removes a member, possibly the leader itself. */
+  public static ClusterChange remove(String id) {
+    return new ClusterChange(new Request("DELETE", MEMBERS + id));
+  }
+
+  /**
+   * Makes another node the leader.
+   *
+   * @param to the successor; if empty, the most up-to-date voter
+   */
+  public static ClusterChange transfer(Optional<String> to) {
+    Request request = new Request("POST", "/v1/cluster/leader");
+    return new ClusterChange(
+        to.isPresent()
+            ? request.json(Map.of("to", to.get()))
+            // Without a target, a repeated request could move leadership twice.
+            : request.json(Map.of()).with(Request.Trait.ONCE));
+  }
+
+  public Request request() {
+    return request;
+  }
+}

@@ -1,0 +1,68 @@
+package dchat.client.api.cluster;
+
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The cluster as one node sees it.
+ *
+ * @param node the node that answered
+ * @param role the node's Raft role, in the API's words
+ * @param leader empty while the node knows none
+ * @param trouble the problem that stops the node from working, if there is one
+ * @param warnings what an administrator should look at
+ */
+public record ClusterStatus(
+    String node,
+    String role,
+    Optional<String> leader,
+    long term,
+    long commitIndex,
+    long appliedIndex,
+    long lastLogIndex,
+    Optional<String> trouble,
+    List<Member> members,
+    List<String> warnings,
+    VerificationStatus verification) {
+
+  public ClusterStatus {
+    members = List.copyOf(members);
+  }
+
+  /** Returns whether the node that answered leads. */
+  public boolean isOfLeader() {
+    return leader.equals(Optional.of(node));
+  }
+
+  /**
+   * A member of the cluster.
+   *
+   * @param suffrage voter, learner or observer
+   * @param raft where its peers reach it
+   * @param http where clients reach it; empty until it has announced it
+   * @param matchIndex the last entry that is known to be durable there; only leaders know it
+   * @param lag how many entries the member lags behind the leader; only leaders know it
+   * @param lastContactMillis milliseconds since its last answer; only leaders know it
+   * @param reachable whether the leader reaches it; only leaders know it
+   * @param presence its state in Pekko Cluster: up, unreachable, leaving or down; empty if unknown
+   */
+  public record Member(
+      String id,
+      String suffrage,
+      String raft,
+      Optional<URI> http,
+      boolean leader,
+      OptionalLong matchIndex,
+      OptionalLong lag,
+      OptionalLong lastContactMillis,
+      Optional<Boolean> reachable,
+      Optional<String> presence) {
+
+    /** Returns whether the member counts in majorities. */
+    public boolean isVoter() {
+      return suffrage.equalsIgnoreCase("voter");
+    }
+  }
+}

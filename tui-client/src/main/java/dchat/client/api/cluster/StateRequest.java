@@ -1,0 +1,101 @@
+package dchat.client.api.cluster;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.api.transport.Failures;
+import dchat.client.api.transport.Json;
+import dchat.client.api.transport.Problem;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Asks a node for the cluster's state, with whatever identifies the user there. */
+public final class StateRequest {
+  private static final String PATH = "/v1/cluster";
+
+  private final ClusterClient cluster;
+
+  public StateRequest(ClusterClient cluster) {
+    this.cluster = cluster;
+  }
+
+  /** Returns the node's reply or refusal, or nothing if it doesn't answer. */
+  public CompletableFuture<Survey> ask(URI node, Duration patience) {
+    long asked = System.nanoTime();
+    HttpRequest request = get(node, patience).build();
+    return cluster
+        .http()
+        .sendAsync(request, BodyHandlers.ofString())
+        .thenCompose(response -> withToken(node, response, patience))
+        .thenApply(
+            response -> understand(node, response, Duration.ofNanos(System.nanoTime() - asked)))
+        .exceptionally(failure -> new Survey(List.of()));
+  }
+
+  /**
+   * Repeats a refused request with a token: with the session if the first answer has shown that the
+   * node belongs to its chat, otherwise with the admin token.
+   */
+  private CompletableFuture<HttpResponse<String>> withToken(
+      URI node, HttpResponse<String> response, Duration patience) {
+    boolean knew = cluster.sessionAt(node).isPresent();
+    cluster.chats().learn(node, response);
+    HttpRequest.Builder again = get(node, patience);
+    if (!knew && cluster.sessionAt(node).isPresent()) {
+      return cluster.http().sendAsync(again.build(), BodyHandlers.ofString());
+    }
+    Problem.of(response.statusCode(), response.body())
+        .adminTokenFile()
+        .ifPresent(file -> cluster.adminTokens().find(node, file, ""));
+    return cluster
+        .adminTokens()
+        .of(node)
+        .filter(token -> response.statusCode() == 401 || response.statusCode() == 403)
+        .map(token -> again.setHeader("Authorization", "Bearer " + token).build())
+        .map(request -> cluster.http().sendAsync(request, BodyHandlers.ofString()))
+        .orElse(CompletableFuture.completedFuture(response));
+  }
+
+  private HttpRequest.Builder get(URI node, Duration patience) {
+    return cluster.get(node, PATH).timeout(patience);
+  }
+
+  private static Survey understand(URI node, HttpResponse<String> response, Duration took) {
+    return Optional.of(response)
+        .filter(r -> r.statusCode() == 200)
+        .flatMap(r -> Json.tree(r.body()))
+        .filter(tree -> tree.path("members").isArray())
+        .map(tree -> new Survey(List.of(new Survey.Reply(node, Json.status(tree), took))))
+        .orElseGet(() -> Survey.refused(node, reason(response)));
+  }
+
+  private static String reason(HttpResponse<String> response) {
+    int status = response.statusCode();
+    return Problem.of(status, response.body()).detail(Failures.answered(status));
+  }
+
+  /** Returns why a node doesn't answer, in a few words. */
+  public String obstacle(URI node) {
+    try {
+      int status =
+          cluster
+              .http()
+              .send(
+                  get(node, cluster.settings().attemptTimeout()).build(), BodyHandlers.discarding())
+              .statusCode();
+      return status == 401 && cluster.adminTokens().of(node).isPresent()
+          ? "doesn't accept this admin token"
+          : Failures.answered(status);
+    } catch (IOException e) {
+      return Failures.describe(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return "wasn't tried";
+    }
+  }
+}

@@ -1,0 +1,345 @@
+package dchat.client.api.events;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Session;
+import dchat.client.api.transport.Addresses;
+import dchat.client.api.transport.Backoff;
+import dchat.client.api.transport.Failures;
+import dchat.client.api.transport.Json;
+import dchat.client.api.transport.LongAnswer;
+import dchat.client.api.transport.StreamBody;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodySubscribers;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Flow;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.StreamSupport;
+
+/**
+ * The committed events in order, each exactly once, from any node. If a node fails or falls silent,
+ * the stream resumes on another after the last event. With a session, it includes private events.
+ * When the session ends, the stream stops until {@link #startOver}. The listener is called on the
+ * stream's own thread, one event at a time.
+ */
+public final class EventStream implements AutoCloseable {
+  /**
+   * @param patience how long to wait for the beginning of an answer
+   * @param longestSilence how long to wait for data before the connection counts as broken; nodes
+   *     send something every ten seconds
+   * @param stableAfter how long a connection must last to reset the pauses between retries
+   */
+  public record Settings(
+      Duration patience,
+      Duration longestSilence,
+      Duration stableAfter,
+      Duration firstPause,
+      Duration longestPause) {
+
+    public static Settings standard() {
+      return new Settings(
+          Duration.ofSeconds(3),
+          Duration.ofSeconds(15),
+          Duration.ofSeconds(5),
+          Duration.ofMillis(200),
+          Duration.ofSeconds(5));
+    }
+  }
+
+  private static final long NOTHING = -1;
+
+  private final ClusterClient cluster;
+  private final Addresses addresses;
+  private final Settings settings;
+  private final Records records;
+  private final Consumer<StreamEvent> listener;
+  private final Backoff backoff;
+  private final Thread thread;
+  private final Semaphore wakeUps = new Semaphore(0);
+  private final AtomicReference<Optional<StreamBody>> open =
+      new AtomicReference<>(Optional.empty());
+  private final AtomicReference<Optional<URI>> wanted = new AtomicReference<>(Optional.empty());
+  private volatile boolean closed;
+  private volatile boolean startsOver;
+  private Optional<String> otherChat = Optional.empty();
+  private Optional<Session> reader = Optional.empty();
+  private long lastSeen;
+
+  /** Since when the current node has sent events, in nanoseconds; empty until it does. */
+  private OptionalLong liveSince = OptionalLong.empty();
+
+  public EventStream(
+      ClusterClient cluster,
+      Addresses addresses,
+      Settings settings,
+      OptionalLong after,
+      Records records,
+      Consumer<StreamEvent> listener) {
+    this.cluster = cluster;
+    this.addresses = addresses;
+    this.settings = settings;
+    this.lastSeen = after.orElse(NOTHING);
+    this.records = records;
+    this.listener = listener;
+    this.backoff =
+        new Backoff(settings.firstPause(), settings.longestPause(), RandomGenerator.getDefault());
+    this.thread = Thread.ofVirtual().name("events").start(this::run);
+  }
+
+  /** Disconnects from the current node, or ends the current pause, and tries the next node. */
+  public void reconnect() {
+    wakeUps.release();
+    open.get().ifPresent(StreamBody::close);
+  }
+
+  /** Same as the other method, but tries {@code node} next. */
+  public void reconnect(URI node) {
+    wanted.set(Optional.of(Addresses.origin(node)));
+    reconnect();
+  }
+
+  /** Starts again with a snapshot and the current session. */
+  public void startOver() {
+    startsOver = true;
+    reconnect();
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    thread.interrupt();
+  }
+
+  private void run() {
+    Deque<URI> round = new ArrayDeque<>(addresses.all());
+    List<StreamEvent.Failure> failures = new ArrayList<>();
+    try {
+      while (!closed) {
+        if (round.isEmpty()) {
+          if (otherChat.isPresent()) {
+            moveToOtherChat();
+          } else {
+            pause(failures);
+          }
+          failures.clear();
+          round.addAll(addresses.all());
+        }
+        URI node = wanted.getAndSet(Optional.empty()).orElseGet(round::poll);
+        listener.accept(new StreamEvent.Connecting(node));
+        wakeUps.drainPermits();
+        liveSince = OptionalLong.empty();
+        String reason;
+        try {
+          reason = follow(node);
+        } catch (SessionOverException e) {
+          listener.accept(new StreamEvent.SessionOver(reader, e.code, e.detail));
+          wakeUps.acquire();
+          round.addFirst(node);
+          continue;
+        }
+        if (wasStable()) {
+          backoff.reset();
+          failures.clear();
+          round.clear();
+          round.addAll(addresses.after(node));
+        }
+        failures.add(new StreamEvent.Failure(node, reason));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns whether the last connection lasted. A refusal can take long, too. */
+  private boolean wasStable() {
+    return liveSince.isPresent()
+        && System.nanoTime() - liveSince.getAsLong() > settings.stableAfter().toNanos();
+  }
+
+  /**
+   * Switches to the chat that the nodes serve now, because none of them serves the old one any
+   * more.
+   */
+  private void moveToOtherChat() {
+    cluster.use(Optional.empty());
+    cluster.join(otherChat);
+    otherChat = Optional.empty();
+    see(NOTHING);
+    listener.accept(new StreamEvent.OtherChat());
+  }
+
+  private void pause(List<StreamEvent.Failure> failures) throws InterruptedException {
+    Duration pause = backoff.next();
+    listener.accept(new StreamEvent.Offline(failures, pause));
+    wakeUps.tryAcquire(pause.toMillis(), TimeUnit.MILLISECONDS);
+  }
+
+  /** Reads from {@code node} until the stream ends, and returns why it did. */
+  private String follow(URI node) throws InterruptedException {
+    try (StreamBody body = new StreamBody()) {
+      open.set(Optional.of(body));
+      // Not earlier, because startOver can interrupt this attempt only from here on.
+      if (startsOver) {
+        startsOver = false;
+        see(NOTHING);
+      }
+      connect(node).subscribe(body);
+      liveSince = OptionalLong.of(System.nanoTime());
+      listener.accept(new StreamEvent.Live(node));
+      SseParser parser = new SseParser(this::onFrame);
+      while (true) {
+        for (ByteBuffer bytes : body.next(settings.longestSilence())) {
+          parser.feed(bytes);
+        }
+      }
+    } catch (IOException e) {
+      return Failures.describe(e);
+    } finally {
+      open.set(Optional.empty());
+    }
+  }
+
+  /** A node's answer to the request for a stream. */
+  private sealed interface Opening {
+    record Stream(Flow.Publisher<List<ByteBuffer>> body) implements Opening {}
+
+    record Refusal(String body) implements Opening {}
+  }
+
+  private Flow.Publisher<List<ByteBuffer>> connect(URI node)
+      throws IOException, InterruptedException {
+    identify(node);
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(node.resolve("/v1/events")).header("Accept", "text/event-stream");
+    reader = cluster.session();
+    reader.ifPresent(s -> request.header("Authorization", s.authorization()));
+    if (lastSeen != NOTHING) {
+      request.header("Last-Event-ID", Long.toString(lastSeen));
+    }
+    HttpResponse<Opening> response =
+        LongAnswer.begin(
+            cluster.http(), request.build(), EventStream::opening, settings.patience());
+    return switch (response.body()) {
+      case Opening.Stream(Flow.Publisher<List<ByteBuffer>> body) -> body;
+      case Opening.Refusal(String body) -> throw refused(response.statusCode(), body);
+    };
+  }
+
+  /**
+   * Checks that the node serves the same chat, because tokens and log positions are only valid
+   * there.
+   */
+  private void identify(URI node) throws IOException, InterruptedException {
+    Optional<String> id = cluster.chats().ask(node);
+    cluster.expect(id);
+    if (!cluster.chat().equals(id)) {
+      otherChat = otherChat.or(() -> id);
+      throw new IOException(id.isPresent() ? "serves another chat" : "is starting");
+    }
+    otherChat = Optional.empty();
+  }
+
+  private static HttpResponse.BodySubscriber<Opening> opening(HttpResponse.ResponseInfo info) {
+    return info.statusCode() == 200
+        ? BodySubscribers.mapping(BodySubscribers.ofPublisher(), Opening.Stream::new)
+        : BodySubscribers.mapping(
+            BodySubscribers.ofString(StandardCharsets.UTF_8), Opening.Refusal::new);
+  }
+
+  private static IOException refused(int status, String body) {
+    JsonNode problem = Json.tree(body).orElseGet(Json::object);
+    Optional<String> code = Json.optional(problem, "code");
+    boolean banned = code.filter("banned"::equals).isPresent();
+    if (status == 401 && code.isPresent() || banned) {
+      throw new SessionOverException(code.get(), Json.text(problem, "detail"));
+    }
+    return new IOException("answered " + status);
+  }
+
+  private void onFrame(SseParser.Frame frame) {
+    JsonNode data = Json.tree(frame.data()).orElseGet(Json::object);
+    switch (frame.event()) {
+      case "snapshot" -> {
+        records.past(StreamSupport.stream(data.path("lines").spliterator(), false).toList());
+        onSnapshot(Json.snapshot(data));
+      }
+      case "cluster" -> {
+        List<URI> nodes = Json.nodes(data);
+        // Remember the members, so that the stream can continue on one of them if this node fails.
+        if (!nodes.isEmpty()) {
+          addresses.learn(nodes);
+        }
+        listener.accept(Json.heartbeat(data));
+      }
+      case "session-ended" ->
+          throw new SessionOverException(Json.text(data, "code"), Json.text(data, "detail"));
+      case "typing" ->
+          listener.accept(new StreamEvent.Typing(Json.text(data, "user"), Json.talk(data)));
+      case "read" -> onEvent(data, Json.read(data));
+      case "people" -> onEvent(data, new StreamEvent.PeopleChanged());
+      case "role" -> onEvent(data, new StreamEvent.RoleChanged(Json.text(data, "role")));
+      default -> {
+        if (Records.isRecord(frame.event(), data)
+            && data.path("index").asLong(NOTHING) > lastSeen) {
+          records.happened(data);
+        }
+        Json.event(data, reader.map(Session::name).orElse(""))
+            .ifPresentOrElse(
+                event -> onEvent(data, new StreamEvent.Happened(event)),
+                () -> onUnknown(frame.id()));
+      }
+    }
+  }
+
+  private void see(long index) {
+    lastSeen = index;
+    cluster.hasSeen(Math.max(0, index));
+  }
+
+  private void onSnapshot(StreamEvent.Snapshot snapshot) {
+    see(Math.max(lastSeen, snapshot.cursor()));
+    listener.accept(snapshot);
+  }
+
+  private void onEvent(JsonNode data, StreamEvent event) {
+    long index = data.path("index").asLong(NOTHING);
+    if (index > lastSeen) {
+      see(index);
+      listener.accept(event);
+    }
+  }
+
+  /** Skips an event of a later version, so that it isn't requested again. */
+  private void onUnknown(String id) {
+    if (id.matches("\\d{1,18}")) {
+      see(Math.max(lastSeen, Long.parseLong(id)));
+    }
+  }
+
+  /** Ends the reading loop while a frame is being handled. */
+  private static final class SessionOverException extends RuntimeException {
+    private final String code;
+    private final String detail;
+
+    SessionOverException(String code, String detail) {
+      super(null, null, false, false);
+      this.code = code;
+      this.detail = detail;
+    }
+  }
+}

@@ -1,0 +1,111 @@
+package dchat.client.api.events;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.files.Download;
+import dchat.client.api.files.Downloads;
+import dchat.client.api.transport.Failures;
+import dchat.client.api.transport.Json;
+import dchat.client.api.transport.LongAnswer;
+import dchat.client.api.transport.Request;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Reads the events that are committed so far, each once and in order, with the private ones of the
+ * session. If a node is lost, continues at the next.
+ */
+public final class PastEvents {
+  private static final int CHUNK_BYTES = 16 * 1024;
+
+  /** Nodes before 0.4.0 don't know {@code follow}. */
+  private static final String UNKNOWN_PARAMETER = "invalid-parameter";
+
+  private final Downloads downloads;
+  private final Records records;
+  private OptionalLong position;
+  private boolean metOldNode;
+
+  /** Present once the current node has ended its answer on purpose. */
+  private Optional<Download> result = Optional.empty();
+
+  /**
+   * @param after where to begin; empty for a snapshot with the latest messages
+   */
+  public PastEvents(Downloads downloads, OptionalLong after, Records records) {
+    this.downloads = downloads;
+    this.position = after;
+    this.records = records;
+  }
+
+  /** Passes the events to the records, and returns whether these were all. */
+  public Download read() throws IOException, InterruptedException {
+    return downloads.fromFirst(this::readAt);
+  }
+
+  /** Returns the index after which reading continues. */
+  public OptionalLong position() {
+    return position;
+  }
+
+  /** Returns whether a node was too old for this request. */
+  public boolean metOldNode() {
+    return metOldNode;
+  }
+
+  private Download readAt(URI node) throws IOException, InterruptedException {
+    String after = position.isPresent() ? "&after=" + position.getAsLong() : "";
+    Request request = new Request("GET", "/v1/events?follow=false" + after);
+    return switch (downloads.fetch(node, request, this::parse)) {
+      case Download.Broken(String detail) -> new Download.NotThere(detail);
+      case Download.Refused refusal when UNKNOWN_PARAMETER.equals(refusal.code()) -> {
+        metOldNode = true;
+        yield new Download.NotThere(Failures.show(node) + " is older than 0.4.0");
+      }
+      case Download.Refused(String code, String detail) when "sign-in-required".equals(code) ->
+          new Download.Refused(code, Failures.show(node) + " " + Failures.answered(401));
+      case Download other -> other;
+    };
+  }
+
+  private Download parse(LongAnswer answer) throws IOException {
+    SseParser parser = new SseParser(this::onFrame);
+    byte[] chunk = new byte[CHUNK_BYTES];
+    while (result.isEmpty()) {
+      int length = answer.read(chunk);
+      if (length < 0) {
+        throw new IOException("the stream ended early");
+      }
+      parser.feed(ByteBuffer.wrap(chunk, 0, length));
+    }
+    return result.get();
+  }
+
+  private void onFrame(SseParser.Frame frame) {
+    JsonNode data = Json.tree(frame.data()).orElseGet(Json::object);
+    switch (frame.event()) {
+      case "snapshot" -> {
+        List<JsonNode> lines = data.path("lines").valueStream().toList();
+        position = OptionalLong.of(data.path("cursor").asLong());
+        records.past(lines);
+      }
+      case "end" -> {
+        position = OptionalLong.of(data.path("cursor").asLong());
+        result = Optional.of(new Download.Whole(0));
+      }
+      case "session-ended" ->
+          result =
+              Optional.of(new Download.Refused(Json.text(data, "code"), Json.text(data, "detail")));
+      default -> {
+        long index = data.path("index").asLong();
+        if (Records.isRecord(frame.event(), data) && index > position.orElse(0)) {
+          position = OptionalLong.of(index);
+          records.happened(data);
+        }
+      }
+    }
+  }
+}

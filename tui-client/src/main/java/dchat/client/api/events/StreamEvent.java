@@ -1,0 +1,90 @@
+package dchat.client.api.events;
+
+import dchat.client.api.Session;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.rooms.Room;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** An event of the chat, or a change of the {@link EventStream} itself. */
+public sealed interface StreamEvent {
+  /**
+   * The state of the chat up to {@code cursor}, with the latest messages.
+   *
+   * @param unread the number of unread messages by conversation, at the same moment; only for
+   *     signed-in users
+   */
+  record Snapshot(
+      long cursor, List<Room> rooms, List<ChatEvent> lines, Optional<Map<String, Integer>> unread)
+      implements StreamEvent {
+    public Snapshot {
+      rooms = List.copyOf(rooms);
+      lines = List.copyOf(lines);
+    }
+
+    /** Creates a snapshot for a guest. */
+    public Snapshot(long cursor, List<Room> rooms, List<ChatEvent> lines) {
+      this(cursor, rooms, lines, Optional.empty());
+    }
+  }
+
+  /** The next event of the log, in a room or a direct conversation. Indexes only increase. */
+  record Happened(ChatEvent event) implements StreamEvent {}
+
+  /** Someone is typing in a conversation. May get lost. */
+  record Typing(String user, String talk) implements StreamEvent {}
+
+  /** The signed-in user has read that conversation up to {@code marker}, on any device. */
+  record Read(String talk, long marker) implements StreamEvent {}
+
+  /** An owner has given the signed-in user another role, such as {@code moderator}. */
+  record RoleChanged(String role) implements StreamEvent {}
+
+  /** Somebody has another display name. */
+  record PeopleChanged() implements StreamEvent {}
+
+  /**
+   * The cluster refuses the stream, because the session has ended or one is required. The stream
+   * waits for {@link EventStream#startOver}.
+   *
+   * @param reader the session with which the stream was requested
+   * @param code such as {@code session-ended}, {@code sign-in-required} or {@code banned}
+   */
+  record SessionOver(Optional<Session> reader, String code, String detail) implements StreamEvent {}
+
+  /**
+   * The nodes serve a different chat now. A new {@link Snapshot} follows, and the user isn't signed
+   * in there.
+   */
+  record OtherChat() implements StreamEvent {}
+
+  /** The state of the node that serves the stream. Arrives at least every ten seconds. */
+  record Heartbeat(
+      String node, Optional<String> leader, long term, long commitIndex, long appliedIndex)
+      implements StreamEvent {
+    /** Returns the state after the node has applied this index. */
+    public Heartbeat atLeast(long index) {
+      return new Heartbeat(
+          node, leader, term, Math.max(commitIndex, index), Math.max(appliedIndex, index));
+    }
+  }
+
+  /** Connecting to {@code node}. */
+  record Connecting(URI node) implements StreamEvent {}
+
+  /** {@code node} is sending events. */
+  record Live(URI node) implements StreamEvent {}
+
+  /** No node answers. The next attempt follows after {@code retryIn}. */
+  record Offline(List<Failure> failures, Duration retryIn) implements StreamEvent {
+    public Offline {
+      failures = List.copyOf(failures);
+    }
+  }
+
+  /** Why {@code node} doesn't serve the stream, in a few words. */
+  record Failure(URI node, String reason) {}
+}

@@ -1,0 +1,103 @@
+package dchat.client.api.files;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.Progress;
+import dchat.client.api.Session;
+import dchat.client.api.Talk;
+import dchat.client.api.transport.Request;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+
+/**
+ * Sends a file in slices, each to whichever node answers, so that elections and the death of a node
+ * only delay it. Storing a slice twice does no harm.
+ */
+public final class FileUpload {
+  /** A multiple of the parts that nodes store, and not much for a slow connection. */
+  private static final int SLICE = 4 * 128 * 1024;
+
+  /** How long a slice may take over a slow connection. */
+  private static final Duration LONGEST_SLICE = Duration.ofSeconds(30);
+
+  private static final String UNKNOWN_FILE = "unknown-file";
+  private static final int MOST_RESTARTS = 3;
+
+  private final ClusterClient cluster;
+  private final Session session;
+  private final SharedFile file;
+  private final FileChannel content;
+
+  public FileUpload(ClusterClient cluster, Session session, SharedFile file, FileChannel content) {
+    this.cluster = cluster;
+    this.session = session;
+    this.file = file;
+    this.content = content;
+  }
+
+  /**
+   * @param patience how long to try each slice
+   * @param sent receives the number of bytes that the cluster has
+   * @return {@link Outcome.NoLeader} if it is incomplete. It can be continued later with the same
+   *     id
+   * @throws IOException if the content can't be read
+   */
+  public Outcome run(Duration patience, LongConsumer sent, Consumer<Progress> progress)
+      throws IOException, InterruptedException {
+    long at = 0;
+    int restarts = 0;
+    while (true) {
+      Outcome outcome = cluster.deliver(slice(at), patience, progress);
+      if (Thread.interrupted()) {
+        throw new InterruptedException();
+      }
+      if (outcome instanceof Outcome.Done done) {
+        at = done.body().path("received").asLong();
+        sent.accept(at);
+        if (at >= file.size()) {
+          return done;
+        }
+      } else if (outcome.isRejected(UNKNOWN_FILE) && at > 0 && restarts < MOST_RESTARTS) {
+        // What was there is gone, for example because it was too old.
+        restarts++;
+        at = 0;
+      } else {
+        // A slice that may be stored changes nothing that people see.
+        return outcome instanceof Outcome.Unknown(String detail)
+            ? new Outcome.NoLeader(detail)
+            : outcome;
+      }
+    }
+  }
+
+  private Request slice(long at) throws IOException {
+    String path = "/v1/files/" + Talk.encoded(file.id());
+    Request request =
+        at == 0
+            ? new Request(
+                "PUT", path + "?name=" + Talk.encoded(file.name()) + "&size=" + file.size())
+            : new Request("PATCH", path + "?offset=" + at);
+    return request
+        .body(file.type(), read(at, (int) Math.min(SLICE, file.size() - at)))
+        .as(Optional.of(session))
+        .waiting(LONGEST_SLICE)
+        .with(Request.Trait.LARGE)
+        .expecting(answer -> answer.path("received").asLong() > at);
+  }
+
+  private byte[] read(long at, int length) throws IOException {
+    ByteBuffer slice = ByteBuffer.allocate(length);
+    while (slice.hasRemaining()) {
+      if (content.read(slice, at + slice.position()) < 0) {
+        throw new EOFException("the file has become shorter while it was sent");
+      }
+    }
+    return slice.array();
+  }
+}

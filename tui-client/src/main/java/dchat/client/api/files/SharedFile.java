@@ -1,0 +1,62 @@
+package dchat.client.api.files;
+
+import dchat.client.unicode.Sanitizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/**
+ * A file of a message.
+ *
+ * @param id chosen by its sender
+ * @param name without a folder. Others choose it, so it can be misleading. It is as they wrote it,
+ *     for scripts; people get {@link #shownName}
+ * @param type its media type. Only pictures that browsers may show have the type of one
+ * @param size in bytes
+ * @param width of a picture in pixels; 0 if unknown
+ * @param height of a picture in pixels; 0 if unknown
+ */
+public record SharedFile(String id, String name, String type, long size, long width, long height) {
+
+  /**
+   * Returns the text that nodes give to a message that has only files, for clients that show no
+   * files.
+   */
+  public static String names(List<SharedFile> files) {
+    return files.stream().map(SharedFile::name).collect(Collectors.joining(", "));
+  }
+
+  /** Returns whether a message has no text of its own. */
+  public static boolean isOnlyNames(String text, List<SharedFile> files) {
+    return !files.isEmpty() && text.equals(Sanitizer.text(names(files)));
+  }
+
+  /** Returns the name in a form that is safe for a terminal. */
+  public String shownName() {
+    return Sanitizer.line(name);
+  }
+
+  /** Returns how a message shows this file, in one line. */
+  public String bracketed() {
+    return "[" + label() + "]";
+  }
+
+  /** Returns the name and size for people. */
+  public String label() {
+    String pixels = width > 0 && height > 0 ? ", " + width + "x" + height : "";
+    return shownName() + pixels + ", " + words(size);
+  }
+
+  /** Returns a number of bytes in a unit that people can compare. */
+  public static String words(long bytes) {
+    if (bytes < 1 << 10) {
+      return bytes + " B";
+    }
+    if (bytes < 1 << 20) {
+      return Math.ceilDiv(bytes, 1 << 10) + " KiB";
+    }
+    boolean large = bytes >= 1 << 30;
+    return String.format(
+        Locale.ROOT, large ? "%.1f GiB" : "%.1f MiB", bytes / (double) (large ? 1 << 30 : 1 << 20));
+  }
+}

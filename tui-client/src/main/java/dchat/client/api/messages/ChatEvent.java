@@ -1,0 +1,136 @@
+package dchat.client.api.messages;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A committed event in a room or between two people.
+ *
+ * @param index its log index; unique and increasing
+ * @param text the message, empty if it was deleted; or the topic or an emoji
+ * @param talk the conversation, see {@link Talk}
+ * @param id the id of its command; of a changed message, the id of that message
+ * @param at time by the leader's clock
+ * @param standing whether the user has an account
+ * @param details replies, reactions and flags; of a changed message, only the changed flags
+ */
+public record ChatEvent(
+    long index,
+    Type type,
+    String user,
+    String text,
+    String talk,
+    String id,
+    Instant at,
+    Standing standing,
+    MessageDetails details) {
+
+  /** The kinds of event this client knows. It ignores others. */
+  public enum Type {
+    CHAT("chat", "dm", "text"),
+    ROOM_ADD("room_add", "", ""),
+    ROOM_DELETE("room_delete", "", ""),
+    ROOM_TOPIC("room_topic", "", "topic"),
+    MESSAGE_DELETE("message_delete", "dm_delete", ""),
+    /** Some flags of a message have changed. */
+    MESSAGE_CHANGE("message_change", "message_change", ""),
+    MESSAGE_EDIT("message_edit", "dm_edit", "text"),
+    REACTION_ADD("reaction_add", "dm_reaction_add", "emoji"),
+    REACTION_DELETE("reaction_delete", "dm_reaction_delete", "emoji");
+
+    private final String wireName;
+    private final String directName;
+    private final String textField;
+
+    Type(String wireName, String directName, String textField) {
+      this.wireName = wireName;
+      this.directName = directName;
+      this.textField = textField;
+    }
+
+    /** Returns the name that rooms have for it, in JSON and in the event stream. */
+    public String wireName() {
+      return wireName;
+    }
+
+    /** Returns the type with this name in rooms or in direct conversations. */
+    public static Optional<Type> named(String name) {
+      return Stream.of(values())
+          .filter(type -> name.equals(type.wireName) || name.equals(type.directName))
+          .filter(type -> !name.isEmpty())
+          .findFirst();
+    }
+
+    /** Returns whether events of this type change an earlier message. */
+    public boolean changesMessage() {
+      return this == MESSAGE_DELETE
+          || this == MESSAGE_CHANGE
+          || this == MESSAGE_EDIT
+          || this == REACTION_ADD
+          || this == REACTION_DELETE;
+    }
+
+    /** Returns the JSON field with the id. */
+    public String idField() {
+      return changesMessage() ? "message" : "id";
+    }
+
+    /** Returns the JSON field with the text, or an empty string if there is none. */
+    public String textField() {
+      return textField;
+    }
+  }
+
+  /** Whether a user has an account. */
+  public enum Standing {
+    GUEST,
+    /** Owns the account of that name. */
+    MEMBER,
+    /** Had an account that was deleted. Its name may belong to someone else now. */
+    GONE
+  }
+
+  /** Creates an event without details. */
+  public ChatEvent(
+      long index,
+      Type type,
+      String user,
+      String text,
+      String talk,
+      String id,
+      Instant at,
+      Standing standing) {
+    this(index, type, user, text, talk, id, at, standing, MessageDetails.NONE);
+  }
+
+  /** Creates an event of a guest. */
+  public ChatEvent(
+      long index, Type type, String user, String text, String talk, String id, Instant at) {
+    this(index, type, user, text, talk, id, at, Standing.GUEST);
+  }
+
+  /** Returns what the user has done, such as "created the room". */
+  public String deed() {
+    return switch (type) {
+      case CHAT -> "wrote: " + text;
+      case ROOM_ADD -> "created the room";
+      case ROOM_DELETE -> "deleted the room";
+      case ROOM_TOPIC -> text.isEmpty() ? "removed the topic" : "set the topic: " + text;
+      case MESSAGE_DELETE -> "deleted a message";
+      case MESSAGE_CHANGE ->
+          details.flags().entrySet().stream()
+              .map(flag -> (flag.getValue() ? "" : "not ") + flag.getKey())
+              .collect(Collectors.joining(", ", "marked a message as ", ""));
+      case MESSAGE_EDIT -> "edited: " + text;
+      case REACTION_ADD -> "reacted with " + text;
+      case REACTION_DELETE -> "removed the reaction " + text;
+    };
+  }
+
+  /** Returns whether this is a deleted message. */
+  public boolean isTakenBack() {
+    return type == Type.CHAT && text.isEmpty();
+  }
+}

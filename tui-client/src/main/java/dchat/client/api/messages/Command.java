@@ -1,0 +1,122 @@
+package dchat.client.api.messages;
+
+import dchat.client.api.Talk;
+import dchat.client.api.files.SharedFile;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A request that changes the chat. Each command has an id (a UUID). The cluster executes each id at
+ * most once, so it is always safe to send a command again.
+ */
+public sealed interface Command {
+  String id();
+
+  /** The name of the user who sends the command. */
+  String user();
+
+  /** The conversation that changes, see {@link Talk}. */
+  String talk();
+
+  /**
+   * A message in a room, or to a person.
+   *
+   * @param text may be empty if there are files
+   * @param replyTo the id of the message that this one answers
+   * @param files stored before
+   */
+  record Say(
+      String id,
+      String user,
+      String talk,
+      String text,
+      Optional<String> replyTo,
+      List<SharedFile> files)
+      implements Command {
+    public Say {
+      files = List.copyOf(files);
+    }
+
+    /** Returns the text, or the names of the files if there is none. */
+    public String shown() {
+      return text.isEmpty() ? SharedFile.names(files) : text;
+    }
+
+    /** Creates a message without files. */
+    public Say(String id, String user, String talk, String text, Optional<String> replyTo) {
+      this(id, user, talk, text, replyTo, List.of());
+    }
+
+    /** Creates a message that answers no other. */
+    public Say(String id, String user, String talk, String text) {
+      this(id, user, talk, text, Optional.empty());
+    }
+  }
+
+  /** Creates a room for everybody. */
+  record AddRoom(String id, String user, String talk) implements Command {}
+
+  /**
+   * Any other change of a conversation or its messages: a request of the HTTP API.
+   *
+   * @param body the fields of its JSON body; empty if it has none
+   * @param shown what the reader sees until it is committed
+   * @param lasts whether it is still sent when the client has been started again. Not if that would
+   *     be surprising, as for a deletion
+   */
+  record Change(
+      String id,
+      String user,
+      String talk,
+      String method,
+      String path,
+      Map<String, String> body,
+      String shown,
+      boolean lasts)
+      implements Command {
+    public Change {
+      body = Map.copyOf(body);
+    }
+
+    /** Returns whether it deletes its room. */
+    public boolean deletesRoom() {
+      return "room_delete".equals(body.get("type"));
+    }
+
+    /** Replaces the text of one of the user's messages. */
+    public static Change edit(String id, String user, String talk, String message, String text) {
+      Map<String, String> body = Map.of("text", text);
+      String path = Talk.path(talk, message);
+      return new Change(id, user, talk, "PATCH", path, body, "edit: " + text, true);
+    }
+
+    /** Adds the user's reaction to a message, or removes it. */
+    public static Change react(
+        String id, String user, String talk, String message, String emoji, boolean added) {
+      String path = Talk.path(talk, message) + "/reactions/" + Talk.encoded(emoji);
+      String shown = (added ? "react " : "take back ") + emoji;
+      return new Change(id, user, talk, added ? "PUT" : "DELETE", path, Map.of(), shown, true);
+    }
+
+    /** Deletes one of the user's messages. */
+    public static Change delete(String id, String user, String talk, String message) {
+      String path = Talk.path(talk, message);
+      return new Change(id, user, talk, "DELETE", path, Map.of(), "/del", false);
+    }
+
+    /** Deletes a room for everybody, with all its messages. */
+    public static Change deleteRoom(String id, String user, String room) {
+      Map<String, String> body =
+          Map.of("type", "room_delete", "user", user, "room", room, "id", id);
+      return new Change(id, user, room, "POST", "/chat", body, "/delete-room " + room, false);
+    }
+
+    /** Sets a room's topic. */
+    public static Change topic(String id, String user, String room, String topic) {
+      String path = Talk.path(room) + "/topic";
+      Map<String, String> body = Map.of("topic", topic);
+      return new Change(id, user, room, "PUT", path, body, "/topic " + topic, false);
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package dchat.client.api.messages;
+
+import dchat.client.api.files.SharedFile;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Everything that belongs to a message besides its text.
+ *
+ * @param answered the message that it replies to
+ * @param reactions names by emoji, in the order in which they were added
+ * @param flags what is true or false about it, by its name in the API
+ * @param files in the order in which people see them
+ */
+public record MessageDetails(
+    Optional<Quote> answered,
+    Map<String, List<String>> reactions,
+    Map<String, Boolean> flags,
+    List<SharedFile> files) {
+  public static final MessageDetails NONE =
+      new MessageDetails(Optional.empty(), Map.of(), Map.of(), List.of());
+
+  /** The author has changed the text. */
+  public static final String EDITED = "edited";
+
+  public MessageDetails {
+    flags = Map.copyOf(flags);
+    files = List.copyOf(files);
+  }
+
+  /**
+   * An earlier message.
+   *
+   * @param text its beginning; empty if it was deleted
+   */
+  public record Quote(String id, String user, String text) {}
+
+  /** Creates the details of a new message. */
+  public static MessageDetails answering(Optional<Quote> answered, List<SharedFile> files) {
+    return new MessageDetails(answered, Map.of(), Map.of(), files);
+  }
+
+  /** Returns these details with another beginning of the earlier message. */
+  public MessageDetails answering(Quote quote) {
+    return new MessageDetails(Optional.of(quote), reactions, flags, files);
+  }
+
+  /** Returns whether something is true about the message, such as {@code pinned}. */
+  public boolean is(String flag) {
+    return flags.getOrDefault(flag, false);
+  }
+
+  /** Returns these details after an edit. */
+  public MessageDetails afterEdit() {
+    return flagged(Map.of(EDITED, true));
+  }
+
+  /** Returns these details after some flags have changed. */
+  public MessageDetails flagged(Map<String, Boolean> changes) {
+    Map<String, Boolean> changed = new HashMap<>(flags);
+    changed.putAll(changes);
+    return new MessageDetails(answered, reactions, changed, files);
+  }
+
+  /** Returns these details after the message {@code id} was edited or deleted. */
+  public MessageDetails quoting(String id, String text) {
+    boolean meant = answered.filter(quote -> quote.id().equals(id)).isPresent();
+    return meant
+        ? new MessageDetails(
+            answered.map(quote -> new Quote(id, quote.user(), text)), reactions, flags, files)
+        : this;
+  }
+
+  /** Returns these details after a reaction was added or removed. Safe to repeat. */
+  public MessageDetails reacted(String user, String emoji, boolean added) {
+    Map<String, List<String>> changed = new LinkedHashMap<>(reactions);
+    List<String> names = new ArrayList<>(reactions.getOrDefault(emoji, List.of()));
+    names.remove(user);
+    if (added) {
+      names.add(user);
+    }
+    if (names.isEmpty()) {
+      changed.remove(emoji);
+    } else {
+      changed.put(emoji, List.copyOf(names));
+    }
+    return new MessageDetails(answered, Collections.unmodifiableMap(changed), flags, files);
+  }
+
+  /** Returns whether {@code user} has reacted with this emoji. */
+  public boolean has(String user, String emoji) {
+    return reactions.getOrDefault(emoji, List.of()).contains(user);
+  }
+}

@@ -1,0 +1,121 @@
+package dchat.client.api.transport;
+
+import dchat.client.api.cluster.ClusterStatus;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * The cluster's addresses: the configured ones, and those that members have reported for each
+ * other. Commands follow redirects only to these addresses, so that no response can send them to an
+ * unknown server, and never from https to http.
+ */
+public final class Addresses {
+  private final List<URI> seeds;
+  private final Optional<URI> publicAddress;
+  private final boolean encrypted;
+  private final AtomicReference<List<URI>> members = new AtomicReference<>(List.of());
+  private final AtomicReference<Optional<URI>> leader = new AtomicReference<>(Optional.empty());
+
+  public Addresses(List<URI> seeds, Optional<URI> publicAddress) {
+    if (seeds.isEmpty()) {
+      throw new IllegalArgumentException("at least one node's address is needed");
+    }
+    this.seeds = seeds.stream().map(Addresses::origin).distinct().toList();
+    this.publicAddress = publicAddress.map(Addresses::origin);
+    encrypted = this.seeds.stream().allMatch(seed -> seed.getScheme().equals("https"));
+  }
+
+  /** Returns empty unless {@code text} is an http or https URL with a host. */
+  public static Optional<URI> parse(String text) {
+    try {
+      URI uri = new URI(text.strip());
+      boolean http = "http".equalsIgnoreCase(uri.getScheme());
+      boolean https = "https".equalsIgnoreCase(uri.getScheme());
+      return (http || https) && uri.getHost() != null ? Optional.of(uri) : Optional.empty();
+    } catch (URISyntaxException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns scheme, host and port only: {@code http://node1:9000}. */
+  public static URI origin(URI uri) {
+    String scheme = uri.getScheme().toLowerCase(Locale.ROOT);
+    int usual = scheme.equals("https") ? 443 : 80;
+    int port = uri.getPort() == usual ? -1 : uri.getPort();
+    String host = uri.getHost().toLowerCase(Locale.ROOT);
+    return URI.create(scheme + "://" + host + (port < 0 ? "" : ":" + port));
+  }
+
+  /** Returns whether nobody else on the network can read requests to this address. */
+  public static boolean isPrivate(URI node) {
+    if (node.getScheme().equalsIgnoreCase("https")) {
+      return true;
+    }
+    try {
+      return Arrays.stream(InetAddress.getAllByName(node.getHost()))
+          .allMatch(InetAddress::isLoopbackAddress);
+    } catch (UnknownHostException e) {
+      // With an unknown host, nothing can be sent anyway.
+      return true;
+    }
+  }
+
+  public void learn(ClusterStatus status) {
+    learn(status.members().stream().flatMap(m -> m.http().stream()).toList());
+  }
+
+  /** Replaces the reported addresses. */
+  public void learn(List<URI> told) {
+    members.set(
+        told.stream()
+            .map(Addresses::origin)
+            .filter(member -> !encrypted || member.getScheme().equals("https"))
+            .distinct()
+            .toList());
+  }
+
+  public boolean knows(URI uri) {
+    URI origin = origin(uri);
+    return seeds.contains(origin)
+        || members.get().contains(origin)
+        || publicAddress.filter(origin::equals).isPresent();
+  }
+
+  /** Returns every known node, the configured ones first. Never empty. */
+  public List<URI> all() {
+    Set<URI> all = new LinkedHashSet<>(seeds);
+    all.addAll(members.get());
+    return List.copyOf(all);
+  }
+
+  /** Returns every known node, starting with the one after {@code node}, which comes last. */
+  public List<URI> after(URI node) {
+    List<URI> all = all();
+    int at = all.indexOf(origin(node));
+    List<URI> rotated = new ArrayList<>(all.subList(at + 1, all.size()));
+    rotated.addAll(all.subList(0, at + 1));
+    return rotated;
+  }
+
+  public Optional<URI> leader() {
+    return leader.get();
+  }
+
+  public void leaderIs(URI node) {
+    leader.set(Optional.of(origin(node)));
+  }
+
+  void leaderIsNot(URI node) {
+    leader.updateAndGet(known -> known.filter(l -> !l.equals(origin(node))));
+  }
+}

@@ -1,0 +1,78 @@
+package dchat.client.api.transport;
+
+import dchat.client.api.Session;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/**
+ * Knows which chat each address serves. Asks without a token before any token is sent there: on the
+ * default ports of this machine, there may be a different chat than yesterday, or another user's.
+ */
+public final class ChatIds {
+  private static final String HEADER = "X-DChat-Cluster";
+
+  private final Supplier<HttpClient> http;
+  private final Duration patience;
+  private final Map<URI, String> known = new ConcurrentHashMap<>();
+
+  public ChatIds(Supplier<HttpClient> http, Duration patience) {
+    this.http = http;
+    this.patience = patience;
+  }
+
+  /** Returns the id of the chat at {@code node}, or empty while the node doesn't know it itself. */
+  public Optional<String> ask(URI node) throws IOException, InterruptedException {
+    HttpRequest request =
+        HttpRequest.newBuilder(node.resolve("/v1/cluster")).timeout(patience).GET().build();
+    return learn(node, http.get().send(request, BodyHandlers.discarding()));
+  }
+
+  public Optional<String> learn(URI node, HttpResponse<?> response) {
+    Optional<String> id = response.headers().firstValue(HEADER);
+    id.ifPresentOrElse(i -> known.put(Addresses.origin(node), i), () -> forget(node));
+    return id;
+  }
+
+  /** Forgets a node, because another program may use its address next time. */
+  void forget(URI node) {
+    known.remove(Addresses.origin(node));
+  }
+
+  /** Returns whether {@code node} is known to serve the session's chat. */
+  public boolean isHome(Session session, URI node) {
+    return isHome(session.chat(), node);
+  }
+
+  private boolean isHome(Optional<String> chat, URI node) {
+    return chat.isEmpty() || chat.equals(Optional.ofNullable(known.get(Addresses.origin(node))));
+  }
+
+  /**
+   * Returns why a request for this chat must not be sent to {@code node}, in a few words, or empty
+   * if it may.
+   *
+   * @param chat empty for any chat
+   */
+  Optional<String> obstacle(Optional<String> chat, URI node) throws InterruptedException {
+    if (isHome(chat, node)) {
+      return Optional.empty();
+    }
+    try {
+      Optional<String> there = ask(node);
+      return there.equals(chat)
+          ? Optional.empty()
+          : Optional.of(there.isPresent() ? "serves another chat" : "is starting");
+    } catch (IOException e) {
+      return Optional.of(Failures.describe(e));
+    }
+  }
+}

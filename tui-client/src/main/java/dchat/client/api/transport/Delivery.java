@@ -1,0 +1,312 @@
+package dchat.client.api.transport;
+
+import dchat.client.api.ClientSettings;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.Progress;
+import dchat.client.api.accounts.Accounts;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
+
+/**
+ * Asks the cluster: sends the same request to one node after another until the outcome is certain.
+ * Used once, by one thread.
+ */
+public final class Delivery {
+  /** The minimum time for an attempt that starts just before the deadline. */
+  private static final Duration LAST_CHANCE = Duration.ofMillis(200);
+
+  private static final String NO_CONNECTION = "no connection";
+  private static final String NO_LEADER = "no leader elected";
+  private static final String SESSION_ENDED = "session-ended";
+  private static final String WRONG_TOKEN =
+      "Wrong admin token. Each node has its own in its data folder, unless all got the same one.";
+
+  private final HttpClient http;
+  private final ClusterClient cluster;
+  private final ClientSettings settings;
+  private final Addresses addresses;
+  private final Request request;
+  private final Consumer<Progress> progress;
+  private final Backoff backoff;
+
+  private final long started;
+  private final long deadline;
+
+  private final Deque<URI> round = new ArrayDeque<>();
+  private final Map<URI, String> failures = new LinkedHashMap<>();
+  private int hops;
+  private boolean forwarding;
+  private boolean mayHaveHappened;
+  private boolean electing;
+  private String lastReason = "";
+
+  public Delivery(
+      ClusterClient cluster, Request request, Duration budget, Consumer<Progress> progress) {
+    this.http = cluster.http();
+    this.cluster = cluster;
+    this.settings = cluster.settings();
+    this.addresses = cluster.addresses();
+    this.request = request;
+    this.progress = progress;
+    this.backoff =
+        new Backoff(settings.firstPause(), settings.longestPause(), RandomGenerator.getDefault());
+    this.started = System.nanoTime();
+    this.deadline = started + budget.toNanos();
+  }
+
+  /**
+   * Begins with the leader, follows redirects and waits for elections, until the budget is spent.
+   */
+  public Outcome toLeader() throws InterruptedException {
+    // At the same address, there may be another chat soon.
+    Optional<String> chat =
+        request.is(Request.Trait.ADMINISTRATIVE)
+            ? Optional.empty()
+            : request.chat().or(cluster::chat);
+    addresses.leader().ifPresent(round::add);
+    addresses.all().stream().filter(node -> !round.contains(node)).forEach(round::add);
+    while (left().isPositive()) {
+      if (round.isEmpty()) {
+        round.addAll(addresses.all());
+      }
+      URI node = round.poll();
+      if (request.is(Request.Trait.SECRET) && !cluster.mayHavePasswords(node)) {
+        return new Outcome.Rejected(Accounts.UNENCRYPTED, Failures.show(node));
+      }
+      progress.accept(new Progress.Asking(node));
+      Duration rest = longer(left(), LAST_CHANCE);
+      switch (ask(
+          node, chat, request.is(Request.Trait.LARGE) ? patience() : shorter(patience(), rest))) {
+        case Answer.Certain(Outcome.Rejected refusal) -> {
+          return explained(node, refusal);
+        }
+        case Answer.Certain(Outcome done) -> {
+          addresses.leaderIs(node);
+          return done;
+        }
+        case Answer.AdminTokenRequired(String file, Outcome.Rejected refusal) -> {
+          Optional<String> obstacle =
+              request.is(Request.Trait.ADMINISTRATIVE)
+                  ? cluster.adminTokens().find(node, file, refusal.detail())
+                  : Optional.of(refusal.detail());
+          if (obstacle.isPresent()) {
+            return new Outcome.Rejected(refusal.code(), obstacle.get());
+          }
+          round.addFirst(node);
+        }
+        case Answer.Redirect(URI location) -> follow(node, location);
+        case Answer.Electing() -> waitForElection(node);
+        case Answer.Busy busy -> waitForRoom(node, busy.pause(), busy.detail());
+        case Answer.NotThere(String reason) -> tryNext(node, reason);
+        case Answer.Unknown(String reason) -> {
+          if (request.is(Request.Trait.ONCE)) {
+            return new Outcome.Unknown(Failures.show(node) + ": " + reason);
+          }
+          tryAgain(node, reason);
+        }
+      }
+    }
+    return gaveUp();
+  }
+
+  /** Asks each node once, for a request that changes nothing and needs no leader. Never pauses. */
+  public Outcome toAnyNode() throws InterruptedException {
+    for (URI node : addresses.all()) {
+      switch (ask(node, request.chat(), patience())) {
+        case Answer.Certain(Outcome outcome) -> {
+          return outcome;
+        }
+        case Answer.AdminTokenRequired required -> {
+          return required.refusal();
+        }
+        case Answer.Busy busy when busy.status() < 500 -> {
+          return new Outcome.Rejected("http-" + busy.status(), busy.detail());
+        }
+        case Answer.Busy busy -> lastReason = busy.detail();
+        case Answer.Redirect redirect -> lastReason = Failures.show(node) + " redirects";
+        case Answer.Electing() -> lastReason = NO_LEADER;
+        case Answer.NotThere(String reason) -> lastReason = Failures.show(node) + " " + reason;
+        case Answer.Unknown(String reason) -> lastReason = Failures.show(node) + ": " + reason;
+      }
+    }
+    return new Outcome.NoLeader(lastReason);
+  }
+
+  /** Corrects what {@code session-ended} seems to say. */
+  private Outcome explained(URI node, Outcome.Rejected refusal) {
+    if (!refusal.code().equals(SESSION_ENDED)) {
+      return refusal;
+    }
+    if (mayHaveHappened && request.is(Request.Trait.ENDS_SESSION)) {
+      return new Outcome.Unknown("the session has ended since");
+    }
+    // Nodes of version 0.2 take a wrong admin token for the token of a session.
+    return adminToken(node).isPresent() && !refusal.detail().contains("admin token")
+        ? new Outcome.Rejected(SESSION_ENDED, WRONG_TOKEN)
+        : refusal;
+  }
+
+  private Optional<String> adminToken(URI node) {
+    return cluster.adminTokens().of(node).filter(token -> request.is(Request.Trait.ADMINISTRATIVE));
+  }
+
+  private Duration patience() {
+    return request.patience().orElse(settings.attemptTimeout());
+  }
+
+  /** Makes one attempt, unless the node serves another chat. */
+  private Answer ask(URI node, Optional<String> chat, Duration timeout)
+      throws InterruptedException {
+    Optional<String> obstacle = cluster.chats().obstacle(chat, node);
+    if (obstacle.isPresent()) {
+      return new Answer.NotThere(obstacle.get());
+    }
+    HttpRequest.Builder attempt = request.to(node).timeout(timeout);
+    adminToken(node).ifPresent(token -> attempt.header("Authorization", "Bearer " + token));
+    if (forwarding) {
+      attempt.header("Prefer", "dchat-not-leader=forward");
+    }
+    try {
+      return Answer.of(http.send(attempt.build(), BodyHandlers.ofString()), request);
+    } catch (HttpConnectTimeoutException e) {
+      return new Answer.NotThere(NO_CONNECTION);
+    } catch (HttpTimeoutException e) {
+      return new Answer.Unknown("no answer in " + timeout.toMillis() + " ms");
+    } catch (ConnectException | NoRouteToHostException e) {
+      cluster.chats().forget(node);
+      return new Answer.NotThere(Failures.describe(e));
+    } catch (SSLException e) {
+      return Failures.cameBeforeRequest(e)
+          ? new Answer.NotThere(Failures.describe(e))
+          : new Answer.Unknown("connection lost");
+    } catch (IOException e) {
+      cluster.chats().forget(node);
+      return new Answer.Unknown("connection lost");
+    }
+  }
+
+  private void follow(URI node, URI location) throws InterruptedException {
+    electing = false;
+    if (!addresses.knows(location)) {
+      cluster.refresh(node);
+    }
+    if (!addresses.knows(location) && !forwarding) {
+      // Don't follow this redirect, because its address isn't known to belong to the cluster. The
+      // node can forward the request itself.
+      forwarding = true;
+      round.addFirst(node);
+      return;
+    }
+    if (!addresses.knows(location)) {
+      tryNext(node, "redirects to " + Failures.show(location) + ", which isn't a known member");
+      return;
+    }
+    hops++;
+    if (hops > settings.maxHops()) {
+      hops = 0;
+      addresses.leaderIsNot(node);
+      pause("redirected " + settings.maxHops() + " times", Duration.ZERO);
+      return;
+    }
+    // A load balancer redirects to itself, so ask the node to forward the request to the leader.
+    forwarding |= Addresses.origin(location).equals(Addresses.origin(node));
+    addresses.leaderIsNot(node);
+    progress.accept(new Progress.Redirected(node, location));
+    round.addFirst(location);
+  }
+
+  private void waitForElection(URI node) throws InterruptedException {
+    hops = 0;
+    failures.remove(node);
+    addresses.leaderIsNot(node);
+    electing = true;
+    progress.accept(new Progress.Electing(Duration.ofNanos(System.nanoTime() - started), left()));
+    sleep(backoff.next());
+  }
+
+  private void waitForRoom(URI node, Duration wish, String detail) throws InterruptedException {
+    hops = 0;
+    electing = false;
+    round.addFirst(node);
+    pause(detail, wish);
+  }
+
+  private void tryNext(URI node, String reason) throws InterruptedException {
+    hops = 0;
+    addresses.leaderIsNot(node);
+    // Keep the reason of an earlier attempt, because the last one had little time.
+    failures.merge(
+        Addresses.origin(node), reason, (known, last) -> last.equals(NO_CONNECTION) ? known : last);
+    lastReason = Failures.show(node) + " " + reason;
+    if (round.isEmpty()) {
+      pause(lastReason, Duration.ZERO);
+    }
+  }
+
+  private void tryAgain(URI node, String reason) throws InterruptedException {
+    hops = 0;
+    electing = false;
+    mayHaveHappened = true;
+    addresses.leaderIsNot(node);
+    pause(Failures.show(node) + ": " + reason, Duration.ZERO);
+  }
+
+  private void pause(String reason, Duration atLeast) throws InterruptedException {
+    lastReason = reason;
+    Duration pause = shorter(longer(atLeast, backoff.next()), left());
+    progress.accept(new Progress.Retrying(reason, pause, mayHaveHappened));
+    sleep(pause);
+  }
+
+  private void sleep(Duration pause) throws InterruptedException {
+    Duration bounded = shorter(pause, left());
+    if (bounded.isPositive()) {
+      Thread.sleep(bounded);
+    }
+  }
+
+  private Outcome gaveUp() {
+    if (mayHaveHappened) {
+      return new Outcome.Unknown(lastReason);
+    }
+    String each =
+        failures.entrySet().stream()
+            .map(f -> Failures.show(f.getKey()) + " " + f.getValue())
+            .collect(Collectors.joining(", "));
+    if (electing) {
+      return new Outcome.NoLeader(NO_LEADER + (each.isEmpty() ? "" : "; " + each));
+    }
+    String reason = lastReason.isEmpty() ? NO_LEADER : lastReason;
+    return new Outcome.NoLeader(each.isEmpty() ? reason : each);
+  }
+
+  private Duration left() {
+    return Duration.ofNanos(deadline - System.nanoTime());
+  }
+
+  private static Duration longer(Duration a, Duration b) {
+    return a.compareTo(b) > 0 ? a : b;
+  }
+
+  private static Duration shorter(Duration a, Duration b) {
+    return a.compareTo(b) < 0 ? a : b;
+  }
+}

@@ -1,0 +1,77 @@
+package dchat.client.api.transport;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.Outcome;
+import dchat.client.api.Talk;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+
+/** Reads a list that nodes send in pages. Returns all pages as one answer, or the first failure. */
+public final class Paging {
+  private Paging() {}
+
+  /**
+   * Reads a list from its beginning to its end.
+   *
+   * @param get requests a path
+   */
+  public static Outcome all(String path, Function<String, Outcome> get) {
+    return read(
+        path,
+        get,
+        page -> cursor(page, "next", "after").or(() -> cursor(page, "prev", "before")),
+        Paging::append);
+  }
+
+  /** Reads messages. The newest page comes first, but the oldest message stays in front. */
+  public static Outcome messages(String path, Function<String, Outcome> get) {
+    return read(
+        path,
+        get,
+        page -> cursor(page, "prev", "before"),
+        (newer, older) -> {
+          older.withArrayProperty("messages").addAll(newer.withArrayProperty("messages"));
+          return older.set("next", newer.get("next"));
+        });
+  }
+
+  private static Outcome read(
+      String path,
+      Function<String, Outcome> get,
+      Function<JsonNode, Optional<String>> rest,
+      BinaryOperator<ObjectNode> join) {
+    List<ObjectNode> pages = new ArrayList<>();
+    Outcome outcome = get.apply(path);
+    while (outcome instanceof Outcome.Done(ObjectNode page, boolean replayed)) {
+      pages.add(page);
+      Optional<String> cursor = rest.apply(page);
+      if (cursor.isEmpty()) {
+        return new Outcome.Done(pages.stream().reduce(join).orElseThrow(), replayed);
+      }
+      outcome = get.apply(path + (path.contains("?") ? "&" : "?") + cursor.get());
+    }
+    return outcome;
+  }
+
+  private static Optional<String> cursor(JsonNode page, String field, String parameter) {
+    return Json.optional(page, field).map(cursor -> parameter + "=" + Talk.encoded(cursor));
+  }
+
+  /** Makes each list longer, and takes the other fields from the later page. */
+  private static ObjectNode append(ObjectNode all, ObjectNode later) {
+    later.forEachEntry(
+        (name, value) -> {
+          if (all.get(name) instanceof ArrayNode list) {
+            value.forEach(list::add);
+          } else {
+            all.set(name, value);
+          }
+        });
+    return all;
+  }
+}

@@ -1,0 +1,88 @@
+package dchat.client.bench;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.demo.DemoCluster;
+import dchat.client.demo.DemoNode;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Nodes started for a measurement, which may kill them. */
+final class BenchNodes implements Victims {
+  private static final long START_NANOS = 120_000_000_000L;
+  private static final long LOOK_EVERY_MILLIS = 50;
+
+  private final DemoCluster cluster;
+  private final ClusterClient client;
+
+  BenchNodes(DemoCluster cluster, ClusterClient client) {
+    this.cluster = cluster;
+    this.client = client;
+  }
+
+  /**
+   * Starts all nodes and waits until they are ready.
+   *
+   * @throws IOException if one of them doesn't get ready
+   */
+  void start() throws IOException, InterruptedException {
+    cluster.start();
+    for (DemoNode node : cluster.nodes()) {
+      awaitReady(node);
+    }
+  }
+
+  private void awaitReady(DemoNode node) throws IOException, InterruptedException {
+    long began = System.nanoTime();
+    while (!client.isReady(node.url())) {
+      if (!node.isRunning() || System.nanoTime() - began > START_NANOS) {
+        cluster.keepData();
+        List<String> log = Files.readAllLines(node.log());
+        String lastLine = log.isEmpty() ? "" : ": " + log.getLast();
+        throw new IOException(node.id() + " did not start, see " + node.log() + lastLine);
+      }
+      Thread.sleep(LOOK_EVERY_MILLIS);
+    }
+  }
+
+  /** Measures how much CPU time the idle nodes use, and describes it. */
+  String idleCost(Duration time) throws IOException, InterruptedException {
+    IdleCost cost = new IdleCost(Path.of("/proc"));
+    List<ProcessHandle> processes =
+        cluster.nodes().stream().flatMap(node -> node.handle().stream()).toList();
+    IdleCost.Use before = cost.of(processes);
+    Thread.sleep(time);
+    return IdleCost.describe(before, cost.of(processes), processes.size(), time);
+  }
+
+  @Override
+  public Optional<Victim> at(URI url) {
+    return cluster.nodes().stream()
+        .filter(node -> node.url().equals(url))
+        .findFirst()
+        .map(Spawned::new);
+  }
+
+  private final class Spawned implements Victim {
+    private final DemoNode node;
+
+    Spawned(DemoNode node) {
+      this.node = node;
+    }
+
+    @Override
+    public void kill() throws InterruptedException {
+      node.kill();
+    }
+
+    @Override
+    public void revive() throws IOException, InterruptedException {
+      node.start();
+      awaitReady(node);
+    }
+  }
+}

@@ -1,0 +1,212 @@
+package dchat.client.bench;
+
+import dchat.client.cli.common.DurationConverter;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options of {@code bench} that describe the load. */
+final class LoadOptions {
+  private static final int CLOSED_LOOP_CLIENTS = 16;
+  private static final int OPEN_LOOP_CLIENTS = 256;
+  private static final int MAX_CLIENTS = 10_000;
+  private static final double MAX_RATE = 1_000_000;
+  private static final int MAX_TEXT_BYTES = 1 << 20;
+  private static final int MAX_LINES = 10_000;
+  private static final int MAX_FAILOVERS = 1_000;
+
+  @Option(
+      names = "--clients",
+      paramLabel = "N",
+      description = {
+        "Simultaneous clients. Each sends its next request when the last one is answered.",
+        "Default: 16. With --rate: at most 256, as many as needed."
+      })
+  private Optional<Integer> clients = Optional.empty();
+
+  @Option(
+      names = "--rate",
+      paramLabel = "R",
+      description = "Start R requests per second, even if earlier ones aren't answered yet.")
+  private Optional<Double> rate = Optional.empty();
+
+  @Option(
+      names = "--duration",
+      paramLabel = "TIME",
+      defaultValue = "10s",
+      converter = DurationConverter.class,
+      description = "How long to measure: 30s, 2m. Default: ${DEFAULT-VALUE}.")
+  private Duration duration;
+
+  @Option(
+      names = "--warmup",
+      paramLabel = "TIME",
+      defaultValue = "3s",
+      converter = DurationConverter.class,
+      description = "How long to warm up before measuring. Default: ${DEFAULT-VALUE}.")
+  private Duration warmup;
+
+  @Option(
+      names = "--size",
+      paramLabel = "BYTES",
+      defaultValue = "200",
+      description = "Length of a message in bytes. Default: ${DEFAULT-VALUE}.")
+  private int size;
+
+  @Option(
+      names = "--room-count",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Number of rooms to post in. Default: ${DEFAULT-VALUE}.")
+  private int rooms;
+
+  @Option(
+      names = "--lines-per-request",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "Messages per request. Default: ${DEFAULT-VALUE}.")
+  private int lines;
+
+  @Option(
+      names = "--reads",
+      paramLabel = "PERCENT",
+      defaultValue = "0%",
+      converter = PercentConverter.class,
+      description = "Share of reads from one node. Default: ${DEFAULT-VALUE}.")
+  private int reads;
+
+  @Option(
+      names = "--linearizable",
+      paramLabel = "PERCENT",
+      defaultValue = "0%",
+      converter = PercentConverter.class,
+      description = "Share of linearizable reads. Default: ${DEFAULT-VALUE}.")
+  private int linearizable;
+
+  @Option(
+      names = "--subscribers",
+      paramLabel = "N",
+      defaultValue = "0",
+      description = "Number of event streams, spread over the nodes. Default: none.")
+  private int subscribers;
+
+  @Option(
+      names = "--failover",
+      paramLabel = "N",
+      defaultValue = "0",
+      description = {
+        "Kill the leader N times and measure how long writing fails. Needs --spawn.",
+        "Ignores --duration."
+      })
+  private int failovers;
+
+  /**
+   * Returns the plan.
+   *
+   * @throws ParameterException if the options contradict each other
+   */
+  LoadPlan plan(CommandSpec command, boolean spawned) {
+    int most = clients.orElse(rate.isPresent() ? OPEN_LOOP_CLIENTS : CLOSED_LOOP_CLIENTS);
+    require(command, most >= 1 && most <= MAX_CLIENTS, "--clients must be 1 to " + MAX_CLIENTS);
+    require(
+        command,
+        rate.isEmpty() || rate.get() > 0 && rate.get() <= MAX_RATE,
+        "--rate must be more than 0 and at most 1000000 per second");
+    require(command, duration.isPositive(), "--duration must be more than 0");
+    require(command, size >= 1 && size <= MAX_TEXT_BYTES, "--size must be 1 to " + MAX_TEXT_BYTES);
+    require(
+        command,
+        rooms >= 1 && rooms <= LoadPlan.MAX_ROOMS,
+        "--room-count must be 1 to " + LoadPlan.MAX_ROOMS);
+    require(command, lines >= 1 && lines <= MAX_LINES, "--lines-per-request must be 1 to 10000");
+    require(
+        command,
+        reads + linearizable <= 100,
+        "--reads and --linearizable together must be at most 100%");
+    require(
+        command,
+        subscribers >= 0 && subscribers <= MAX_CLIENTS,
+        "--subscribers must be 0 to " + MAX_CLIENTS);
+    require(command, failovers >= 0 && failovers <= MAX_FAILOVERS, "--failover must be 0 to 1000");
+    require(command, failovers == 0 || spawned, "--failover needs --spawn, because it kills nodes");
+    require(
+        command,
+        failovers == 0 || reads + linearizable < 100,
+        "--failover needs writes to measure");
+    return new LoadPlan(
+        most,
+        rate.map(OptionalDouble::of).orElseGet(OptionalDouble::empty),
+        warmup,
+        duration,
+        size,
+        rooms,
+        lines,
+        reads,
+        linearizable,
+        subscribers,
+        failovers);
+  }
+
+  /** Describes the plan in words. */
+  static String describe(LoadPlan plan) {
+    StringBuilder words = new StringBuilder();
+    plan.ratePerSecond()
+        .ifPresentOrElse(
+            rate ->
+                words
+                    .append(BigDecimal.valueOf(rate).stripTrailingZeros().toPlainString())
+                    .append(" requests per second, at most ")
+                    .append(plan.clients())
+                    .append(" at once"),
+            () -> words.append(plan.clients()).append(" clients"));
+    words.append(", lines of ").append(plan.textBytes()).append(" bytes");
+    if (plan.linesPerRequest() > 1) {
+      words.append(", ").append(plan.linesPerRequest()).append(" per request");
+    }
+    if (plan.rooms() > 1) {
+      words.append(", ").append(plan.rooms()).append(" rooms");
+    }
+    if (plan.subscribers() > 0) {
+      words.append(", ").append(plan.subscribers()).append(" event streams");
+    }
+    String length =
+        plan.failovers() > 0
+            ? plan.failovers() + " kills of the leader"
+            : seconds(plan.duration()) + " s";
+    return words
+        .append("; ")
+        .append(length)
+        .append(" after ")
+        .append(seconds(plan.warmup()))
+        .append(" s of warm-up")
+        .toString();
+  }
+
+  private static String seconds(Duration time) {
+    return time.toMillis() % 1000 == 0 ? "" + time.toSeconds() : "" + time.toMillis() / 1000.0;
+  }
+
+  private static void require(CommandSpec command, boolean condition, String otherwise) {
+    if (!condition) {
+      throw new ParameterException(command.commandLine(), otherwise);
+    }
+  }
+
+  /** {@code 20%} or {@code 20}. */
+  static final class PercentConverter implements ITypeConverter<Integer> {
+    @Override
+    public Integer convert(String text) {
+      String number = text.endsWith("%") ? text.substring(0, text.length() - 1) : text;
+      if (!number.matches("\\d{1,2}|100")) {
+        throw new TypeConversionException("'" + text + "' isn't a percentage such as 20%");
+      }
+      return Integer.valueOf(number);
+    }
+  }
+}

@@ -1,0 +1,387 @@
+package dchat.client.cli.accounts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.Outcome;
+import dchat.client.cli.common.Agreement;
+import dchat.client.cli.common.Answers;
+import dchat.client.cli.common.ApiOptions;
+import dchat.client.cli.common.ExitCode;
+import dchat.client.text.Loss;
+import dchat.client.tui.model.PeopleRequest;
+import dchat.client.tui.model.Restriction;
+import dchat.client.unicode.Sanitizer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The accounts of other people. */
+@Command(
+    name = "account",
+    description = {
+      "Manage people's accounts: roles, lost passwords, personal data.",
+      "Uses your session, or the admin token."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  dchat account role ann moderator",
+      "  dchat account name ann 'Ann Müller'",
+      "  dchat account reset ann",
+      "  dchat account export ann > ann.json"
+    },
+    subcommands = {
+      AccountCommand.Names.class,
+      AccountCommand.Create.class,
+      AccountCommand.Name.class,
+      AccountCommand.Role.class,
+      AccountCommand.Reset.class,
+      AccountCommand.Bans.class,
+      AccountCommand.Unban.class,
+      AccountCommand.Export.class,
+      AccountCommand.Erase.class,
+      AccountCommand.Delete.class
+    })
+public final class AccountCommand implements Runnable {
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        spec.commandLine(),
+        "add a command: list, create, name, role, reset, bans, unban, export, delete or erase");
+  }
+
+  /** {@code dchat account list}. */
+  @Command(
+      name = "list",
+      description = {
+        "List accounts with role, last use, bans and mutes.",
+        "While anyone can register, members get only names, and need the first two letters."
+      },
+      footer = {
+        "",
+        "Examples:",
+        "  dchat account list",
+        "  dchat account list --role owner",
+        "  dchat account list an"
+      })
+  static final class Names implements Callable<Integer> {
+    private static final int AT_A_TIME = 500;
+
+    @Mixin private ApiOptions api;
+
+    @Parameters(
+        paramLabel = "PREFIX",
+        arity = "0..1",
+        defaultValue = "",
+        description =
+            "The first letters of the names, or of a word of the names that others see. Default:"
+                + " all accounts.")
+    private String prefix;
+
+    @Option(
+        names = "--role",
+        paramLabel = "ROLE",
+        description = "Only accounts with this role: ${COMPLETION-CANDIDATES}.")
+    private Optional<RoleName> role = Optional.empty();
+
+    @Override
+    public Integer call() {
+      String wanted = role.map(RoleName::toString).orElse("");
+      return api.list(PeopleRequest.accounts(prefix, wanted, AT_A_TIME));
+    }
+  }
+
+  /** The roles of accounts, with the names that the API uses. */
+  enum RoleName {
+    MEMBER,
+    BOT,
+    MODERATOR,
+    OWNER;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** {@code dchat account create}. */
+  @Command(
+      name = "create",
+      description = {
+        "Create an account for a program, and print its token.",
+        "People register themselves: 'dchat invite' prints a link for them."
+      },
+      footer = {
+        "",
+        "Examples:",
+        "  dchat account create backup-bot --role bot > backup-bot.token",
+        "  dchat login backup-bot < backup-bot.token"
+      })
+  static final class Create implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+    @Mixin private ApiOptions api;
+
+    @Parameters(paramLabel = "NAME", description = "The name of the account.")
+    private String name;
+
+    @Option(
+        names = "--role",
+        required = true,
+        paramLabel = "ROLE",
+        description = "bot: a member that may send ten times as much.")
+    private RoleName role;
+
+    @Override
+    public Integer call() {
+      if (role != RoleName.BOT) {
+        throw new ParameterException(
+            spec.commandLine(),
+            "only bots are created like this; invite people with 'dchat invite'");
+      }
+      return Secrets.print(
+          spec,
+          api,
+          PeopleRequest.addBot(name, Secrets.next()),
+          Map.of(
+              "token",
+              "Keep this token: it isn't shown again. 'dchat login "
+                  + name
+                  + "' takes it as the password, and the HTTP API as 'Authorization: Bearer"
+                  + " TOKEN'."));
+    }
+  }
+
+  /** {@code dchat account name}. */
+  @Command(
+      name = "name",
+      description = {
+        "Change the name that others see. 'me' is your account.",
+        "Moderators can remove an offensive name, and owners can change any."
+      },
+      footer = {
+        "",
+        "Examples:",
+        "  dchat account name me 'Carl Müller'",
+        "  dchat account name mallory --remove"
+      })
+  static final class Name implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+    @Mixin private ApiOptions api;
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The name of the account.")
+    private String name;
+
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "DISPLAY_NAME",
+        description = "The name that others see.")
+    private Optional<String> displayName = Optional.empty();
+
+    @Option(names = "--remove", description = "Show only the name of the account.")
+    private boolean remove;
+
+    @Override
+    public Integer call() {
+      if (remove == displayName.isPresent()) {
+        throw new ParameterException(spec.commandLine(), "add a name, or --remove");
+      }
+      return api.run(PeopleRequest.displayName(name, displayName));
+    }
+  }
+
+  /** {@code dchat account role}. */
+  @Command(
+      name = "role",
+      description = {
+        "Make someone a member, a moderator or an owner.",
+        "A bot is a member that may send ten times as much."
+      },
+      footer = {"", "Example:", "  dchat account role ann moderator"})
+  static final class Role implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+    @Mixin private Agreement agreement;
+
+    @Parameters(index = "0", paramLabel = "NAME", description = "The name of the account.")
+    private String name;
+
+    @Parameters(index = "1", paramLabel = "ROLE", description = "${COMPLETION-CANDIDATES}.")
+    private RoleName role;
+
+    @Override
+    public Integer call() {
+      PeopleRequest change = PeopleRequest.setRole(name, role.toString());
+      return agreement.givenIfAsked(change.exposes()) ? api.run(change) : ExitCode.FAILED;
+    }
+  }
+
+  /** {@code dchat account reset}. */
+  @Command(
+      name = "reset",
+      description = {
+        "Let someone who has lost their password choose a new one.",
+        "Prints a code that works once, within 24 hours."
+      },
+      footer = {"", "Example:", "  dchat account reset ann"})
+  static final class Reset implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+
+    @Parameters(paramLabel = "NAME", description = "The name of the account.")
+    private String name;
+
+    @Override
+    public Integer call() {
+      return api.run(PeopleRequest.resetPassword(name));
+    }
+  }
+
+  /** {@code dchat account bans}. */
+  @Command(
+      name = "bans",
+      description = "List who is banned or muted, and which addresses are banned.",
+      footer = {"", "Example:", "  dchat account bans"})
+  static final class Bans implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+
+    @Override
+    public Integer call() {
+      return api.run(PeopleRequest.restrictions());
+    }
+  }
+
+  /** {@code dchat account unban}. */
+  @Command(
+      name = "unban",
+      description = "Let someone back in whom a moderator has banned.",
+      footer = {
+        "",
+        "Examples:",
+        "  dchat account unban ann",
+        "  dchat account unban 203.0.113.0/24"
+      })
+  static final class Unban implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+
+    @Parameters(
+        paramLabel = "NAME",
+        description = "The name of the account, ~NAME for a guest, or the banned address or range.")
+    private String name;
+
+    @Override
+    public Integer call() {
+      Restriction ban = Restriction.parse("ban", name, "");
+      Outcome found = api.send(PeopleRequest.restrictions());
+      if (found instanceof Outcome.Done(JsonNode body, boolean replayed)) {
+        found =
+            new Outcome.Rejected(
+                "unknown-restriction", name + " isn't banned; 'dchat account bans' lists who is");
+        for (JsonNode present : body.path("restrictions")) {
+          if (ban.concerns(present)) {
+            found = api.send(PeopleRequest.lift(present.path("id").asText()));
+          }
+        }
+      }
+      return api.print(found, answer -> List.of(Sanitizer.line(ban.lifted())));
+    }
+  }
+
+  /** {@code dchat account export}. */
+  @Command(
+      name = "export",
+      description = "Print everything the cluster holds about a person.",
+      footer = {"", "Example:", "  dchat account export ann --files ann > ann.json"})
+  static final class Export implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+
+    @Parameters(
+        paramLabel = "NAME",
+        description = "The name of the account, also of a deleted one, or '~NAME' for a guest.")
+    private String name;
+
+    @Option(
+        names = "--files",
+        paramLabel = "DIR",
+        description = "Save the files that the person has sent in this folder.")
+    private Optional<Path> files = Optional.empty();
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+      return api.download(PeopleRequest.export(name).path(), files);
+    }
+  }
+
+  /** {@code dchat account delete}. */
+  @Command(
+      name = "delete",
+      description =
+          "Delete an account. Its messages stay, marked as coming from a deleted account.",
+      footer = {"", "Example:", "  dchat account delete ann"})
+  static final class Delete implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+    @Mixin private Agreement agreement;
+
+    @Parameters(paramLabel = "NAME", description = "The name of the account.")
+    private String name;
+
+    @Override
+    public Integer call() {
+      return agreement.given("after 30 days, the account can't be brought back", name)
+          ? api.run(PeopleRequest.deleteAccount(name))
+          : ExitCode.FAILED;
+    }
+  }
+
+  /** {@code dchat account erase}. */
+  @Command(
+      name = "erase",
+      description = {
+        "Delete an account and its messages, or the messages of a guest.",
+        "Says first how many messages are erased, and what stays."
+      },
+      footer = {"", "Examples:", "  dchat account erase ann", "  dchat account erase '~gus'"})
+  static final class Erase implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+    @Mixin private ApiOptions api;
+    @Mixin private Agreement agreement;
+
+    @Parameters(
+        paramLabel = "NAME",
+        description = "The name of the account, also of a deleted one, or '~NAME' for a guest.")
+    private String name;
+
+    @Override
+    public Integer call() {
+      Outcome preview = api.send(PeopleRequest.previewErasure(name));
+      if (preview instanceof Outcome.Done(JsonNode body, boolean replayed)) {
+        show(body);
+      } else if (!preview.isRejected("not-found")) {
+        // Only nodes of earlier versions have no preview.
+        return api.print(preview, answer -> List.of());
+      }
+      String lost = name.startsWith("~") ? "a guest's messages" : "an account and its messages";
+      return agreement.given("erasing " + lost + " can't be undone", name)
+          ? api.run(PeopleRequest.erase(name))
+          : ExitCode.FAILED;
+    }
+
+    private void show(JsonNode preview) {
+      String messages = Loss.count(preview.path("messages"), "message", "messages");
+      String direct =
+          Loss.count(preview.path("directMessages"), "direct message", "direct messages");
+      Answers.note(spec, "This erases %s in rooms and %s. What stays:".formatted(messages, direct));
+      preview.path("stays").forEach(item -> Answers.note(spec, "- " + item.asText()));
+    }
+  }
+}

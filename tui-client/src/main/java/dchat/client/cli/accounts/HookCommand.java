@@ -1,0 +1,178 @@
+package dchat.client.cli.accounts;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.cli.common.ApiOptions;
+import dchat.client.tui.model.PeopleRequest;
+import dchat.client.unicode.Sanitizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Webhooks: other programs post messages, or answer them. */
+@Command(
+    name = "hook",
+    description = {
+      "Let other programs post: Alertmanager, Grafana, GitLab and all that can post to Slack.",
+      "Uses your session, or the admin token."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  dchat hook add alerts --room ops",
+      "  dchat hook add deploy --room ops --to https://ci.example.org/deploy --on '!deploy'"
+    },
+    subcommands = {
+      HookCommand.Add.class,
+      HookCommand.All.class,
+      HookCommand.Renew.class,
+      HookCommand.Remove.class
+    })
+public final class HookCommand implements Runnable {
+  private static final Map<String, String> NOTES =
+      Map.of(
+          "url",
+          "Enter this address where a program asks for a Slack webhook. It is a secret and isn't"
+              + " shown again. Programs on other machines need the name of a node that they can"
+              + " reach.",
+          "secret",
+          "With this secret, the program can check that a request comes from the chat. It isn't"
+              + " shown again.");
+
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new ParameterException(spec.commandLine(), "add a command: add, list, renew or remove");
+  }
+
+  /** {@code dchat hook add}. */
+  @Command(
+      name = "add",
+      description = {
+        "Print an address at which programs can post in one room.",
+        "With --to and --on: send messages of the room to a program, post its answers, and print"
+            + " the secret that signs the requests."
+      },
+      footer = {
+        "",
+        "Examples:",
+        "  dchat hook add alerts --room ops",
+        "  dchat hook add deploy --room ops --to https://ci.example.org/deploy --on '!deploy'"
+      })
+  static final class Add implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+    @Mixin private ApiOptions api;
+
+    @Parameters(paramLabel = "NAME", description = "The author of the messages.")
+    private String name;
+
+    @Option(
+        names = "--room",
+        required = true,
+        paramLabel = "ROOM",
+        description = "The room in which they appear.")
+    private String room;
+
+    @Option(
+        names = "--to",
+        paramLabel = "URL",
+        description =
+            "A program that gets messages of the room. dchat.http.hooks.allowed-targets has to"
+                + " contain it.")
+    private Optional<String> target;
+
+    @Option(
+        names = "--on",
+        paramLabel = "WORD",
+        description = "Send the messages that begin with this word, such as '!deploy'.")
+    private Optional<String> word;
+
+    @Override
+    public Integer call() {
+      if (target.isPresent() != word.isPresent()) {
+        throw new ParameterException(
+            spec.commandLine(), "--to URL and --on WORD belong together: give both or none");
+      }
+      String where = room.replaceFirst("^#", "");
+      PeopleRequest request =
+          target.isPresent()
+              ? PeopleRequest.addHook(name, where, target.get(), word.get(), Secrets.next())
+              : PeopleRequest.addHook(name, where, Secrets.next());
+      return Secrets.print(spec, api, request, NOTES);
+    }
+  }
+
+  /** {@code dchat hook list}. */
+  @Command(
+      name = "list",
+      description = "List the webhooks, their rooms and when they were used.",
+      footer = {"", "Example:", "  dchat hook list"})
+  static final class All implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+
+    @Override
+    public Integer call() {
+      return api.print(api.send(PeopleRequest.hooks()), All::lines);
+    }
+
+    private static List<String> lines(JsonNode answer) {
+      List<String> lines = new ArrayList<>(ApiOptions.lines(answer, PeopleRequest.hooks()));
+      for (JsonNode hook : answer.path("hooks")) {
+        if (hook.path("stopped").asBoolean()) {
+          String name = Sanitizer.line(hook.path("name").asText());
+          lines.add(
+              name
+                  + " has stopped: a backup was restored, or somebody who set it up lost a role,"
+                  + " was banned or left. 'dchat hook renew "
+                  + name
+                  + "' starts it again");
+        }
+      }
+      return lines;
+    }
+  }
+
+  /** {@code dchat hook renew}. */
+  @Command(
+      name = "renew",
+      description = "Print a new address or secret for a webhook. The old one ends at once.",
+      footer = {"", "Example:", "  dchat hook renew alerts"})
+  static final class Renew implements Callable<Integer> {
+    @Spec private CommandSpec spec;
+    @Mixin private ApiOptions api;
+
+    @Parameters(paramLabel = "NAME", description = "The name of the webhook.")
+    private String name;
+
+    @Override
+    public Integer call() {
+      return Secrets.print(spec, api, PeopleRequest.renewHook(name, Secrets.next()), NOTES);
+    }
+  }
+
+  /** {@code dchat hook remove}. */
+  @Command(
+      name = "remove",
+      description = "Remove a webhook. Its messages stay.",
+      footer = {"", "Example:", "  dchat hook remove alerts"})
+  static final class Remove implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+
+    @Parameters(paramLabel = "NAME", description = "The name of the webhook.")
+    private String name;
+
+    @Override
+    public Integer call() {
+      return api.run(PeopleRequest.removeHook(name));
+    }
+  }
+}

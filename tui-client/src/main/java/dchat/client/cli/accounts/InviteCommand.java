@@ -1,0 +1,96 @@
+package dchat.client.cli.accounts;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.BrowserTrust;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.accounts.Codes;
+import dchat.client.cli.common.ApiOptions;
+import dchat.client.tui.model.PeopleRequest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Creates, lists and revokes invitations. */
+@Command(
+    name = "invite",
+    description = "Print a code and a link that people can use to register.",
+    footer = {"", "Example:", "  dchat invite --uses 10 --expires 7d"})
+public final class InviteCommand implements Callable<Integer> {
+  private static final Duration LOOK = Duration.ofSeconds(2);
+  private static final String TRUSTED = "trusted";
+  private static final String WARNING =
+      "Browsers will show a warning at this link, because they don't know the chat's certificate."
+          + " How to avoid that: \"One name for the chat\" in docs/install/certificates.md.";
+
+  @Mixin private ApiOptions api;
+
+  @Option(
+      names = "--uses",
+      paramLabel = "N",
+      defaultValue = "1",
+      description = "How many people can use the invitation. Default: ${DEFAULT-VALUE}.")
+  private int uses;
+
+  @Option(
+      names = "--expires",
+      paramLabel = "TIME",
+      defaultValue = "7d",
+      description = "How long the invitation is valid: 12h, 7d. Default: ${DEFAULT-VALUE}.")
+  private String expires;
+
+  @ArgGroup private Instead instead = new Instead();
+
+  /** What to do instead of creating an invitation. */
+  static final class Instead {
+    @Option(names = "--list", description = "List the valid invitations instead, newest first.")
+    private boolean list;
+
+    @Option(names = "--revoke-all", description = "Revoke all invitations.")
+    private boolean revokesAll;
+
+    @Option(names = "--revoke", paramLabel = "CODE", description = "Revoke this invitation.")
+    private Optional<String> revoked = Optional.empty();
+  }
+
+  @Override
+  public Integer call() {
+    if (instead.list) {
+      return api.list(PeopleRequest.invitations());
+    }
+    PeopleRequest request =
+        instead.revokesAll
+            ? PeopleRequest.revokeAll()
+            : instead
+                .revoked
+                .map(Codes::clean)
+                .map(PeopleRequest::revoke)
+                .orElse(PeopleRequest.invite(uses, expires));
+    Outcome outcome = api.send(request);
+    if (outcome instanceof Outcome.Done(ObjectNode answer, boolean replayed)
+        && isRefused(answer.path("link").asText(""))) {
+      answer.put(TRUSTED, false);
+    }
+    return api.print(
+        outcome,
+        answer -> {
+          List<String> lines = new ArrayList<>(ApiOptions.lines(answer, request));
+          if (answer.has(TRUSTED)) {
+            lines.add(WARNING);
+          }
+          return lines;
+        });
+  }
+
+  private static boolean isRefused(String link) {
+    return ClusterClient.parseAddress(link)
+        .filter(address -> BrowserTrust.refuses(address, LOOK))
+        .isPresent();
+  }
+}

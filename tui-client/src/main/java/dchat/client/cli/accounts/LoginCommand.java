@@ -1,0 +1,125 @@
+package dchat.client.cli.accounts;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Names;
+import dchat.client.api.Session;
+import dchat.client.api.accounts.Accounts;
+import dchat.client.api.accounts.SignInOutcome;
+import dchat.client.cli.common.Answers;
+import dchat.client.cli.common.ExitCode;
+import dchat.client.cli.common.NodesOption;
+import dchat.client.cli.common.TimeoutOption;
+import dchat.client.local.PrivateFile;
+import dchat.client.local.SessionFolder;
+import dchat.client.local.Shell;
+import dchat.client.text.PipedText;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Signs in and stores the session for all other commands. */
+@Command(
+    name = "login",
+    description = {
+      "Sign in on this machine, for all commands except 'dchat chat', which keeps its own name.",
+      "The session ends with 'dchat logout', after two weeks without use, and after 90 days, unless"
+          + " the nodes have other settings. That of a bot lasts ten years, used or not.",
+      "The password is read from the terminal, or from standard input."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  dchat login ann",
+      "  dchat login backup-bot < /etc/dchat/backup-bot.password"
+    })
+public final class LoginCommand implements Callable<Integer> {
+  @Spec private CommandSpec spec;
+  @Mixin private NodesOption nodes;
+  @Mixin private TimeoutOption timeout;
+
+  @Parameters(paramLabel = "NAME", description = "The registered name.")
+  private String name;
+
+  @Option(
+      names = "--takeover",
+      description = "End the session on another device if only one session is allowed.")
+  private boolean takeover;
+
+  @Option(
+      names = "--unencrypted",
+      description =
+          "Allow sending the password over http, where others on the network can read it.")
+  private boolean unencrypted;
+
+  @Override
+  public Integer call() throws IOException {
+    if (!Names.isValid(name)) {
+      throw new ParameterException(spec.commandLine(), "'" + name + "' can't be a name");
+    }
+    String password = password();
+    try (ClusterClient client = nodes.connect()) {
+      if (unencrypted) {
+        client.allowUnencryptedPasswords();
+      }
+      SignInOutcome outcome =
+          client
+              .accounts(timeout.value())
+              .signIn(name, password, takeover, UUID.randomUUID().toString());
+      return switch (outcome) {
+        case SignInOutcome.SignedIn(Session session) -> keep(session, client);
+        case SignInOutcome.Elsewhere() ->
+            Answers.fail(
+                spec, name + " is signed in on another device; use --takeover", ExitCode.REJECTED);
+        case SignInOutcome.Refused(String code, String detail)
+            when code.equals(Accounts.UNENCRYPTED) ->
+            Answers.fail(
+                spec,
+                "the password would be sent unencrypted to "
+                    + detail
+                    + "; use https, or add --unencrypted",
+                ExitCode.REJECTED);
+        case SignInOutcome.Refused(String code, String detail) ->
+            Answers.refused(spec, code, detail);
+        case SignInOutcome.Failed(String detail) ->
+            Answers.fail(spec, "not signed in: " + detail, ExitCode.NO_LEADER);
+      };
+    }
+  }
+
+  /** Stores the session, or ends it if that fails, because nobody could use it. */
+  private int keep(Session session, ClusterClient client) {
+    try {
+      SessionFolder.of(System.getenv(), client::nodes).writeForScripts(session);
+    } catch (IOException e) {
+      client.accounts(timeout.value()).signOut(session);
+      return Answers.fail(
+          spec,
+          "not signed in, because the session can't be stored: "
+              + PrivateFile.describe(e)
+              + "; set XDG_STATE_HOME to a folder of yours",
+          ExitCode.FAILED);
+    }
+    return Answers.succeed(spec, "signed in as " + session.name());
+  }
+
+  private String password() throws IOException {
+    Optional<String> typed =
+        System.console() != null && Shell.isTyped()
+            ? Optional.ofNullable(System.console().readPassword("password of %s: ", name))
+                .map(String::new)
+            : Optional.ofNullable(new BufferedReader(PipedText.reader(System.in)).readLine());
+    return typed
+        .filter(line -> !line.isEmpty())
+        .orElseThrow(
+            () -> new ParameterException(spec.commandLine(), "no password on standard input"));
+  }
+}

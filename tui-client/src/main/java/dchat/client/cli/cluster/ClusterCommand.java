@@ -1,0 +1,118 @@
+package dchat.client.cli.cluster;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.cluster.Survey;
+import dchat.client.cli.common.AdminTokenOption;
+import dchat.client.cli.common.Answers;
+import dchat.client.cli.common.ExitCode;
+import dchat.client.cli.common.NodesOption;
+import dchat.client.cli.common.OutputOption;
+import dchat.client.local.MembersFile;
+import dchat.client.text.PlainFormat;
+import java.io.PrintWriter;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Commands about the cluster itself. */
+@Command(
+    name = "cluster",
+    description = "Show or verify the cluster, or change its members or its leader.",
+    footer = {"", "Example:", "  dchat cluster status"},
+    subcommands = {
+      ClusterCommand.Status.class,
+      ClusterAdd.class,
+      ClusterRemove.class,
+      ClusterTransfer.class,
+      ClusterVerify.class
+    })
+public final class ClusterCommand implements Runnable {
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        spec.commandLine(), "add a command: status, add, remove, transfer or verify");
+  }
+
+  /** Prints the members as a table. */
+  @Command(
+      name = "status",
+      description = "Show the members, the leader, and how far each member lags.",
+      footer = {
+        "",
+        "Examples:",
+        "  dchat cluster status",
+        "  dchat cluster status -o json | jq -r .leader"
+      })
+  static final class Status implements Callable<Integer> {
+    private static final Duration PATIENCE = Duration.ofSeconds(2);
+
+    @Spec private CommandSpec spec;
+    @Mixin private NodesOption nodes;
+    @Mixin private AdminTokenOption adminToken;
+    @Mixin private OutputOption output;
+
+    @Override
+    public Integer call() {
+      PrintWriter out = spec.commandLine().getOut();
+      try (ClusterClient client = nodes.connectAsUser(Optional.empty(), adminToken.token())) {
+        List<URI> asked = nodes.addresses();
+        MembersFile members = MembersFile.of(System.getenv());
+        // The first answers may contain further members, which are asked as well.
+        if (client.survey(PATIENCE).replies().isEmpty()) {
+          List<URI> others = new ArrayList<>(members.read(asked));
+          others.removeAll(asked);
+          if (!others.isEmpty()) {
+            Answers.complain(spec, client.reasons() + "; asking the other members");
+            client.remember(others);
+          }
+        }
+        Survey survey = client.survey(PATIENCE);
+        Optional<Survey.Reply> best = survey.best();
+        if (best.isEmpty()) {
+          return Answers.fail(spec, reason(survey, client), ExitCode.NO_LEADER);
+        }
+        members.write(asked, survey.addresses());
+        if (output.isJson()) {
+          return printJson(client);
+        }
+        PlainFormat.status(survey).forEach(out::println);
+        return best.get().status().leader().isPresent() ? ExitCode.OK : ExitCode.NO_LEADER;
+      }
+    }
+
+    private static String reason(Survey survey, ClusterClient client) {
+      return survey.refusals().isEmpty()
+          ? "no node answers: " + client.reasons()
+          : survey.refusals().entrySet().stream()
+              .map(refusal -> refusal.getKey() + " refused: " + refusal.getValue())
+              .sorted()
+              .collect(Collectors.joining("; "));
+    }
+
+    /** Prints the leader's view, or that of any node while there is no leader. */
+    private int printJson(ClusterClient client) {
+      return switch (client.request(
+          "GET", "/v1/cluster", Optional.empty(), PATIENCE, progress -> {})) {
+        case Outcome.Done(JsonNode body, boolean replayed) -> {
+          output.print(body, json -> List.of());
+          yield body.path("leader").isTextual() ? ExitCode.OK : ExitCode.NO_LEADER;
+        }
+        case Outcome.Rejected(String code, String detail) -> Answers.refused(spec, code, detail);
+        case Outcome.Failed failed -> Answers.fail(spec, failed.detail(), ExitCode.NO_LEADER);
+      };
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package dchat.client.cli.cluster;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.api.cluster.ClusterChange;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** Removes a member, dead or alive, possibly the leader itself. */
+@Command(
+    name = "remove",
+    description = "Remove a member, whether it runs or not. It may even be the leader.",
+    footer = {"", "Example:", "  dchat cluster remove node1"})
+final class ClusterRemove implements Callable<Integer> {
+  @Mixin private ChangeOptions options;
+
+  @Parameters(index = "0", paramLabel = "ID", description = "The member's id.")
+  private String id;
+
+  @Override
+  public Integer call() {
+    try (ClusterClient client = options.connect()) {
+      return options.change(
+          client,
+          ClusterChange.remove(options.id(id)),
+          detail ->
+              options.tell(
+                  detail.equals("isn't a member")
+                      ? id + " isn't a member"
+                      : id + " is no longer a member; you can stop its process"));
+    }
+  }
+}

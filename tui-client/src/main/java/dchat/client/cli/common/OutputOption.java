@@ -1,0 +1,58 @@
+package dchat.client.cli.common;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.PrintWriter;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** The output format: an option of all commands that print data. */
+public final class OutputOption {
+  /** The known formats. */
+  enum Format {
+    TEXT,
+    JSON;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(java.util.Locale.ROOT);
+    }
+  }
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec spec;
+
+  @Option(
+      names = {"-o", "--output"},
+      paramLabel = "FORMAT",
+      defaultValue = "text",
+      description = "text, or json for scripts. Default: ${DEFAULT-VALUE}.")
+  private Format format;
+
+  /** Returns whether a word is the name of a format. */
+  public static boolean isFormat(String word) {
+    return Arrays.stream(Format.values()).anyMatch(known -> known.name().equalsIgnoreCase(word));
+  }
+
+  public boolean isJson() {
+    return format == Format.JSON;
+  }
+
+  /**
+   * Prints an answer.
+   *
+   * @param text converts the answer to readable lines, which must be safe for a terminal
+   */
+  public void print(JsonNode answer, Function<JsonNode, List<String>> text) {
+    PrintWriter out = spec.commandLine().getOut();
+    if (isJson()) {
+      out.println(answer);
+    } else {
+      text.apply(answer).forEach(out::println);
+    }
+    out.flush();
+  }
+}

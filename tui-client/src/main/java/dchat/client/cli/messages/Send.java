@@ -1,0 +1,205 @@
+package dchat.client.cli.messages;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.Session;
+import dchat.client.api.Talk;
+import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.Command.Say;
+import dchat.client.api.messages.TimeOrderedIds;
+import dchat.client.cli.common.Answers;
+import dchat.client.cli.common.ExitCode;
+import dchat.client.cli.common.FilesOption;
+import dchat.client.cli.common.NameOption;
+import dchat.client.cli.common.NodesOption;
+import dchat.client.cli.common.OutputOption;
+import dchat.client.cli.common.ProgressNotes;
+import dchat.client.cli.common.TimeoutOption;
+import dchat.client.local.LocalFile;
+import dchat.client.local.NameFile;
+import dchat.client.text.PipedText;
+import dchat.client.unicode.Sanitizer;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Posts one message, waits until it is committed, and reports the outcome by its exit code. */
+@Command(
+    name = "send",
+    preprocessor = MessageWords.class,
+    description = {
+      "Post a message in a room and wait until it is committed.",
+      "Options come before the message, or at its end. After --, there are no options."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  dchat send general good morning",
+      "  df -h | dchat send ops -",
+      "  dchat send ops --file log.txt see line 40",
+      "  mysqldump shop | dchat send ops --file shop.sql=-",
+      "  dchat send ops -- \"$SUBJECT\"",
+      "",
+      "If the outcome is unknown (exit code 3), send the message again with the --id",
+      "that is printed. It won't be posted twice."
+    })
+public final class Send implements Callable<Integer> {
+  /** Far more than a message may have, also if most of it is colours. */
+  private static final int LONGEST_INPUT = 1 << 20;
+
+  /** The codes of refusals that end after signing in. */
+  private static final Set<String> SIGN_IN_FIRST =
+      Set.of("name-registered", "session-ended", "session-superseded", "sign-in-required");
+
+  @Spec private CommandSpec spec;
+  @Mixin private NodesOption nodes;
+  @Mixin private NameOption name;
+
+  @Parameters(index = "0", paramLabel = "ROOM", description = "The room.")
+  private String room;
+
+  @Parameters(
+      index = "1",
+      arity = "0..*",
+      paramLabel = "TEXT",
+      description = {
+        "The message. Several words are joined with spaces. - reads standard input.",
+        "A text that is too long for a message is sent as a file."
+      })
+  private List<String> words = List.of();
+
+  @Mixin private FilesOption files;
+
+  @Option(
+      names = "--id",
+      paramLabel = "UUID",
+      description = "The message's id. The same id is never posted twice.")
+  private Optional<String> id = Optional.empty();
+
+  @Mixin private TimeoutOption timeout;
+  @Mixin private OutputOption output;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Duration patience = timeout.value();
+    Optional<String> given = name.given();
+    files.refusePattern(words);
+    String text = text();
+    List<LocalFile> attached = files.open();
+    try (ClusterClient client = nodes.connect()) {
+      client.use(NameOption.session(given, client));
+      Say line =
+          new Say(
+              id.orElseGet(() -> new TimeOrderedIds(InstantSource.system()).next()),
+              client
+                  .session()
+                  .map(Session::name)
+                  .or(() -> given)
+                  .or(() -> NameFile.of(System.getenv()).read())
+                  .orElseGet(NameFile::ofSystemUser),
+              Talk.ofLabel(room),
+              text);
+      if (!attached.isEmpty()) {
+        return tell(send(client, line, attached, patience), line);
+      }
+      Outcome outcome = client.send(line, patience, new ProgressNotes(spec));
+      boolean tooLong = outcome.isRejected("text-too-long", "body-too-large");
+      if (!tooLong || client.session().isEmpty()) {
+        return tell(outcome, line);
+      }
+      Answers.complain(spec, "too long for a message, so it is sent as the file " + LocalFile.TEXT);
+      Say withoutText = new Say(line.id(), line.user(), line.talk(), "");
+      return tell(
+          send(client, withoutText, List.of(LocalFile.ofText(text, "the message")), patience),
+          line);
+    }
+  }
+
+  /** Stores the files, and then sends a message with them. */
+  private Outcome send(ClusterClient client, Say line, List<LocalFile> attached, Duration patience)
+      throws IOException, InterruptedException {
+    List<SharedFile> stored = new ArrayList<>();
+    Outcome last = files.store(client, attached, line.id(), patience, stored);
+    if (last instanceof Outcome.NoLeader && files.haveBegun()) {
+      Answers.complain(spec, "to continue, repeat the command with --id " + quoted(line.id()));
+    }
+    return stored.size() < attached.size()
+        ? last
+        : client.send(
+            new Say(line.id(), line.user(), line.talk(), line.text(), Optional.empty(), stored),
+            patience,
+            new ProgressNotes(spec));
+  }
+
+  private String text() throws IOException {
+    boolean piped = words.equals(List.of("-"));
+    if (words.isEmpty() && files.isGiven()) {
+      return "";
+    }
+    if (words.isEmpty()) {
+      throw wrong("add a message, or a file with --file");
+    }
+    if (piped && files.readsInput()) {
+      throw wrong("standard input can't be both the message and a file");
+    }
+    String text =
+        piped
+            ? PipedText.read(System.in, LONGEST_INPUT)
+                .orElseThrow(
+                    () -> wrong("standard input is too long for a message; use --file NAME=-"))
+            : String.join(" ", words);
+    // The output of other programs may contain colours or Windows line ends, which nodes refuse.
+    String clean = Sanitizer.sendable(text).stripTrailing();
+    if (clean.isEmpty()) {
+      throw wrong(piped ? "standard input is empty" : "the message is empty");
+    }
+    return clean;
+  }
+
+  private ParameterException wrong(String message) {
+    return new ParameterException(spec.commandLine(), message);
+  }
+
+  /** Returns the id as one word for a shell, because it may have any visible characters. */
+  private static String quoted(String id) {
+    String safe = Sanitizer.line(id);
+    return safe.matches("[A-Za-z0-9._-]+") ? safe : "'" + safe.replace("'", "'\\''") + "'";
+  }
+
+  private int tell(Outcome outcome, Say line) {
+    return switch (outcome) {
+      case Outcome.Done done ->
+          Answers.succeed(
+              spec,
+              output.isJson()
+                  ? "{\"index\":%d,\"replayed\":%b}".formatted(done.index(), done.replayed())
+                  : "committed " + done.index() + (done.replayed() ? " (already)" : ""));
+      case Outcome.Rejected(String code, String detail) -> {
+        Answers.complain(spec, "rejected: " + detail + " (" + code + ")");
+        if (SIGN_IN_FIRST.contains(code)) {
+          Answers.note(spec, "sign in with 'dchat login " + line.user() + "'");
+        }
+        yield ExitCode.REJECTED;
+      }
+      case Outcome.Unknown(String detail) -> {
+        Answers.complain(spec, "outcome unknown: " + detail);
+        Answers.note(spec, "to make sure, send the message again with --id " + quoted(line.id()));
+        yield ExitCode.UNKNOWN;
+      }
+      case Outcome.NoLeader(String detail) ->
+          Answers.fail(spec, "not sent: " + detail, ExitCode.NO_LEADER);
+    };
+  }
+}

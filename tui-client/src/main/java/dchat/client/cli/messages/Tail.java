@@ -1,0 +1,216 @@
+package dchat.client.cli.messages;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Talk;
+import dchat.client.api.events.EventStream;
+import dchat.client.api.events.PastEvents;
+import dchat.client.api.events.Records;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.files.Download;
+import dchat.client.cli.common.Answers;
+import dchat.client.cli.common.ExitCode;
+import dchat.client.cli.common.NodesOption;
+import dchat.client.cli.common.OutputOption;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Prints committed events, each once and in order, and continues with new ones. */
+@Command(
+    name = "tail",
+    description = "Print messages as they are committed.",
+    footer = {
+      "",
+      "Without --after or --all, starts with the last few messages.",
+      "Private rooms are included after 'dchat login'. Direct messages need --direct or --room"
+          + " @NAME.",
+      "With -o json, each line is one event of the API.",
+      "",
+      "Examples:",
+      "  dchat tail --room ops",
+      "  dchat tail --all --no-follow -o json | jq -r .text"
+    })
+public final class Tail implements Callable<Integer> {
+
+  @Spec private CommandSpec spec;
+  @Mixin private NodesOption nodes;
+
+  @Mixin private OutputOption output;
+
+  @Option(
+      names = "--room",
+      paramLabel = "ROOM",
+      description = "Only events in this room, or between you and @NAME.")
+  private Optional<String> room = Optional.empty();
+
+  @Option(names = "--direct", description = "Print your direct messages, too.")
+  private boolean direct;
+
+  @ArgGroup private From from = new From();
+
+  @Option(names = "--no-follow", description = "Stop after the newest event.")
+  private boolean noFollow;
+
+  /** Where to start. */
+  static final class From {
+    @Option(
+        names = "--after",
+        paramLabel = "INDEX",
+        description = "Start with the first event after this log index.")
+    private Optional<Long> after = Optional.empty();
+
+    @Option(names = "--all", description = "Start with the very first event.")
+    private boolean all;
+  }
+
+  private final CountDownLatch readerGone = new CountDownLatch(1);
+
+  private volatile boolean refused;
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (from.after.filter(index -> index < 0).isPresent()) {
+      throw new ParameterException(spec.commandLine(), "--after must be 0 or more");
+    }
+    OptionalLong start =
+        from.all
+            ? OptionalLong.of(0)
+            : from.after.map(OptionalLong::of).orElse(OptionalLong.empty());
+    try (ClusterClient client = nodes.connectAsUser(Optional.empty(), Optional.empty())) {
+      Optional<String> talk = room.map(Talk::ofLabel);
+      if (client.session().isEmpty() && (direct || talk.filter(Talk::isDirect).isPresent())) {
+        return Answers.fail(spec, "direct messages need 'dchat login'", ExitCode.REJECTED);
+      }
+      var printer =
+          new TailPrinter(spec, client, talk, direct, output.isJson(), readerGone::countDown);
+      return start.isEmpty() && !noFollow
+          ? follow(client, start, printer)
+          : catchUp(client, start, printer);
+    } catch (ClosedPipe e) {
+      return ExitCode.OK;
+    } finally {
+      spec.commandLine().getOut().flush();
+    }
+  }
+
+  /** Prints the history before following, so that a chat that can't be read gives an exit code. */
+  private int catchUp(ClusterClient client, OptionalLong start, TailPrinter printer)
+      throws IOException, InterruptedException {
+    var past = new PastEvents(client.downloads(), start, untilClosed(printer));
+    Download result = past.read();
+    if (result instanceof Download.NotThere && past.metOldNode()) {
+      // The stream of an older node has all events, but doesn't mark where the history ends.
+      result = noFollow ? publicHistory(client, past.position(), printer) : new Download.Whole(0);
+    }
+    return switch (result) {
+      case Download.Whole whole -> {
+        if (start.isPresent()) {
+          printer.warnIfUnreadable();
+        }
+        yield noFollow ? ExitCode.OK : follow(client, past.position(), printer);
+      }
+      case Download.Refused refusal ->
+          Answers.fail(spec, "refused: " + refusal.detail(), ExitCode.REJECTED);
+      case Download.Failed failed ->
+          Answers.fail(spec, "can't read the history: " + failed.detail(), ExitCode.NO_LEADER);
+    };
+  }
+
+  private Download publicHistory(ClusterClient client, OptionalLong start, TailPrinter printer)
+      throws IOException, InterruptedException {
+    Answers.complain(spec, "the nodes are older than 0.4.0, so only public rooms are printed");
+    var last = new AtomicLong(start.orElse(0));
+    Deque<JsonNode> recent = new ArrayDeque<>();
+    Records records = untilClosed(printer);
+    Download result =
+        client
+            .downloads()
+            .history(
+                last::get,
+                event -> {
+                  last.set(event.path("index").asLong());
+                  if (start.isPresent()) {
+                    records.happened(event);
+                  } else if (recent.add(event) && recent.size() > TailPrinter.RECENT_LINES) {
+                    recent.removeFirst();
+                  }
+                });
+    if (start.isEmpty()) {
+      records.past(List.copyOf(recent));
+    }
+    return result;
+  }
+
+  /** Stops reading the history, which may be long, once nobody reads the output. */
+  private Records untilClosed(TailPrinter printer) {
+    return new Records() {
+      @Override
+      public void past(List<JsonNode> lines) {
+        printer.past(lines);
+      }
+
+      @Override
+      public void happened(JsonNode event) {
+        printer.happened(event);
+        if (readerGone.getCount() == 0) {
+          throw new ClosedPipe();
+        }
+      }
+    };
+  }
+
+  @SuppressWarnings("try") // The stream only has to stay open.
+  private int follow(ClusterClient client, OptionalLong after, TailPrinter printer)
+      throws InterruptedException {
+    if (spec.commandLine().getOut().checkError()) {
+      return ExitCode.OK;
+    }
+    Optional<Process> watch = PipeWatch.start(readerGone::countDown);
+    try (EventStream stream = client.events(after, printer, event -> onStream(event, printer))) {
+      readerGone.await();
+    } finally {
+      watch.ifPresent(Process::destroy);
+    }
+    return refused ? ExitCode.REJECTED : ExitCode.OK;
+  }
+
+  private void onStream(StreamEvent event, TailPrinter printer) {
+    switch (event) {
+      case StreamEvent.SessionOver over -> {
+        Answers.refused(spec, over.code(), over.detail());
+        refused = true;
+        readerGone.countDown();
+      }
+      case StreamEvent.Offline offline -> Answers.complain(spec, "no node answers, retrying");
+      case StreamEvent.OtherChat o -> {
+        Answers.complain(spec, "there is a different chat at this address now");
+        printer.startOver();
+      }
+      default -> {}
+    }
+    if (spec.commandLine().getOut().checkError()) {
+      readerGone.countDown();
+    }
+  }
+
+  /** The reader of the output has ended. Ends the program without an error. */
+  private static final class ClosedPipe extends RuntimeException {
+    ClosedPipe() {
+      super(null, null, false, false);
+    }
+  }
+}

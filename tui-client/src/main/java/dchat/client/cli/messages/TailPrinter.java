@@ -1,0 +1,111 @@
+package dchat.client.cli.messages;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.Session;
+import dchat.client.api.Talk;
+import dchat.client.api.events.Records;
+import dchat.client.cli.common.Answers;
+import dchat.client.text.PlainFormat;
+import java.io.PrintWriter;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Selects and prints the events of {@code dchat tail}. */
+final class TailPrinter implements Records {
+  static final int RECENT_LINES = 10;
+
+  private final CommandSpec spec;
+  private final ClusterClient client;
+  private final Optional<String> talk;
+  private final boolean direct;
+  private final boolean json;
+  private final Runnable onClosed;
+  private long last;
+  private boolean mentionedDirect;
+
+  /**
+   * @param talk the only conversation to print
+   * @param direct whether to print direct messages if no conversation is given
+   * @param onClosed called when nobody reads the output any more
+   */
+  TailPrinter(
+      CommandSpec spec,
+      ClusterClient client,
+      Optional<String> talk,
+      boolean direct,
+      boolean json,
+      Runnable onClosed) {
+    this.spec = spec;
+    this.client = client;
+    this.talk = talk;
+    this.direct = direct;
+    this.json = json;
+    this.onClosed = onClosed;
+  }
+
+  /** A snapshot may lack the messages of a quiet room, so a single conversation is read itself. */
+  @Override
+  public void past(List<JsonNode> lines) {
+    List<JsonNode> recent =
+        newest().orElseGet(() -> lines.stream().filter(this::isWanted).toList());
+    recent.stream().skip(Math.max(0, recent.size() - RECENT_LINES)).forEach(this::print);
+  }
+
+  @Override
+  public void happened(JsonNode event) {
+    if (isWanted(event)) {
+      print(event);
+    } else if (talk.isEmpty() && !mentionedDirect) {
+      mentionedDirect = true;
+      Answers.complain(spec, "direct messages are left out; add --direct to print them");
+    }
+  }
+
+  /** Forgets what was printed, because the indexes of another chat follow. */
+  void startOver() {
+    last = 0;
+  }
+
+  /** Explains the silence of a room that is misspelt or private. It may still appear later. */
+  void warnIfUnreadable() {
+    newest();
+  }
+
+  private Optional<List<JsonNode>> newest() {
+    Optional<Outcome> page = talk.map(name -> client.library().newest(name, RECENT_LINES));
+    if (page.orElse(null) instanceof Outcome.Rejected rejected) {
+      Answers.complain(spec, rejected.detail());
+    }
+    return page.flatMap(Outcome::answer).map(body -> body.path("messages").valueStream().toList());
+  }
+
+  private boolean isWanted(JsonNode event) {
+    if (event.has("room")) {
+      return talk.map(event.path("room").asText()::equals).orElse(true);
+    }
+    String from = event.path("from").asText();
+    boolean isOwn = client.session().map(Session::name).equals(Optional.of(from));
+    String partner = Talk.with(isOwn ? event.path("to").asText() : from);
+    return talk.map(partner::equalsIgnoreCase).orElse(direct);
+  }
+
+  private void print(JsonNode event) {
+    long index = event.path("index").asLong();
+    if (index <= last) {
+      return;
+    }
+    last = index;
+    PrintWriter out = spec.commandLine().getOut();
+    if (json) {
+      out.println(event);
+    } else {
+      client.event(event).map(PlainFormat::line).ifPresent(out::println);
+    }
+    if (out.checkError()) {
+      onClosed.run();
+    }
+  }
+}

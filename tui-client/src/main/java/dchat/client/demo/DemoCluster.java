@@ -1,0 +1,362 @@
+package dchat.client.demo;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.cluster.Survey;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The nodes of a demo: real processes on this machine, started and stopped with it. */
+public final class DemoCluster implements AutoCloseable {
+  private static final int FIRST_HTTP_PORT = 9000;
+  private static final int FIRST_RAFT_PORT = 10_000;
+
+  /** The first port of Pekko Cluster: dchat.presence.port depends on the raft port. */
+  private static final int FIRST_PRESENCE_PORT = 11_000;
+
+  private static final int BLOCK = 10;
+  private static final int BLOCKS = 20;
+
+  /** Options for nodes that share one machine. */
+  private static final List<String> SMALL_AND_QUICK =
+      List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
+
+  private static final Duration QUESTION_PATIENCE = Duration.ofMillis(500);
+  private static final Duration MAJORITY_ALONE_FOR = Duration.ofSeconds(10);
+
+  /** The other nodes aren't urgent, and each question takes CPU time from the starting ones. */
+  private static final long LOOK_EVERY_MILLIS = 1_000;
+
+  private final List<DemoNode> nodes = new ArrayList<>();
+  private final int httpPort;
+  private final Path data;
+  private final boolean temporary;
+  private final Consumer<String> onDeath;
+  private final Thread shutdownHook = new Thread(this::end, "demo-end");
+  private volatile boolean kept;
+  private boolean ended;
+
+  private DemoCluster(int httpPort, Path data, boolean temporary, Consumer<String> onDeath) {
+    this.httpPort = httpPort;
+    this.data = data;
+    this.temporary = temporary;
+    this.onDeath = onDeath;
+  }
+
+  /**
+   * Prepares a cluster without starting it.
+   *
+   * @param data where the nodes keep their data; empty for a folder that is deleted with the demo
+   * @param control the address to which the browser's cluster page sends its commands; empty for no
+   *     buttons
+   * @param onDeath receives a message when a node ends unexpectedly
+   * @throws IOException if there is no node to start, no free port, or no folder
+   */
+  public static DemoCluster prepare(
+      int size, Optional<Path> data, Optional<URI> control, Consumer<String> onDeath)
+      throws IOException {
+    List<String> options = new ArrayList<>(SMALL_AND_QUICK);
+    control.ifPresent(url -> options.add("-Ddchat.http.page-connects-to.0=" + url));
+    return prepare(nodeJar(home()), size, data, options, onDeath);
+  }
+
+  /**
+   * Same as the other method, but runs the nodes like {@code dchat node} does.
+   *
+   * @param jvmOptions further options for the nodes
+   */
+  public static DemoCluster prepare(
+      int size, Optional<Path> data, List<String> jvmOptions, Consumer<String> onDeath)
+      throws IOException {
+    Path defaults = home().resolve("node/jvm.options");
+    List<String> options = new ArrayList<>();
+    if (Files.isReadable(defaults)) {
+      options.add("@" + defaults);
+    }
+    options.addAll(jvmOptions);
+    return prepare(nodeJar(home()), size, data, options, onDeath);
+  }
+
+  private static DemoCluster prepare(
+      Path jar, int size, Optional<Path> data, List<String> jvmOptions, Consumer<String> onDeath)
+      throws IOException {
+    int offset = freeBlock(size);
+    Path folder = data.isPresent() ? usable(data.get()) : Files.createTempDirectory("dchat-demo-");
+    DemoCluster cluster =
+        new DemoCluster(FIRST_HTTP_PORT + offset, folder.toAbsolutePath(), data.isEmpty(), onDeath);
+    for (int i = 0; i < size; i++) {
+      cluster.nodes.add(
+          new DemoNode(
+              "node" + i,
+              URI.create("http://127.0.0.1:" + (FIRST_HTTP_PORT + offset + i)),
+              command(jar, jvmOptions, i, size, offset, cluster.data),
+              cluster.data.resolve("node" + i + ".log"),
+              onDeath));
+    }
+    Runtime.getRuntime().addShutdownHook(cluster.shutdownHook);
+    return cluster;
+  }
+
+  private static Path usable(Path folder) throws IOException {
+    try {
+      return Files.createDirectories(folder);
+    } catch (IOException e) {
+      throw new IOException("the folder " + folder + " can't be created or used for data", e);
+    }
+  }
+
+  private static Path home() {
+    return Path.of(System.getProperty("dchat.home", "")).toAbsolutePath();
+  }
+
+  /**
+   * Returns the node's program.
+   *
+   * @param home the folder of the sources, or of an installed release
+   */
+  public static Path nodeJar(Path home) throws IOException {
+    for (String place : List.of("node/target/dchat-node.jar", "node/dchat-node.jar")) {
+      if (Files.isReadable(home.resolve(place))) {
+        return home.resolve(place);
+      }
+    }
+    throw new IOException(
+        "there is no dchat-node.jar in "
+            + home.resolve("node")
+            + "; install the whole release, or build it with: mvn package");
+  }
+
+  private static List<String> command(
+      Path jar, List<String> jvmOptions, int i, int size, int offset, Path data)
+      throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("--enable-native-access=ALL-UNNAMED");
+    if (Runtime.version().feature() >= 23) {
+      command.add("--sun-misc-unsafe-memory-access=allow");
+    }
+    aotCache(jar)
+        .ifPresent(
+            cache -> command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off,cds*=off")));
+    command.addAll(jvmOptions);
+    command.addAll(List.of("-jar", jar.toString()));
+    command.addAll(List.of("--id", "node" + i));
+    command.addAll(List.of("--http-port", "" + (FIRST_HTTP_PORT + offset + i)));
+    command.addAll(List.of("--raft-port", "" + (FIRST_RAFT_PORT + offset + i)));
+    command.addAll(List.of("--peers", peers(i, size, offset)));
+    command.addAll(List.of("--data", data.resolve("node" + i).toString()));
+    return command;
+  }
+
+  /** Returns the cache from the launcher's training run, if it matches the jar and the JVM. */
+  private static Optional<Path> aotCache(Path jar) throws IOException {
+    Path cache = jar.resolveSibling("dchat-node.aot");
+    boolean fits =
+        Runtime.version().feature() >= 25
+            && Files.isReadable(cache)
+            && Files.getLastModifiedTime(cache).compareTo(Files.getLastModifiedTime(jar)) >= 0;
+    return fits ? Optional.of(cache) : Optional.empty();
+  }
+
+  private static String peers(int self, int size, int offset) {
+    return IntStream.range(0, size)
+        .filter(i -> i != self)
+        .mapToObj(i -> "node" + i + "=127.0.0.1:" + (FIRST_RAFT_PORT + offset + i))
+        .collect(Collectors.joining(","));
+  }
+
+  /** Returns an offset for the ports at which all are free; usually 0. */
+  private static int freeBlock(int size) throws IOException {
+    for (int offset = 0; offset < BLOCKS * BLOCK; offset += BLOCK) {
+      int moved = offset;
+      boolean free =
+          Stream.of(FIRST_HTTP_PORT, FIRST_RAFT_PORT, FIRST_PRESENCE_PORT)
+              .flatMap(first -> IntStream.range(first, first + size).boxed())
+              .allMatch(port -> isFree(port + moved));
+      if (free) {
+        return offset;
+      }
+    }
+    throw new IOException(
+        "no free ports from %d to %d".formatted(FIRST_HTTP_PORT, FIRST_HTTP_PORT + 200));
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket()) {
+      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  public List<DemoNode> nodes() {
+    return List.copyOf(nodes);
+  }
+
+  public Optional<DemoNode> node(String id) {
+    return nodes.stream().filter(n -> n.id().equals(id)).findFirst();
+  }
+
+  public List<URI> urls() {
+    return nodes.stream().map(DemoNode::url).toList();
+  }
+
+  /** Returns whether the data are deleted with the demo. */
+  boolean isTemporary() {
+    return temporary;
+  }
+
+  public Path data() {
+    return data;
+  }
+
+  /** Returns the command for joining from another terminal. */
+  String howToJoin() {
+    return program() + " chat" + (hasUsualPorts() ? "" : " --node http://127.0.0.1:" + httpPort);
+  }
+
+  /** Returns how people start {@code dchat} here: from the sources, or as an installed program. */
+  static String program() {
+    return Files.exists(home().resolve("dchat")) ? "./dchat" : "dchat";
+  }
+
+  /** Returns whether clients find these nodes without an address. */
+  boolean hasUsualPorts() {
+    return httpPort == FIRST_HTTP_PORT;
+  }
+
+  /** Keeps the data folder, because its logs are needed after a failure. */
+  public void keepData() {
+    kept = true;
+  }
+
+  public void start() throws IOException {
+    for (DemoNode node : nodes) {
+      node.start();
+    }
+  }
+
+  /**
+   * Starts as many nodes as the chat needs, and the others as soon as it works. On a machine with
+   * few processors, people would otherwise wait half as long again.
+   *
+   * @param isReady whether the node at that address serves clients
+   */
+  void startMajorityFirst(Predicate<URI> isReady) throws IOException {
+    List<DemoNode> majority = nodes.subList(0, nodes.size() / 2 + 1);
+    for (DemoNode node : majority) {
+      node.start();
+    }
+    Thread.startVirtualThread(() -> startOthers(majority, isReady));
+  }
+
+  private void startOthers(List<DemoNode> majority, Predicate<URI> isReady) {
+    try {
+      long end = System.nanoTime() + MAJORITY_ALONE_FOR.toNanos();
+      while (System.nanoTime() < end
+          && majority.stream().allMatch(DemoNode::isRunning)
+          && majority.stream().noneMatch(node -> isReady.test(node.url()))) {
+        Thread.sleep(LOOK_EVERY_MILLIS);
+      }
+      startNew();
+    } catch (IOException e) {
+      onDeath.accept("not all nodes can be started: " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Starts the nodes that haven't run yet, unless the demo is over. */
+  private synchronized void startNew() throws IOException {
+    for (DemoNode node : nodes) {
+      if (!ended) {
+        node.startIfNew();
+      }
+    }
+  }
+
+  /** Returns the cluster's state, from the latest leader that a running node knows. */
+  public Optional<ClusterStatus> ledStatus(ClusterClient client) {
+    List<String> working =
+        nodes.stream().filter(n -> n.isRunning() && !n.isPaused()).map(DemoNode::id).toList();
+    return client.survey(QUESTION_PATIENCE).replies().stream()
+        .map(Survey.Reply::status)
+        .filter(s -> working.contains(s.node()) && s.leader().filter(working::contains).isPresent())
+        .max(Comparator.comparingLong(ClusterStatus::term));
+  }
+
+  /** Returns the number of running nodes. */
+  int working() {
+    return (int) nodes.stream().filter(n -> n.isRunning() && !n.isPaused()).count();
+  }
+
+  boolean hasMajority() {
+    return working() > nodes.size() / 2;
+  }
+
+  @Override
+  public void close() {
+    end();
+    try {
+      Runtime.getRuntime().removeShutdownHook(shutdownHook);
+    } catch (IllegalStateException e) {
+      // The hook is already running.
+    }
+  }
+
+  private synchronized void end() {
+    if (ended) {
+      return;
+    }
+    ended = true;
+    List<Thread> endings =
+        nodes.stream().map(node -> Thread.ofPlatform().start(() -> end(node))).toList();
+    for (Thread ending : endings) {
+      try {
+        ending.join();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    }
+    if (temporary && !kept && nodes.stream().noneMatch(DemoNode::hasDiedByItself)) {
+      delete(data);
+    }
+  }
+
+  /** If the data are deleted anyway, the node doesn't have to stop gracefully. */
+  private void end(DemoNode node) {
+    try {
+      if (temporary) {
+        node.kill();
+      } else {
+        node.stop();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private static void delete(Path folder) {
+    try (Stream<Path> files = Files.walk(folder)) {
+      files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+    } catch (IOException e) {
+      // Ignore this, because the system cleans up temporary files.
+    }
+  }
+}

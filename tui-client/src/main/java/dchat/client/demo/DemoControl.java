@@ -1,0 +1,125 @@
+package dchat.client.demo;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dchat.client.tui.Host;
+import dchat.client.tui.model.Cmd;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Allows the browser's cluster page to kill, pause and start the nodes of a demo. It accepts only
+ * connections from this machine, from pages of the demo's nodes, with the token from the URL that
+ * the demo prints.
+ */
+public final class DemoControl implements AutoCloseable {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int TOKEN_BYTES = 12;
+  private static final Pattern DEED = Pattern.compile("/(kill|pause|resume|start)/([A-Za-z0-9]+)");
+
+  private final HttpServer server;
+  private final String token;
+
+  private DemoControl(HttpServer server, String token) {
+    this.server = server;
+    this.token = token;
+  }
+
+  /** Chooses a port and a token. Nothing is answered before {@link #serve}. */
+  public static DemoControl prepare() throws IOException {
+    byte[] secret = new byte[TOKEN_BYTES];
+    new SecureRandom().nextBytes(secret);
+    return new DemoControl(
+        HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0),
+        Base64.getUrlEncoder().withoutPadding().encodeToString(secret));
+  }
+
+  /** Returns the address for the page's commands. Nodes must allow their pages to connect to it. */
+  public URI url() {
+    return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  /** Returns the address that opens the chat with the buttons. */
+  public URI page(DemoCluster cluster) {
+    int port = server.getAddress().getPort();
+    return cluster.nodes().getFirst().url().resolve("/#demo=" + port + "." + token);
+  }
+
+  /**
+   * @param commands runs the commands, as in the terminal
+   */
+  public void serve(DemoCluster cluster, Host commands) {
+    server.createContext("/", exchange -> answer(exchange, cluster, commands));
+    server.start();
+  }
+
+  private void answer(HttpExchange exchange, DemoCluster cluster, Host commands)
+      throws IOException {
+    try (exchange) {
+      String origin = String.valueOf(exchange.getRequestHeaders().getFirst("Origin"));
+      if (cluster.urls().stream().noneMatch(url -> url.toString().equals(origin))) {
+        exchange.sendResponseHeaders(403, -1);
+        return;
+      }
+      var headers = exchange.getResponseHeaders();
+      headers.set("Access-Control-Allow-Origin", origin);
+      headers.set("Access-Control-Allow-Headers", "Authorization");
+      headers.set("Access-Control-Max-Age", "7200");
+      String method = exchange.getRequestMethod();
+      if (method.equals("OPTIONS")) {
+        exchange.sendResponseHeaders(204, -1);
+        return;
+      }
+      if (!isRight(exchange.getRequestHeaders().getFirst("Authorization"))) {
+        exchange.sendResponseHeaders(401, -1);
+        return;
+      }
+      Matcher deed = DEED.matcher(exchange.getRequestURI().getPath());
+      if (method.equals("POST") && deed.matches()) {
+        // Don't wait for the command, because it also waits for a new leader.
+        var command = new Cmd.Extra(deed.group(1), deed.group(2));
+        Thread.startVirtualThread(() -> commands.run(command));
+      } else if (!method.equals("GET")) {
+        exchange.sendResponseHeaders(404, -1);
+        return;
+      }
+      byte[] body = JSON.writeValueAsBytes(states(cluster));
+      headers.set("Content-Type", "application/json");
+      exchange.sendResponseHeaders(200, body.length);
+      exchange.getResponseBody().write(body);
+    }
+  }
+
+  private boolean isRight(String authorization) {
+    return authorization != null
+        && MessageDigest.isEqual(
+            authorization.getBytes(StandardCharsets.UTF_8),
+            ("Bearer " + token).getBytes(StandardCharsets.UTF_8));
+  }
+
+  private static ObjectNode states(DemoCluster cluster) {
+    ObjectNode body = JSON.createObjectNode();
+    ArrayNode nodes = body.putArray("nodes");
+    for (DemoNode node : cluster.nodes()) {
+      String state = node.isPaused() ? "paused" : node.isRunning() ? "running" : "stopped";
+      nodes.addObject().put("id", node.id()).put("state", state);
+    }
+    return body;
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

@@ -1,0 +1,181 @@
+package dchat.client.demo;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * One node process of a demo. It never outlives this program: a shell process kills the node when
+ * this program ends, even if it was killed.
+ */
+public final class DemoNode {
+  private static final long STOP_SECONDS = 10;
+
+  /**
+   * Starts a guard process that reads a pipe from this program, then replaces itself by the node.
+   * When the pipe is closed without any data, the guard kills the node. The guard starts before the
+   * node, so the node can never be left behind.
+   */
+  private static final String GUARDED =
+      "exec 3<&0; "
+          + "(exec sh -c 'trap \"\" INT HUP; read _ || kill -9 $0' $$ <&3 >/dev/null 2>&1) & "
+          + "exec \"$@\" 3<&- </dev/null";
+
+  private final String id;
+  private final URI url;
+  private final List<String> command;
+  private final Path log;
+  private final Consumer<String> onDeath;
+  private Optional<Process> process = Optional.empty();
+  private boolean paused;
+  private boolean diedByItself;
+  private boolean isNew = true;
+
+  /**
+   * @param onDeath receives a message when the process ends unexpectedly
+   */
+  public DemoNode(String id, URI url, List<String> command, Path log, Consumer<String> onDeath) {
+    this.id = id;
+    this.url = url;
+    this.command = List.copyOf(command);
+    this.log = log;
+    this.onDeath = onDeath;
+  }
+
+  public String id() {
+    return id;
+  }
+
+  public URI url() {
+    return url;
+  }
+
+  public Path log() {
+    return log;
+  }
+
+  public synchronized boolean isRunning() {
+    return process.filter(Process::isAlive).isPresent();
+  }
+
+  public synchronized Optional<ProcessHandle> handle() {
+    return process.filter(Process::isAlive).map(Process::toHandle);
+  }
+
+  public synchronized boolean isPaused() {
+    return paused && isRunning();
+  }
+
+  synchronized boolean hasDiedByItself() {
+    return diedByItself;
+  }
+
+  synchronized void startIfNew() throws IOException {
+    if (isNew) {
+      start();
+    }
+  }
+
+  public synchronized void start() throws IOException {
+    isNew = false;
+    List<String> guarded = new ArrayList<>(List.of("sh", "-c", GUARDED, "node"));
+    guarded.addAll(command);
+    Process started =
+        new ProcessBuilder(guarded)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
+            .start();
+    process = Optional.of(started);
+    paused = false;
+    started.onExit().thenAccept(this::onExit);
+  }
+
+  private void onExit(Process ended) {
+    boolean unexpected;
+    synchronized (this) {
+      unexpected = process.filter(ended::equals).isPresent();
+      diedByItself |= unexpected;
+      if (unexpected) {
+        forget();
+      }
+    }
+    if (unexpected) {
+      onDeath.accept(id + " ended unexpectedly, exit code " + ended.exitValue() + ", see " + log);
+    }
+  }
+
+  /** Ends the process at once, like a power cut. */
+  public synchronized void kill() throws InterruptedException {
+    if (process.isPresent()) {
+      Process killed = process.get();
+      forget();
+      killed.destroyForcibly().waitFor(STOP_SECONDS, TimeUnit.SECONDS);
+    }
+  }
+
+  /** Asks the process to end, and kills it if it doesn't. */
+  void stop() throws InterruptedException {
+    Optional<Process> stopping;
+    synchronized (this) {
+      stopping = process;
+      resumeQuietly();
+      forget();
+    }
+    if (stopping.isPresent()) {
+      stopping.get().destroy();
+      if (!stopping.get().waitFor(STOP_SECONDS, TimeUnit.SECONDS)) {
+        stopping.get().destroyForcibly().waitFor(STOP_SECONDS, TimeUnit.SECONDS);
+      }
+    }
+  }
+
+  /** Pauses the process, like a machine that swaps or has lost its network. */
+  public synchronized void pause() throws IOException, InterruptedException {
+    signal("-STOP");
+    paused = true;
+  }
+
+  public synchronized void resume() throws IOException, InterruptedException {
+    signal("-CONT");
+    paused = false;
+  }
+
+  private void resumeQuietly() throws InterruptedException {
+    try {
+      if (isPaused()) {
+        resume();
+      }
+    } catch (IOException e) {
+      // Ignore this, because the process will be killed.
+    }
+  }
+
+  private void signal(String name) throws IOException, InterruptedException {
+    List<String> kill = new ArrayList<>(List.of("kill", name));
+    process.ifPresent(p -> kill.add(Long.toString(p.pid())));
+    if (new ProcessBuilder(kill).start().waitFor() != 0) {
+      throw new IOException("kill " + name + " failed");
+    }
+  }
+
+  /** Forgets the process and ends its guard, because the process is about to end as expected. */
+  private void forget() {
+    process.ifPresent(DemoNode::dismissGuard);
+    process = Optional.empty();
+    paused = false;
+  }
+
+  private static void dismissGuard(Process node) {
+    try (OutputStream pipe = node.getOutputStream()) {
+      pipe.write('\n');
+    } catch (IOException e) {
+      // The guard has already ended.
+    }
+  }
+}

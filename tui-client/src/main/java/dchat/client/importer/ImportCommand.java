@@ -1,0 +1,252 @@
+package dchat.client.importer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Session;
+import dchat.client.cli.common.AdminTokenOption;
+import dchat.client.cli.common.Agreement;
+import dchat.client.cli.common.ExitCode;
+import dchat.client.cli.common.NameOption;
+import dchat.client.cli.common.NodesOption;
+import dchat.client.importer.exports.Export;
+import dchat.client.importer.exports.People;
+import dchat.client.importer.exports.Readers;
+import dchat.client.importer.exports.Room;
+import dchat.client.importer.exports.Spool;
+import dchat.client.unicode.Sanitizer;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Takes over the rooms and messages of another chat. */
+@Command(
+    name = "import",
+    description = {
+      "Take over the rooms and messages of Slack or Mattermost, while people use the chat.",
+      "Only owners and administrators can do that. It can be repeated after a failure, with a newer"
+          + " export, or when more people have registered: nothing appears twice."
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  dchat import --dry-run export.zip",
+      "  dchat import export.zip",
+      "  dchat import export.zip --account carol=caro --account bob="
+    })
+public final class ImportCommand implements Callable<Integer> {
+  private static final long DAY_MILLIS = 24L * 60 * 60_000;
+
+  /** What to do with messages that are older than the policy allows. */
+  enum Old {
+    KEEP,
+    SKIP
+  }
+
+  @Spec private CommandSpec spec;
+  @Mixin private NodesOption nodes;
+  @Mixin private NameOption name;
+  @Mixin private AdminTokenOption adminToken;
+
+  @Parameters(
+      paramLabel = "EXPORT",
+      description = "The .zip file of the export, or the folder with its files.")
+  private Path file;
+
+  @Option(names = "--dry-run", description = "Only show what would happen.")
+  private boolean dryRun;
+
+  @Option(names = "--yes", description = "Don't ask. Needed in scripts.")
+  private boolean agreed;
+
+  @Option(
+      names = "--account",
+      paramLabel = "NAME=ACCOUNT",
+      description = {
+        "The account of a person in the export. Repeat it for several people. Without an account"
+            + " after the = the person gets none.",
+        "Default: the account with the same name, unless several people have that name."
+      })
+  private Map<String, String> chosen = Map.of();
+
+  @Option(
+      names = "--old-messages",
+      paramLabel = "WHAT",
+      description =
+          "What to do with messages that are older than this chat keeps them: 'keep' them in the"
+              + " imported rooms, or 'skip' them.")
+  private Optional<Old> old = Optional.empty();
+
+  @Option(
+      names = "--public-team",
+      paramLabel = "TEAM",
+      description =
+          "Make the public channels of this team or workspace public rooms, although not everybody"
+              + " could read them. Repeat it for several teams.")
+  private List<String> publicTeams = List.of();
+
+  @Option(
+      names = "--keep-readers",
+      paramLabel = "ROOM",
+      description =
+          "Add messages to this room of an earlier import, although it has readers who couldn't"
+              + " read its channel. Repeat it for several rooms.")
+  private List<String> keptReaders = List.of();
+
+  private PrintWriter out;
+  private ImportRequests requests;
+  private ImportPolicy policy;
+  private JsonNode accounts;
+
+  /** How many bytes of files this account may still send today. */
+  private long fileAllowance;
+
+  @Override
+  public Integer call() throws IOException {
+    out = spec.commandLine().getOut();
+    try (ClusterClient client = nodes.connectAsUser(name.given(), adminToken.token());
+        Spool spool = new Spool()) {
+      requests = new ImportRequests(spec, client);
+      return run(client, spool);
+    } catch (ImportRequests.StoppedException e) {
+      return e.exitCode;
+    } finally {
+      out.flush();
+    }
+  }
+
+  private int run(ClusterClient client, Spool spool) throws IOException {
+    // Reading a large export takes a while, so find out first whether this person may import it.
+    JsonNode preview =
+        requests.done(
+            requests.begin(
+                new Room("dchat", "general", "", "", Optional.empty()),
+                JsonNodeFactory.instance.objectNode().put("room", "general").put("preview", true)));
+    accounts = requests.accounts();
+    policy = new ImportPolicy(requests.done(requests.get("/v1/policy")));
+    fileAllowance = preview.path("fileAllowance").asLong(policy.fileBytesPerDay());
+    var people =
+        new People(accounts.path("names").valueStream().map(JsonNode::asText).toList(), chosen);
+    var readers = new Readers(people, policy.guestsMayRead(), Set.copyOf(publicTeams));
+    // An administrator has no account that could store files.
+    Optional<String> sender =
+        client.session().filter(user -> adminToken.token().isEmpty()).map(Session::name);
+    try (Export export = Export.open(file, people, readers, spool, sender)) {
+      refuse("--account: ", people.wrongChoices());
+      refuse("--public-team: the export has no public channels in ", readers.unknownTeams());
+      return run(export, spool, people, readers);
+    }
+  }
+
+  private void refuse(String start, List<String> mistakes) {
+    if (!mistakes.isEmpty()) {
+      throw new ParameterException(
+          spec.commandLine(), Sanitizer.line(start + String.join(", ", mistakes)));
+    }
+  }
+
+  private int run(Export export, Spool spool, People people, Readers readers) throws IOException {
+    long oldest =
+        policy
+            .keptDays()
+            .map(days -> System.currentTimeMillis() - days * DAY_MILLIS)
+            .orElse(Long.MIN_VALUE);
+    long tooOld = spool.rooms().stream().mapToLong(room -> room.sizeBefore(oldest)).sum();
+    boolean keeps = tooOld > 0 && old.equals(Optional.of(Old.KEEP));
+    long since = keeps ? Long.MIN_VALUE : oldest;
+    var counts = new ImportCounts(spool);
+    var files = new ImportFiles(requests, export, spool.files(), policy);
+    List<ImportTarget> targets =
+        plan(spool, new ImportPlanner(requests, files, counts, since, Set.copyOf(keptReaders)));
+    new ImportPlan(out).print(export.chat(), spool, people, targets, files);
+    counts.printPlan(out);
+    warn(targets, people, readers, files);
+    warnOfOldMessages(tooOld);
+    if (dryRun) {
+      out.println("\nNothing was changed.");
+      return ExitCode.OK;
+    }
+    if (tooOld > 0 && old.isEmpty()) {
+      throw new ParameterException(
+          spec.commandLine(), "choose --old-messages=keep or --old-messages=skip");
+    }
+    if (!agrees()) {
+      return ExitCode.FAILED;
+    }
+    var importer = new Importer(spec, requests, files, counts);
+    importer.take(targets, keeps, since);
+    importer.takeNames(people, accounts.path("accounts"));
+    return ExitCode.OK;
+  }
+
+  private List<ImportTarget> plan(Spool spool, ImportPlanner planner) throws IOException {
+    List<ImportTarget> targets = new ArrayList<>();
+    for (Spool.Contents room : spool.rooms()) {
+      targets.add(planner.plan(room));
+    }
+    List<String> unknown = new ArrayList<>(keptReaders);
+    unknown.removeAll(targets.stream().map(ImportTarget::name).toList());
+    refuse("--keep-readers: this import has no room ", unknown);
+    return targets;
+  }
+
+  private void warn(List<ImportTarget> targets, People people, Readers readers, ImportFiles files) {
+    var warnings = new ImportWarnings(out, policy, targets);
+    warnings.printOldNodes();
+    warnings.printReaders(people, readers);
+    // The admin token can't list rooms. Then only general is certain to exist.
+    warnings.printRooms(
+        requests.get("/v1/rooms").answer().map(body -> body.path("rooms").size()).orElse(1));
+    if (files.missingCount() > 0) {
+      long space = requests.done(requests.get("/v1/files")).path("left").asLong(Long.MAX_VALUE);
+      warnings.printFiles(files.missingBytes(), fileAllowance, space);
+    }
+  }
+
+  private void warnOfOldMessages(long tooOld) {
+    if (tooOld > 0) {
+      out.printf(
+          "%nThis chat keeps messages for %d days, and %,d of these are older. %s%n",
+          policy.keptDays().orElseThrow(),
+          tooOld,
+          old.map(
+                  what ->
+                      what == Old.KEEP
+                          ? "The imported rooms keep all messages for ever."
+                          : "They are left out.")
+              .orElse(
+                  "Add --old-messages=keep to keep all messages in the imported rooms, or"
+                      + " --old-messages=skip to leave the old ones out."));
+    }
+  }
+
+  private boolean agrees() {
+    out.flush();
+    if (agreed) {
+      return true;
+    }
+    if (!Agreement.canAsk()) {
+      throw new ParameterException(
+          spec.commandLine(), "nothing was changed; add --yes to import this without a question");
+    }
+    return System.console()
+        .readLine("%nImport this? [y/N] ")
+        .strip()
+        .toLowerCase(Locale.ROOT)
+        .startsWith("y");
+  }
+}

@@ -1,0 +1,108 @@
+package dchat.client.importer;
+
+import dchat.client.api.files.SharedFile;
+import dchat.client.importer.exports.People;
+import dchat.client.importer.exports.Room;
+import dchat.client.importer.exports.Spool;
+import dchat.client.unicode.Sanitizer;
+import java.io.PrintWriter;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+
+/** Prints the rooms, files and people of an import. */
+final class ImportPlan {
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("d MMM uuuu", Locale.ENGLISH);
+
+  private final PrintWriter out;
+
+  ImportPlan(PrintWriter out) {
+    this.out = out;
+  }
+
+  void print(
+      String chat, Spool spool, People people, List<ImportTarget> targets, ImportFiles files) {
+    long messages = spool.rooms().stream().mapToLong(Spool.Contents::size).sum();
+    out.print(
+        chat
+            + ": "
+            + count(spool.rooms().size(), "room", "rooms")
+            + " with "
+            + count(messages, "message", "messages"));
+    if (messages > 0) {
+      long first = spool.rooms().stream().mapToLong(Spool.Contents::firstMillis).min().orElse(0);
+      long last = spool.rooms().stream().mapToLong(Spool.Contents::lastMillis).max().orElse(0);
+      out.print(", " + day(first) + (day(last).equals(day(first)) ? "" : " to " + day(last)));
+    }
+    out.println("\n");
+    boolean hasTeams =
+        targets.stream().map(each -> each.contents().room().team()).distinct().count() > 1;
+    for (ImportTarget target : targets) {
+      line(out, target.contents().size(), Sanitizer.line(place(target, hasTeams)));
+    }
+    if (files.missingCount() > 0) {
+      out.println();
+      String noun = files.missingCount() == 1 ? "file" : "files";
+      line(
+          out, files.missingCount(), noun + " to store, " + SharedFile.words(files.missingBytes()));
+    }
+    people("has an account here", "have an account here", people, true);
+    if (people(
+        "has none, and looks like a guest", "have none, and look like guests", people, false)) {
+      out.println("When they have registered, import again to give them their messages.");
+    }
+  }
+
+  static void line(PrintWriter out, long number, String text) {
+    out.printf(Locale.ROOT, "%,10d  %s%n", number, text);
+  }
+
+  static String count(long number, String one, String many) {
+    return String.format(Locale.ROOT, "%,d %s", number, number == 1 ? one : many);
+  }
+
+  /** Returns whether there are any. */
+  private boolean people(String one, String many, People people, boolean withAccount) {
+    List<String> names =
+        people.all().stream()
+            .filter(person -> person.account().isPresent() == withAccount)
+            .map(
+                person ->
+                    withAccount && !person.former().equalsIgnoreCase(person.name())
+                        ? person.former() + " = " + person.name()
+                        : person.name())
+            .toList();
+    if (!names.isEmpty()) {
+      String all = Sanitizer.line(String.join(", ", names));
+      out.printf("%n%s: %s%n", count(names.size(), "person " + one, "people " + many), all);
+    }
+    return !names.isEmpty();
+  }
+
+  private static String place(ImportTarget target, boolean hasTeams) {
+    Room room = target.contents().room();
+    String from = room.name() + (hasTeams ? " (" + room.team() + ")" : "");
+    String as = target.name().equals(room.name()) ? from : from + " = " + target.name();
+    boolean isLeftOut = target.rejection().isPresent();
+    return switch (target.state()) {
+      case DELETED -> from + ": left out, because the room was imported and then deleted here";
+      case VISIBLE -> as + (isLeftOut ? ": left as it is, see below" : ", continues an import");
+      case NEW, HIDDEN ->
+          isLeftOut
+              ? from + ": left out, because it is private and nobody in it has an account here"
+              : as
+                  + target
+                      .members()
+                      .map(all -> ", private, for " + String.join(", ", all))
+                      .orElse("")
+                  + (target.state() == ImportTarget.State.HIDDEN ? ", continues an import" : "");
+    };
+  }
+
+  private static String day(long millis) {
+    return DAY.withZone(ZoneId.systemDefault()).format(Instant.ofEpochMilli(millis));
+  }
+}

@@ -1,0 +1,201 @@
+package dchat.client.importer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.Outcome;
+import dchat.client.importer.ImportTarget.Gaps;
+import dchat.client.importer.ImportTarget.State;
+import dchat.client.importer.exports.Omitted;
+import dchat.client.importer.exports.Room;
+import dchat.client.importer.exports.Spool;
+import java.io.IOException;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Finds out where each room would go and which of its messages are missing. Changes nothing. The
+ * numbers come from here, because the answer to a retried request calls its messages known.
+ */
+final class ImportPlanner {
+  private static final String GENERAL = "general";
+
+  /** Leaves room for a number in a name of 32 characters. */
+  private static final int MAX_STEM = 26;
+
+  private final ImportRequests requests;
+  private final ImportFiles files;
+  private final ImportCounts counts;
+  private final long sinceMillis;
+  private final Set<String> keptReaders;
+
+  /** The names that earlier rooms of this import will have, in lower case. */
+  private final Set<String> reserved = new HashSet<>();
+
+  /**
+   * @param sinceMillis older messages are left out
+   * @param keptReaders the rooms that get messages whoever reads them here
+   */
+  ImportPlanner(
+      ImportRequests requests,
+      ImportFiles files,
+      ImportCounts counts,
+      long sinceMillis,
+      Set<String> keptReaders) {
+    this.requests = requests;
+    this.files = files;
+    this.counts = counts;
+    this.sinceMillis = sinceMillis;
+    this.keptReaders = keptReaders;
+  }
+
+  static ObjectNode withMembers(Optional<List<String>> members) {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    members.ifPresent(names -> names.forEach(body.putArray("members")::add));
+    return body;
+  }
+
+  ImportTarget plan(Spool.Contents contents) throws IOException {
+    Room room = contents.room();
+    Optional<List<String>> members = room.members().map(ImportPlanner::fitting);
+    Optional<JsonNode> preview = preview(room, members);
+    State state = preview.map(ImportPlanner::state).orElse(State.DELETED);
+    String name = preview.map(place -> place.path("room").asText()).orElse(room.name());
+    if (state == State.VISIBLE && keptReaders.contains(name)) {
+      members = Optional.empty();
+    }
+    Optional<Omitted> rejection =
+        switch (state) {
+          case DELETED -> Optional.of(Omitted.DELETED_HERE);
+          case NEW, HIDDEN -> members.filter(List::isEmpty).map(none -> Omitted.NO_MEMBERS);
+          case VISIBLE ->
+              members
+                  .filter(allowed -> hasOtherReaders(preview.orElseThrow(), allowed))
+                  .map(allowed -> Omitted.OTHER_READERS);
+        };
+    if (rejection.isEmpty()) {
+      reserved.add(name.toLowerCase(Locale.ROOT));
+    }
+    Optional<Gaps> gaps = gaps(contents, state, rejection.isEmpty());
+    int recent = contents.size() - contents.sizeBefore(sinceMillis);
+    int missing = gaps.map(found -> found.missing().cardinality()).orElse(recent);
+    counts.omit(Omitted.TOO_OLD, contents.size() - recent);
+    counts.addAlreadyHere(recent - missing);
+    rejection.ifPresent(why -> counts.omit(why, missing));
+    return new ImportTarget(contents, name, state, members, rejection, gaps);
+  }
+
+  /** Returns as many members as one request can name. */
+  private static List<String> fitting(List<String> members) {
+    int bytes = 0;
+    for (int i = 0; i < members.size(); i++) {
+      bytes += members.get(i).length() + "\"\",".length();
+      if (bytes > ImportRequests.MAX_BYTES) {
+        return members.subList(0, i);
+      }
+    }
+    return members;
+  }
+
+  /** Returns what the node would do, or empty if the room was imported and then deleted. */
+  private Optional<JsonNode> preview(Room room, Optional<List<String>> members) {
+    // Nodes of 0.3.0 would put even a private room of this name into the public one.
+    String stem =
+        members.isPresent() && room.name().equals(GENERAL) ? "general-private" : room.name();
+    String wanted = stem;
+    for (int number = 2; ; number++) {
+      Outcome answer =
+          requests.begin(room, withMembers(members).put("room", wanted).put("preview", true));
+      if (answer.isRejected("unknown-room")) {
+        return Optional.empty();
+      }
+      JsonNode place = requests.done(answer);
+      if (place.path("known").asBoolean()
+          || !reserved.contains(place.path("room").asText().toLowerCase(Locale.ROOT))) {
+        return Optional.of(place);
+      }
+      wanted = stem.substring(0, Math.min(stem.length(), MAX_STEM)) + "-" + number;
+    }
+  }
+
+  private static State state(JsonNode preview) {
+    if (!preview.path("known").asBoolean()) {
+      return State.NEW;
+    }
+    return preview.path("visible").asBoolean() ? State.VISIBLE : State.HIDDEN;
+  }
+
+  private boolean hasOtherReaders(JsonNode preview, List<String> allowed) {
+    if (preview.has("otherReaders")) {
+      return preview.path("otherReaders").asBoolean();
+    }
+    // Nodes of 0.3.0 show the members only to a member, and none for a public room.
+    Set<String> members =
+        requests
+            .get("/v1/rooms/" + preview.path("room").asText() + "/members")
+            .answer()
+            .map(body -> texts(body.path("members")))
+            .orElse(Set.of());
+    return members.isEmpty() || !Set.copyOf(allowed).containsAll(members);
+  }
+
+  private static Set<String> texts(JsonNode list) {
+    return list.valueStream().map(JsonNode::asText).collect(Collectors.toSet());
+  }
+
+  /**
+   * @param isTaken whether the room will get its messages, so that their files matter
+   */
+  private Optional<Gaps> gaps(Spool.Contents contents, State state, boolean isTaken)
+      throws IOException {
+    var gaps = new Gaps(new BitSet(), new BitSet());
+    boolean isKnown = state == State.VISIBLE || state == State.HIDDEN && isTaken;
+    boolean asks =
+        isKnown && !preview(contents.room(), List.of()).isRejected(ImportRequests.OLD_NODE);
+    var batch = new ImportBatch(parts -> compare(contents.room(), parts, gaps, isTaken));
+    contents.read(
+        sinceMillis,
+        (position, parts) -> {
+          List<Omitted> unsuitable = files.removeUnsuitable(parts.getFirst());
+          if (isTaken) {
+            unsuitable.forEach(why -> counts.omit(why, 1));
+          }
+          if (asks) {
+            batch.add(position, parts);
+          } else {
+            gaps.missing().set(position);
+            if (isTaken) {
+              files.addMissing(parts.getFirst().path("files"));
+            }
+          }
+        });
+    batch.flush();
+    return isKnown && !asks ? Optional.empty() : Optional.of(gaps);
+  }
+
+  private Outcome preview(Room room, List<ImportBatch.Part> parts) {
+    return requests.messages(room, ImportBatch.body(parts).put("preview", true));
+  }
+
+  private void compare(Room room, List<ImportBatch.Part> parts, Gaps gaps, boolean isTaken) {
+    JsonNode answer = requests.done(preview(room, parts));
+    Set<String> missing = texts(answer.path("missing"));
+    Set<String> incomplete = texts(answer.path("incomplete"));
+    for (ImportBatch.Part part : parts) {
+      String id = part.json().path("id").asText();
+      if (missing.contains(id)) {
+        gaps.missing().set(part.position());
+      } else if (incomplete.contains(id)) {
+        gaps.incomplete().set(part.position());
+      }
+    }
+    if (isTaken) {
+      files.addMissing(answer.path("missingFiles"));
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package dchat.client.importer;
+
+import dchat.client.importer.exports.Omitted;
+import dchat.client.importer.exports.Spool;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What an import will do with one room of an export.
+ *
+ * @param name of the room here
+ * @param members the accounts to name in requests; empty if the room's readers don't matter
+ * @param rejection why the room gets no messages
+ * @param gaps empty if a node of 0.3.0 can't report what an earlier import has left
+ */
+record ImportTarget(
+    Spool.Contents contents,
+    String name,
+    State state,
+    Optional<List<String>> members,
+    Optional<Omitted> rejection,
+    Optional<Gaps> gaps) {
+
+  enum State {
+    NEW,
+    /** An import was interrupted, and nobody sees the room yet. */
+    HIDDEN,
+    VISIBLE,
+    DELETED
+  }
+
+  /**
+   * The positions of the messages to send.
+   *
+   * @param incomplete those that are here, but lack their account, reactions or files
+   */
+  record Gaps(BitSet missing, BitSet incomplete) {
+    boolean contains(int position) {
+      return missing.get(position) || incomplete.get(position);
+    }
+  }
+}

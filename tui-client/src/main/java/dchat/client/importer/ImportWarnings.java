@@ -1,0 +1,159 @@
+package dchat.client.importer;
+
+import dchat.client.api.files.SharedFile;
+import dchat.client.importer.exports.People;
+import dchat.client.importer.exports.Readers;
+import dchat.client.unicode.Sanitizer;
+import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Prints what somebody may want to change before an import: who will read, and what won't fit. */
+final class ImportWarnings {
+  private static final int MAX_NAMES = 10;
+
+  private final PrintWriter out;
+  private final ImportPolicy policy;
+  private final List<ImportTarget> targets;
+
+  ImportWarnings(PrintWriter out, ImportPolicy policy, List<ImportTarget> targets) {
+    this.out = out;
+    this.policy = policy;
+    this.targets = targets;
+  }
+
+  void printReaders(People people, Readers readers) {
+    people
+        .ambiguous()
+        .forEach(
+            (account, candidates) ->
+                warn(
+                    "Nobody gets the account "
+                        + account
+                        + ". It could belong to "
+                        + candidates
+                        + ".",
+                    "Choose with --account NAME=" + account + "."));
+    readers
+        .excluded()
+        .forEach(
+            (team, outside) ->
+                warn(
+                    "The public channels of " + team + " weren't open to: " + some(outside) + ".",
+                    "They become private rooms, which can't be made public later. To let everybody"
+                        + " here read them, add --public-team="
+                        + team
+                        + "."));
+    printNewReaders(people);
+    for (ImportTarget target : targets) {
+      printMembers(target);
+    }
+  }
+
+  private void printNewReaders(People people) {
+    List<String> others = new ArrayList<>();
+    if (policy.guestsMayRead()) {
+      others.add("- people without an account, unless you run: dchat policy set guests=deny");
+    }
+    if (policy.isRegistrationOpen()) {
+      others.add("- anybody who registers, unless you run: dchat policy set registration=invite");
+    }
+    if (!people.strangers().isEmpty()) {
+      others.add("- accounts that match no active user of the export: " + some(people.strangers()));
+    }
+    if (!people.guestsWithoutAccount().isEmpty()) {
+      others.add(
+          "- guests of the other chat, if they register: " + some(people.guestsWithoutAccount()));
+    }
+    boolean publishes =
+        targets.stream()
+            .anyMatch(
+                each -> each.rejection().isEmpty() && each.contents().room().members().isEmpty());
+    if (publishes && !others.isEmpty()) {
+      others.addFirst("The public rooms can also be read by:");
+      warn(others.toArray(String[]::new));
+    }
+  }
+
+  private void printMembers(ImportTarget target) {
+    int all = target.contents().room().members().map(List::size).orElse(0);
+    int named = target.members().map(List::size).orElse(all);
+    if (target.rejection().isPresent() && target.state() == ImportTarget.State.VISIBLE) {
+      warn(
+          "The room "
+              + target.name()
+              + (target.gaps().isPresent() ? " has" : " may have")
+              + " readers here who couldn't read its channel, so this import doesn't change it.",
+          "Check who reads it. To import into it anyway, add --keep-readers="
+              + target.name()
+              + ".");
+    } else if (named < all) {
+      warn(
+          "The room " + target.name() + " starts with " + named + " of its " + all + " members.",
+          "They have to add the others.");
+    }
+  }
+
+  /**
+   * @param allowance how many bytes this account may still send today
+   * @param space how many bytes the cluster has left for files
+   */
+  void printFiles(long needed, long allowance, long space) {
+    String start = "The files have " + SharedFile.words(needed) + ", but ";
+    String end =
+        "Messages whose files don't fit arrive without them, and a later import adds them.";
+    if (needed > allowance) {
+      long enough = Math.ceilDiv(policy.fileBytesPerDay() - allowance + needed, ImportPolicy.MIB);
+      warn(
+          start + "you may send only " + SharedFile.words(allowance) + " more today.",
+          end,
+          "To import all now, run: dchat policy set files.mib-per-day=" + enough);
+    }
+    if (needed > space) {
+      warn(start + "files.total-mib or the disk leaves only " + SharedFile.words(space) + ".", end);
+    }
+  }
+
+  /**
+   * @param existing how many rooms this person can see
+   */
+  void printRooms(long existing) {
+    long added =
+        targets.stream()
+            .filter(
+                each -> each.rejection().isEmpty() && each.state() != ImportTarget.State.VISIBLE)
+            .filter(each -> !each.name().equals("general"))
+            .count();
+    if (added > 0 && existing + added >= policy.maxRooms()) {
+      warn(
+          "All rooms are imported, but then the chat has reached rooms.max ("
+              + policy.maxRooms()
+              + ").",
+          "Only moderators can create rooms until you raise it with 'dchat policy set'.");
+    }
+  }
+
+  void printOldNodes() {
+    if (targets.stream().anyMatch(target -> target.gaps().isEmpty())) {
+      warn(
+          "Nodes of version 0.3.0 can't report which messages are here already, so all count as"
+              + " new.",
+          "They name the readers of a private room only to its members. Upgrade them for exact"
+              + " results.");
+    }
+  }
+
+  private static String some(Collection<String> names) {
+    String first = names.stream().limit(MAX_NAMES).collect(Collectors.joining(", "));
+    return names.size() > MAX_NAMES
+        ? first + " and " + (names.size() - MAX_NAMES) + " more"
+        : first;
+  }
+
+  private void warn(String... lines) {
+    out.println();
+    List.of(lines).forEach(line -> out.println(Sanitizer.line(line)));
+  }
+}

@@ -1,0 +1,157 @@
+package dchat.client.importer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.Outcome;
+import dchat.client.cli.common.Answers;
+import dchat.client.importer.ImportTarget.Gaps;
+import dchat.client.importer.exports.People;
+import dchat.client.importer.exports.Room;
+import dchat.client.local.Shell;
+import dchat.client.tui.model.PeopleRequest;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Carries out the plan of an import. */
+final class Importer {
+  private final CommandSpec spec;
+  private final ImportRequests requests;
+  private final ImportFiles files;
+  private final ImportCounts counts;
+  private final boolean showsProgress = Shell.isTerminal(2);
+
+  /** How many messages were here already and have got their account, reactions or files. */
+  private long updated;
+
+  Importer(CommandSpec spec, ImportRequests requests, ImportFiles files, ImportCounts counts) {
+    this.spec = spec;
+    this.requests = requests;
+    this.files = files;
+    this.counts = counts;
+  }
+
+  /**
+   * Imports the messages since a time, and prints the numbers even if that fails.
+   *
+   * @param keeps whether the rooms are to keep messages for ever
+   */
+  void take(List<ImportTarget> targets, boolean keeps, long since) throws IOException {
+    PrintWriter out = spec.commandLine().getOut();
+    try {
+      for (ImportTarget target : targets) {
+        if (target.rejection().isEmpty()) {
+          take(target, keeps, since);
+        }
+      }
+    } catch (ImportRequests.StoppedException e) {
+      Answers.complain(spec, "import again to continue; nothing will appear twice");
+      throw e;
+    } finally {
+      showProgress("");
+      counts.printResult(out);
+    }
+    out.println("\nImported " + ImportPlan.count(counts.imported(), "message", "messages") + ".");
+    if (updated > 0) {
+      out.println(
+          ImportPlan.count(updated, "message has its", "messages have their")
+              + " account, reactions or files now.");
+    }
+  }
+
+  private void take(ImportTarget target, boolean keeps, long since) throws IOException {
+    Room room = target.contents().room();
+    ObjectNode begin = ImportPlanner.withMembers(target.members());
+    begin.put("room", target.name()).put("topic", room.topic());
+    if (keeps) {
+      begin.put("retention", "forever");
+    }
+    requests.done(requests.begin(room, begin));
+    long before = counts.imported() + updated;
+    var batch = new ImportBatch(parts -> send(target, parts));
+    target
+        .contents()
+        .read(
+            since,
+            (position, parts) -> {
+              if (target.gaps().map(gaps -> gaps.contains(position)).orElse(true)) {
+                files.removeUnsuitable(parts.getFirst());
+                batch.add(position, parts);
+              }
+            });
+    batch.flush();
+    if (target.state() != ImportTarget.State.VISIBLE || counts.imported() + updated > before) {
+      requests.done(requests.end(room, ImportPlanner.withMembers(target.members())));
+    }
+  }
+
+  private void send(ImportTarget target, List<ImportBatch.Part> parts) throws IOException {
+    Room room = target.contents().room();
+    var withoutFiles = new BitSet();
+    Outcome sent = requests.messages(room, ImportBatch.body(parts));
+    if (sent.isRejected("unknown-file")) {
+      for (ImportBatch.Part part : parts) {
+        if (!files.store(part.json(), counts)) {
+          withoutFiles.set(part.position());
+        }
+      }
+      sent = requests.messages(room, ImportBatch.body(parts));
+    }
+    JsonNode answer = requests.done(sent);
+    List<Integer> whole =
+        parts.stream().filter(ImportBatch.Part::isLast).map(ImportBatch.Part::position).toList();
+    if (target.gaps().isPresent()) {
+      Gaps gaps = target.gaps().get();
+      counts.addImported(whole.stream().filter(gaps.missing()::get).count());
+      updated +=
+          whole.stream().filter(at -> !gaps.missing().get(at) && !withoutFiles.get(at)).count();
+    } else {
+      // The node counts the parts of a long message.
+      long added = Math.min(whole.size(), answer.path("added").asLong());
+      counts.addImported(added);
+      counts.addAlreadyHere(whole.size() - added);
+      updated += answer.path("updated").asLong();
+    }
+    showProgress(
+        ImportPlan.count(counts.imported(), "message", "messages") + ", now #" + target.name());
+  }
+
+  private void showProgress(String line) {
+    if (showsProgress) {
+      spec.commandLine().getErr().append("\r\u001b[K").append(line).flush();
+    }
+  }
+
+  /**
+   * Gives people the names that others saw in the other chat, unless they have chosen one here.
+   *
+   * @param accounts as {@code GET /v1/accounts} lists them
+   */
+  void takeNames(People people, JsonNode accounts) {
+    Set<String> named =
+        accounts
+            .valueStream()
+            .filter(account -> account.has("displayName"))
+            .map(account -> account.path("name").asText())
+            .collect(Collectors.toSet());
+    long taken =
+        people.realNames().entrySet().stream()
+            .filter(person -> !named.contains(person.getKey()))
+            .map(
+                person ->
+                    PeopleRequest.displayName(person.getKey(), Optional.of(person.getValue())))
+            // Some names there aren't valid here.
+            .filter(name -> requests.send("PUT", name.path(), name.body()) instanceof Outcome.Done)
+            .count();
+    if (taken > 0) {
+      spec.commandLine()
+          .getOut()
+          .println(ImportPlan.count(taken, "person has", "people have") + " a real name now.");
+    }
+  }
+}

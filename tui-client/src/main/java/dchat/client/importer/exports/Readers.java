@@ -1,0 +1,111 @@
+package dchat.client.importer.exports;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Decides who may read an imported channel. A public channel was open only to its team, so it
+ * becomes a private room if anybody is known to be outside.
+ */
+public final class Readers {
+  private static final String GUESTS = "this chat's guests";
+
+  /**
+   * Who could and couldn't read all public channels of a team.
+   *
+   * @param outsiders users of the other chat
+   * @param strangers accounts that belong to no user of the other chat
+   */
+  private record Circle(Set<String> accounts, List<Person> outsiders, List<String> strangers) {}
+
+  private final People people;
+  private final boolean guestsMayRead;
+  private final Set<String> publicTeams;
+  private final Map<Team, Circle> circles = new IdentityHashMap<>();
+  private final Map<String, Set<String>> excluded = new LinkedHashMap<>();
+
+  /**
+   * @param guestsMayRead whether people without an account can read public rooms here
+   * @param publicTeams the teams whose public channels everybody here may read
+   */
+  public Readers(People people, boolean guestsMayRead, Set<String> publicTeams) {
+    this.people = people;
+    this.guestsMayRead = guestsMayRead;
+    this.publicTeams = Set.copyOf(publicTeams);
+  }
+
+  /** Returns the accounts of a private channel's members. */
+  List<String> ofPrivate(Collection<String> members) {
+    return members.stream().flatMap(id -> people.reader(id).stream()).distinct().toList();
+  }
+
+  /** Returns the accounts that may read a public channel, or empty if everybody may. */
+  Optional<List<String>> ofPublic(Team team, Set<String> members) {
+    Circle circle = circles.computeIfAbsent(team, this::circle);
+    List<String> outside =
+        Stream.of(
+                circle.outsiders().stream()
+                    .filter(person -> !members.contains(person.id()))
+                    .map(Person::description),
+                circle.strangers().stream(),
+                Stream.of(GUESTS)
+                    .filter(all -> guestsMayRead && team.access() == Team.Access.CLOSED))
+            .flatMap(names -> names)
+            .toList();
+    if (outside.isEmpty() || publicTeams.contains(team.name())) {
+      return Optional.empty();
+    }
+    excluded.computeIfAbsent(team.name(), name -> new LinkedHashSet<>()).addAll(outside);
+    return Optional.of(
+        Stream.concat(circle.accounts().stream(), ofPrivate(members).stream()).distinct().toList());
+  }
+
+  private Circle circle(Team team) {
+    List<String> inside =
+        people.listed().stream()
+            .filter(
+                person ->
+                    team.access() == Team.Access.OPEN
+                        ? person.kind() == Person.Kind.MEMBER
+                        : person.kind() != Person.Kind.GUEST
+                            && team.members().contains(person.id()))
+            .map(Person::id)
+            .toList();
+    Set<String> ids = new HashSet<>(inside);
+    Set<String> accounts = new LinkedHashSet<>(ofPrivate(inside));
+    return new Circle(
+        accounts,
+        people.listed().stream().filter(p -> !ids.contains(p.id()) && matters(p)).toList(),
+        team.access() == Team.Access.CLOSED
+            ? people.strangers().stream().filter(name -> !accounts.contains(name)).toList()
+            : List.of());
+  }
+
+  /** Members are expected to register. Most guests were there for one project and won't. */
+  private boolean matters(Person person) {
+    return switch (person.kind()) {
+      case MEMBER -> true;
+      case GUEST -> people.mayHaveAccount(person);
+      case BOT, DEACTIVATED -> false;
+    };
+  }
+
+  /** Returns the teams whose public channels become private rooms, and who couldn't read them. */
+  public Map<String, Set<String>> excluded() {
+    return new LinkedHashMap<>(excluded);
+  }
+
+  /** Returns the teams that were declared public, but have no public channel in the export. */
+  public List<String> unknownTeams() {
+    List<String> names = circles.keySet().stream().map(Team::name).toList();
+    return publicTeams.stream().filter(name -> !names.contains(name)).sorted().toList();
+  }
+}

@@ -1,0 +1,61 @@
+package dchat.client.importer.exports;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.CharConversionException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads the JSON files of a Slack export, each of which is an array. Counts damaged ones. */
+final class SlackFiles {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Archive archive;
+  private final Spool spool;
+
+  SlackFiles(Archive archive, Spool spool) {
+    this.archive = archive;
+    this.spool = spool;
+  }
+
+  interface Element {
+    void read(JsonNode element) throws IOException;
+  }
+
+  /** Reads an array without holding all of it. */
+  void each(String file, Element reader) throws IOException {
+    try (InputStream content = archive.open(file)) {
+      try (JsonParser json = JSON.createParser(content)) {
+        json.disable(JsonParser.Feature.AUTO_CLOSE_SOURCE);
+        boolean isList = json.nextToken() == JsonToken.START_ARRAY;
+        while (isList && json.nextToken() != JsonToken.END_ARRAY) {
+          JsonNode element = JSON.readTree(json);
+          if (element.isObject()) {
+            reader.read(element);
+          }
+        }
+        spool.omit(Omitted.DAMAGED, isList ? 0 : 1);
+      } catch (JacksonException | CharConversionException e) {
+        // Jackson takes a file that begins with zeros for UTF-32.
+        spool.omit(Omitted.DAMAGED, 1);
+      }
+      // At the end of a file, the archive finds out whether it is damaged.
+      content.transferTo(OutputStream.nullOutputStream());
+    }
+  }
+
+  /** Returns the elements of an array, or none if there is no such file. */
+  List<JsonNode> list(String file) throws IOException {
+    List<JsonNode> elements = new ArrayList<>();
+    if (archive.has(file)) {
+      each(file, elements::add);
+    }
+    return elements;
+  }
+}

@@ -1,0 +1,22 @@
+package dchat.client.local;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+
+/** The folder for data that the client needs at its next start. */
+public final class StateFolder {
+  private StateFolder() {}
+
+  /**
+   * Returns its path by the XDG base directory specification: {@code $XDG_STATE_HOME/dchat}, or
+   * {@code ~/.local/state/dchat} if that isn't set to an absolute path.
+   */
+  public static Path of(Map<String, String> environment) {
+    return Optional.ofNullable(environment.get("XDG_STATE_HOME"))
+        .filter(s -> s.startsWith("/"))
+        .map(Path::of)
+        .orElseGet(() -> Path.of(System.getProperty("user.home"), ".local", "state"))
+        .resolve("dchat");
+  }
+}

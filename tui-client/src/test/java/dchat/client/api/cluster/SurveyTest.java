@@ -1,0 +1,84 @@
+package dchat.client.api.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.text.PlainFormat;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+
+/** Combines the responses of several nodes. */
+class SurveyTest {
+  private static final URI FIRST = URI.create("http://127.0.0.1:9000");
+  private static final URI SECOND = URI.create("http://127.0.0.1:9001");
+  private static final URI UNUSED = URI.create("http://node0:9000");
+
+  @Test
+  void a_member_whose_address_the_leader_does_not_know_has_the_one_it_answered_at() {
+    List<ClusterStatus.Member> members =
+        List.of(
+            member("node0", Optional.of(FIRST)),
+            member("node1", Optional.empty()),
+            member("node2", Optional.empty()));
+    Survey survey =
+        new Survey(
+            List.of(
+                reply(UNUSED, status("node0", members)),
+                reply(SECOND, status("node1", List.of()))));
+
+    assertThat(survey.addresses()).containsExactly(FIRST, SECOND);
+  }
+
+  @Test
+  void a_member_that_refuses_is_up_and_its_reason_is_shown() {
+    List<ClusterStatus.Member> members =
+        List.of(member("node0", Optional.of(FIRST)), member("node1", Optional.of(SECOND)));
+    Survey survey =
+        Survey.of(
+            List.of(
+                new Survey(List.of(reply(FIRST, status("node0", members)))),
+                Survey.refused(SECOND, "A moderator has banned you.")));
+
+    assertThat(survey.votersUp()).isEqualTo(2);
+    assertThat(PlainFormat.status(survey))
+        .anyMatch(line -> line.startsWith("node1 ") && line.contains(" refused "))
+        .last()
+        .isEqualTo("node1 refused: A moderator has banned you.");
+  }
+
+  private static Survey.Reply reply(URI from, ClusterStatus status) {
+    return new Survey.Reply(from, status, Duration.ofMillis(1));
+  }
+
+  private static ClusterStatus status(String node, List<ClusterStatus.Member> members) {
+    return new ClusterStatus(
+        node,
+        "follower",
+        Optional.of("node0"),
+        1,
+        1,
+        1,
+        1,
+        Optional.empty(),
+        members,
+        List.of(),
+        VerificationStatus.NONE);
+  }
+
+  private static ClusterStatus.Member member(String id, Optional<URI> http) {
+    return new ClusterStatus.Member(
+        id,
+        "voter",
+        id + ":9100",
+        http,
+        id.equals("node0"),
+        OptionalLong.empty(),
+        OptionalLong.empty(),
+        OptionalLong.empty(),
+        Optional.empty(),
+        Optional.empty());
+  }
+}

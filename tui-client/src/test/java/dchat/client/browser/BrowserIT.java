@@ -1,0 +1,312 @@
+package dchat.client.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dchat.client.browser.DemoInBrowser.lines;
+import static dchat.client.browser.DemoInBrowser.say;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ColorScheme;
+import dchat.client.demo.DemoNode;
+import dchat.client.fake.WebBrowser;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Uses the browser client with real nodes, as people do. */
+class BrowserIT {
+
+  private static DemoInBrowser demo;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws Exception {
+    demo = DemoInBrowser.start(data);
+  }
+
+  @AfterAll
+  static void stop() {
+    if (demo != null) {
+      demo.close();
+    }
+  }
+
+  /** Each test may stop nodes. They run again before the next one. */
+  @AfterEach
+  void repair() throws Exception {
+    demo.browser.closePages();
+    demo.repair();
+    assertThat(demo.browser.errors()).isEmpty();
+  }
+
+  private static String[] numbered(String word, int from, int to) {
+    return IntStream.range(from, to).mapToObj(i -> word + " " + i).toArray(String[]::new);
+  }
+
+  @Test
+  void two_people_sign_up_and_talk_in_public_and_in_private() {
+    Page ann = demo.member("ann");
+    Page bob = demo.guest("bob", demo.page("general"));
+    say(bob, "hello @ann");
+    assertThat(lines(ann).last()).hasText("hello @ann");
+    say(ann, "hello bob");
+    assertThat(lines(bob).last()).hasText("hello bob");
+
+    bob.locator("nav .me").click();
+    DemoInBrowser.chooseNewAccount(bob);
+    bob.getByLabel("Password, at").fill("battery staple");
+    bob.keyboard().press("Enter");
+    assertThat(bob.locator("nav .me")).containsText("signed in");
+    bob.keyboard().press("Control+k");
+    bob.keyboard().type("ann");
+    assertThat(bob.getByRole(AriaRole.OPTION).first()).hasText("ann");
+    bob.keyboard().press("Enter");
+    say(bob, "only for you");
+    assertThat(lines(bob).last()).hasText("only for you");
+    assertThat(ann.locator("nav .count.call")).hasText("1 unread");
+    ann.locator("nav li", new Page.LocatorOptions().setHasText("bob")).click();
+    assertThat(lines(ann).last()).hasText("only for you");
+    assertThat(ann.locator("nav .count")).hasCount(0);
+  }
+
+  @Test
+  void messages_can_be_edited_replied_to_and_reacted_to() {
+    Page ida = demo.member("ida");
+    say(ida, "lunch at ona?");
+    assertThat(lines(ida).last()).hasText("lunch at ona?");
+    ida.keyboard().type("half a ");
+    ida.locator("[data-id]").last().hover();
+    ida.getByLabel("Edit", new Page.GetByLabelOptions().setExact(true)).click();
+    assertThat(ida.locator("#line")).hasValue("lunch at ona?");
+    ida.locator("#line").fill("lunch at one?");
+    ida.keyboard().press("Enter");
+    assertThat(lines(ida).last()).hasText("lunch at one?edited");
+    assertThat(ida.locator("#line")).hasValue("half a ");
+
+    Page joe = demo.member("joe");
+    joe.locator("[data-id]").last().hover();
+    joe.getByLabel("React with 👍").click();
+    assertThat(ida.locator(".reactions").last()).hasText("👍 1");
+    assertThat(joe.locator(".reactions button")).hasAttribute("aria-pressed", "true");
+    joe.getByLabel("Reply").click();
+    say(joe, "at two");
+    assertThat(lines(ida).last()).hasText("ida lunch at one?at two");
+    ida.locator(".quote").last().hover();
+    assertThat(ida.locator("[data-id]").last().locator(".deeds")).isVisible();
+    ida.locator(".edited").last().click();
+    assertThat(ida.locator("dialog blockquote").first()).hasText("lunch at ona?");
+  }
+
+  @Test
+  void messages_can_be_pinned_and_found_again_with_the_keyboard() {
+    Page pia = demo.member("pia");
+    say(pia, "the rules");
+    assertThat(lines(pia).last()).hasText("the rules");
+    pia.keyboard().press("Shift+Tab");
+    pia.keyboard().press("ArrowUp");
+    pia.keyboard().press("p");
+    assertThat(lines(pia).last()).hasText("the rules pinned");
+
+    Page lea = demo.guest("lea", demo.page("general"));
+    assertThat(lines(lea).last()).hasText("the rules pinned");
+    lea.getByTitle("Pinned", new Page.GetByTitleOptions().setExact(true)).press("Enter");
+    lea.locator("aside .hit").press("Enter");
+    assertThat(lea.locator(".line.found")).containsText("the rules");
+
+    pia.getByTitle("Pinned", new Page.GetByTitleOptions().setExact(true)).click();
+    assertThat(pia.locator("aside .what")).hasText("the rules");
+    pia.locator("#line").press("ArrowUp");
+    say(pia, "the new rules");
+    assertThat(pia.locator("aside .what")).hasText("the new rules");
+
+    pia.locator("[data-id]").last().hover();
+    pia.getByLabel("Unpin").click();
+    assertThat(lines(lea).last()).hasText("the new rulesedited");
+    assertThat(pia.locator("aside")).containsText("Nothing is pinned here");
+  }
+
+  @Test
+  void no_message_is_lost_or_duplicated_when_the_leader_that_serves_the_page_dies()
+      throws Exception {
+    DemoNode leader = demo.leader();
+    Page ann = demo.guest("carl", leader.url().resolve("/#/general"));
+    Page reader = demo.browser.visit(demo.page("general"));
+    for (int i = 0; i < 30; i++) {
+      if (i == 10) {
+        leader.kill();
+      }
+      say(ann, "falling " + i);
+    }
+    Locator arrived = lines(ann).filter(new Locator.FilterOptions().setHasText("falling"));
+    assertThat(arrived).hasText(numbered("falling", 0, 30));
+    assertThat(ann.locator(".outgoing")).hasCount(0);
+    assertThat(lines(reader).filter(new Locator.FilterOptions().setHasText("falling")))
+        .hasText(numbered("falling", 0, 30));
+  }
+
+  @Tag("thorough")
+  @Test
+  void messages_without_a_majority_survive_closing_the_tab_and_are_sent_later() throws Exception {
+    Page ann = demo.guest("dora", demo.page("general"));
+    say(ann, "before");
+    assertThat(lines(ann).last()).hasText("before");
+    List<DemoNode> others = demo.cluster.nodes().subList(1, 3);
+    for (DemoNode node : others) {
+      node.kill();
+    }
+    say(ann, "kept one");
+    say(ann, "kept two");
+    assertThat(ann.locator(".outgoing")).hasCount(2);
+    ann.close();
+
+    Page again = demo.browser.another(ann.context(), demo.page("general"));
+    assertThat(again.locator(".outgoing .what")).hasText(new String[] {"kept one", "kept two"});
+    for (DemoNode node : others) {
+      node.start();
+    }
+    Locator kept = lines(again).filter(new Locator.FilterOptions().setHasText("kept"));
+    assertThat(kept).hasText(new String[] {"kept one", "kept two"});
+    assertThat(again.locator(".outgoing")).hasCount(0);
+  }
+
+  @Test
+  void the_page_opens_while_its_own_node_is_down() throws Exception {
+    DemoNode home = demo.cluster.nodes().getFirst();
+    Page ann = demo.guest("emil", demo.page("general"));
+    say(ann, "is anybody here?");
+    assertThat(lines(ann).last()).hasText("is anybody here?");
+    ann.waitForFunction("navigator.serviceWorker.controller !== null");
+    home.kill();
+    ann.reload();
+    assertThat(lines(ann).last()).hasText("is anybody here?");
+    say(ann, "still talking");
+    assertThat(lines(ann).last()).hasText("still talking");
+    assertThat(ann.locator(".outgoing")).hasCount(0);
+  }
+
+  @Test
+  void hostile_texts_are_shown_as_plain_text() {
+    Page eve = demo.guest("eve", demo.page("general"));
+    for (String text :
+        List.of(
+            "<img src=x onerror=alert(1)><script>alert(2)</script>",
+            "javascript:alert(1) [a](javascript:alert(2)) http://\"onclick=alert(3)",
+            "`<b>` ```<i>``` &lt;u&gt;")) {
+      say(eve, text);
+      assertThat(lines(eve).last()).hasText(text);
+      assertThat(lines(eve).last().locator("img, script, b, i, a")).hasCount(0);
+    }
+
+    say(eve, "abc\u202Efdp.exe שלום");
+    assertThat(lines(eve).last()).hasText("abcfdp.exe שלום");
+    say(eve, "next");
+    assertThat(lines(eve).last()).hasText("next");
+    assertThat(lines(eve).last().evaluate("e => getComputedStyle(e).direction")).isEqualTo("ltr");
+
+    say(eve, "a".repeat(1_000_000));
+    assertThat(eve.locator(".rejected .reason"))
+        .containsText("Too long, with 1,000,000 characters");
+    eve.getByText("Edit", new Page.GetByTextOptions().setExact(true)).click();
+    assertThat(eve.locator("#line")).hasValue("a".repeat(1_000_000));
+  }
+
+  @Test
+  void everything_works_with_the_keyboard_alone() {
+    Page fred = demo.browser.visit(demo.page("general"));
+    fred.getByLabel("Join in as").focus();
+    fred.keyboard().type("fred");
+    fred.keyboard().press("Enter");
+    assertThat(fred.locator("#line")).isFocused();
+    fred.keyboard().type("first");
+    fred.keyboard().press("Shift+Enter");
+    fred.keyboard().type("second");
+    fred.keyboard().press("Enter");
+    assertThat(lines(fred).last()).hasText("first\nsecond");
+    fred.keyboard().press("Control+k");
+    fred.keyboard().type("keys");
+    assertThat(fred.getByRole(AriaRole.OPTION)).hasCount(2);
+    fred.keyboard().press("ArrowDown");
+    fred.keyboard().press("Enter");
+    assertThat(fred.locator("h1")).hasText("#keys");
+    assertThat(fred.locator("#line")).isFocused();
+    // So low that the list has room for one entry.
+    fred.setViewportSize(1280, 180);
+    fred.keyboard().press("Alt+ArrowDown");
+    assertThat(fred.locator("h1")).not().hasText("#keys");
+    fred.keyboard().press("Alt+ArrowUp");
+    assertThat(fred.locator("nav [aria-current]")).hasText("#keys");
+    assertThat(fred.locator("nav [aria-current]")).isInViewport();
+    fred.keyboard().press("Control+k");
+    assertThat(fred.locator("dialog")).isVisible();
+    fred.keyboard().press("Escape");
+    assertThat(fred.locator("dialog")).hasCount(0);
+  }
+
+  @Test
+  void what_people_type_into_a_panel_or_a_dialog_stays_while_messages_arrive() {
+    Page kim = demo.member("kim");
+    Page lee = demo.guest("lee", demo.page("general"));
+    kim.getByTitle("Search", new Page.GetByTitleOptions().setExact(true)).click();
+    kim.getByLabel("Search all messages").fill("half a wo");
+    say(lee, "one");
+    assertThat(lines(kim).last()).hasText("one");
+    assertThat(kim.getByLabel("Search all messages")).hasValue("half a wo");
+
+    kim.keyboard().press("Control+k");
+    kim.keyboard().type("kims-room");
+    kim.getByText("Create the room #kims-room").click();
+    assertThat(kim.locator("h1")).hasText("#kims-room");
+    kim.locator(".topic").click();
+    kim.getByLabel("Topic").fill("half a to");
+    kim.getByLabel("Messages per person").selectOption("60");
+    say(lee, "two");
+    assertThat(kim.locator("nav .unread")).containsText("general");
+    assertThat(kim.getByLabel("Topic")).hasValue("half a to");
+    assertThat(kim.getByLabel("Messages per person")).hasValue("60");
+  }
+
+  @Tag("thorough")
+  @Test
+  void the_page_is_accessible() {
+    for (ColorScheme scheme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
+      var options = new Browser.NewContextOptions().setViewportSize(1280, 800);
+      Page page = demo.browser.visit(demo.page("general"), options.setColorScheme(scheme));
+      assertThat(page.locator("nav li")).not().hasCount(0);
+      assertThat(WebBrowser.accessibilityProblems(page)).as("first visit").isEmpty();
+      page.getByLabel("Join in as").fill("gerd");
+      page.keyboard().press("Enter");
+      say(page, "see `code` and https://example.org, @gerd");
+      assertThat(page.locator(".outgoing")).hasCount(0);
+      for (String panel : List.of("People", "Search", "Cluster")) {
+        page.getByTitle(panel, new Page.GetByTitleOptions().setExact(true)).click();
+        assertThat(page.locator("aside h2")).hasText(panel);
+        assertThat(WebBrowser.accessibilityProblems(page)).as(panel).isEmpty();
+      }
+      page.keyboard().press("Control+k");
+      assertThat(page.locator("dialog")).isVisible();
+      assertThat(WebBrowser.accessibilityProblems(page)).as("dialog").isEmpty();
+    }
+  }
+
+  @Tag("thorough")
+  @Test
+  void anybody_can_watch_an_election_in_the_demo() {
+    Page page = demo.browser.visit(demo.address());
+    assertThat(page.locator(".picture .leader")).hasCount(1);
+    String old = page.locator(".picture .leader .id").textContent();
+    page.getByText("Kill the leader").click();
+    assertThat(page.locator(".story .lead").first()).containsText("leads in term");
+    assertThat(page.locator(".picture .leader .id")).not().hasText(old);
+    page.getByLabel("Start " + old).click();
+    assertThat(page.locator(".story li").first()).containsText(old + " is back");
+    assertThat(page.url()).doesNotContain("demo=");
+  }
+}

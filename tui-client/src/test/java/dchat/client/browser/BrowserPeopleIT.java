@@ -1,0 +1,163 @@
+package dchat.client.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import dchat.client.api.Outcome;
+import dchat.client.fake.WebBrowser;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import org.assertj.core.api.Assertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Accounts in a browser: recovering one, and what moderators do with those of others. */
+@Tag("thorough")
+class BrowserPeopleIT {
+
+  @Test
+  void a_one_time_code_replaces_a_lost_password(@TempDir Path data) throws Exception {
+    try (DemoInBrowser demo = DemoInBrowser.start(data)) {
+      Page bob = demo.browser.visit(demo.page("general"));
+      signIn(bob);
+      DemoInBrowser.chooseNewAccount(bob);
+      bob.getByLabel("Name").fill("bob");
+      bob.getByLabel("Password, at").fill("correct horse");
+      bob.keyboard().press("Enter");
+      assertThat(bob.locator("nav .me")).containsText("signed in");
+
+      Page elsewhere = demo.browser.visit(demo.page("general"));
+      signIn(elsewhere);
+      elsewhere.getByLabel("Account").fill("bob");
+      JsonNode code = administer(demo, "POST", "/v1/accounts/bob/reset", Map.of());
+      elsewhere.getByLabel("Password").fill(code.path("code").asText());
+      elsewhere.keyboard().press("Enter");
+      elsewhere.getByLabel("New password").fill("battery staple");
+      elsewhere.keyboard().press("Enter");
+      assertThat(elsewhere.locator("nav .me")).containsText("signed in");
+      Assertions.assertThat(demo.browser.errors()).isEmpty();
+    }
+  }
+
+  @Test
+  void an_invitation_opens_a_chat_without_guests_and_the_session_survives_a_reload(
+      @TempDir Path data) throws Exception {
+    try (DemoInBrowser demo = DemoInBrowser.start(data)) {
+      administer(demo, "PATCH", "/v1/policy", Map.of("guests", "deny", "registration", "invite"));
+      String code = administer(demo, "POST", "/v1/invitations", Map.of()).path("code").asText();
+      Page ann =
+          demo.browser.visit(demo.cluster.nodes().getFirst().url().resolve("/#invite=" + code));
+      assertThat(ann.getByText("You need an account")).isVisible();
+      ann.getByLabel("Name").fill("ann");
+      ann.getByLabel("Password, at").fill("correct horse");
+      ann.keyboard().press("Enter");
+      assertThat(ann.locator("nav .me")).containsText("signed in");
+      DemoInBrowser.say(ann, "hello");
+      assertThat(DemoInBrowser.lines(ann).last()).hasText("hello");
+      ann.reload();
+      assertThat(DemoInBrowser.lines(ann).last()).hasText("hello");
+
+      Page stranger = demo.browser.visit(demo.page("general"));
+      assertThat(stranger.locator("dialog h2")).hasText("Sign in");
+      Assertions.assertThat(demo.browser.errors()).isEmpty();
+    }
+  }
+
+  @Test
+  void moderators_reach_people_who_have_left(@TempDir Path data) throws Exception {
+    try (DemoInBrowser demo = DemoInBrowser.start(data)) {
+      Page ann = demo.member("ann");
+      Page gus = demo.guest("gus", demo.page("general"));
+      DemoInBrowser.say(gus, "cheap watches");
+      Page bob = demo.member("bob");
+      DemoInBrowser.say(bob, "hello");
+      assertThat(DemoInBrowser.lines(ann).last()).hasText("hello");
+      gus.close();
+      bob.close();
+
+      ann.getByText("~gus").click();
+      ann.getByText("Mute, kick or ban").click();
+      ann.getByLabel("What").selectOption("ban");
+      ann.getByText("Apply").click();
+      assertThat(ann.locator("dialog")).hasCount(0);
+      assertThat(ann.locator(".trouble")).containsText("~gus is banned everywhere, for 1 hour.");
+      ann.locator(".lines").getByText("~gus").click();
+      assertThat(ann.locator("dialog")).containsText("~gus banned until");
+      ann.keyboard().press("Escape");
+
+      DemoInBrowser.say(ann, "/mute bob 1w here");
+      assertThat(ann.locator("dialog")).containsText("bob will be muted in #general, for 7 days.");
+      DemoInBrowser.press(ann, "Mute");
+      assertThat(ann.locator(".trouble")).containsText("bob is muted in #general");
+      DemoInBrowser.say(ann, "/unmute bob");
+      assertThat(ann.locator(".trouble")).containsText("bob is no longer muted.");
+
+      ann.getByTitle("People").click();
+      ann.locator(".everyone").getByText("bob").click();
+      ann.getByText("Make moderator").click();
+      assertThat(ann.locator("dialog")).containsText("Moderator, ");
+      DemoInBrowser.press(ann, "Make owner …");
+      assertThat(ann.locator("dialog h2")).hasText("Make bob an owner of this chat?");
+      ann.keyboard().press("Escape");
+      assertThat(ann.locator(".everyone li").last()).containsText("moderator, ");
+      ann.getByLabel("Role").selectOption("owner");
+      assertThat(ann.locator(".everyone li")).hasCount(1);
+      Assertions.assertThat(WebBrowser.accessibilityProblems(ann)).isEmpty();
+
+      for (int i = 0; i < 21; i++) {
+        administer(demo, "POST", "/v1/invitations", Map.of());
+      }
+      openToGuests(demo, ann);
+      Locator invitations = ann.locator(".manage li:has(code)");
+      assertThat(invitations).hasCount(20);
+      ann.getByText("Show more").click();
+      assertThat(invitations).hasCount(21);
+      ann.getByText("Revoke all …").click();
+      ann.locator("dialog .main").click();
+      assertThat(ann.getByText("21 invitations are no longer valid.")).isVisible();
+      assertThat(invitations).hasCount(0);
+      Assertions.assertThat(demo.browser.errors()).isEmpty();
+    }
+  }
+
+  /** The key that changes a select box, or a stray Enter after it, must not open the chat. */
+  private static void openToGuests(DemoInBrowser demo, Page owner) {
+    administer(demo, "PATCH", "/v1/policy", Map.of("guests", "deny"));
+    DemoInBrowser.press(owner, "Manage");
+    Locator guests = owner.locator("select[name=guests]");
+    assertThat(guests).hasValue("deny");
+    guests.press("ArrowUp");
+    assertThat(owner.locator("dialog h2")).hasText("Let guests read?");
+    owner.keyboard().press("Enter");
+    assertThat(owner.locator("dialog")).hasCount(0);
+    assertThat(guests).hasValue("deny");
+
+    guests.press("ArrowUp");
+    DemoInBrowser.press(owner, "Let guests read");
+    assertThat(guests).hasValue("read-only");
+  }
+
+  private static void signIn(Page page) {
+    page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("sign in").setExact(true))
+        .click();
+  }
+
+  /** Sends a request as administrator. The client finds the admin token on this machine. */
+  private static JsonNode administer(
+      DemoInBrowser demo, String method, String path, Map<String, String> fields) {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    fields.forEach(body::put);
+    Outcome answer =
+        demo.client.request(
+            method, path, Optional.of(body), Duration.ofSeconds(30), progress -> {});
+    return ((Outcome.Done) answer).body();
+  }
+}

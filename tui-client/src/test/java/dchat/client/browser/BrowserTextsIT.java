@@ -1,0 +1,228 @@
+package dchat.client.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dchat.client.browser.DemoInBrowser.lines;
+import static dchat.client.browser.DemoInBrowser.say;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.BoundingBox;
+import dchat.client.demo.DemoNode;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * What people type in a browser belongs to them and to the conversation in which they type it,
+ * whatever happens meanwhile.
+ */
+@Tag("thorough")
+class BrowserTextsIT {
+
+  private static DemoInBrowser demo;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws Exception {
+    demo = DemoInBrowser.start(data);
+  }
+
+  @AfterAll
+  static void stop() {
+    if (demo != null) {
+      demo.close();
+    }
+  }
+
+  @AfterEach
+  void repair() throws Exception {
+    demo.browser.closePages();
+    demo.repair();
+    assertThat(demo.browser.errors()).isEmpty();
+  }
+
+  private static Locator input(Page page) {
+    return page.locator("#line");
+  }
+
+  private static Locator button(Page page, String name) {
+    return page.getByRole(
+        AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+  }
+
+  @Test
+  void texts_have_bold_words_lists_and_emoji_and_long_ones_are_folded() {
+    Page hana = demo.member("hana");
+    input(hana).pressSequentially("**done** :smile:");
+    assertThat(input(hana)).hasValue("**done** 😄");
+    button(hana, "Emoji").click();
+    Locator search = hana.locator(".emoji-picker input");
+    search.fill("rocket");
+    assertThat(hana.locator("#emojis li").first()).hasText("🚀");
+    search.press("Enter");
+    assertThat(input(hana)).hasValue("**done** 😄🚀");
+    input(hana).press("Enter");
+    assertThat(lines(hana).last().locator("strong", containing("done"))).isVisible();
+
+    say(hana, "for lunch:\n- bread\n- cheese");
+    assertThat(lines(hana).last().locator("li")).hasCount(2);
+
+    say(hana, "line\n".repeat(59) + "the end");
+    assertThat(hana.locator(".folded")).hasCount(1);
+    button(hana, "Show all 60 lines").click();
+    assertThat(hana.locator(".folded")).hasCount(0);
+    assertThat(lines(hana).last()).containsText("the end");
+  }
+
+  /** On a slow device, several keys arrive between two frames. Here, no frame comes at all. */
+  @Test
+  void keys_go_to_the_right_place_without_waiting_for_a_frame() {
+    Page ivy = demo.member("ivy");
+    say(ivy, "/create launch");
+    button(ivy, "Create room").click();
+    assertThat(ivy.locator("h1")).hasText("#launch");
+    button(ivy, "Emoji").click();
+    ivy.locator(".emoji-picker input").fill("rocket");
+    assertThat(ivy.locator("#emojis li").first()).hasText("🚀");
+
+    ivy.evaluate("() => { window.requestAnimationFrame = () => 0; }");
+    ivy.keyboard().press("Enter");
+    ivy.keyboard().type(" today");
+    assertThat(input(ivy).inputValue()).isEqualTo("🚀 today");
+
+    ivy.keyboard().press("Alt+ArrowUp");
+    assertThat(input(ivy).inputValue()).isEmpty();
+    ivy.keyboard().type("elsewhere");
+    ivy.keyboard().press("Control+k");
+    ivy.keyboard().press("Escape");
+    ivy.keyboard().press("Control+k");
+    ivy.keyboard().type("launch");
+    ivy.keyboard().press("Enter");
+    ivy.keyboard().type("!");
+    assertThat(input(ivy).inputValue()).isEqualTo("🚀 today!");
+  }
+
+  private static Locator.LocatorOptions containing(String text) {
+    return new Locator.LocatorOptions().setHasText(text);
+  }
+
+  @Test
+  void half_a_sentence_stays_in_a_room_that_is_deleted() {
+    Page ann = demo.member("ann");
+    say(ann, "/create plans");
+    button(ann, "Create room").click();
+    assertThat(ann.locator("h1")).hasText("#plans");
+
+    Page bob = demo.member("bob");
+    bob.locator("nav li", new Page.LocatorOptions().setHasText("plans")).click();
+    input(bob).pressSequentially("the password ");
+    button(ann, "About #plans").click();
+    button(ann, "Delete …").click();
+    button(ann, "Delete").click();
+    assertThat(bob.locator(".obstacle")).containsText("#plans was deleted");
+    bob.keyboard().type("is 1234");
+    bob.keyboard().press("Enter");
+    assertThat(input(bob)).hasValue("the password is 1234");
+    button(bob, "Go to #general").click();
+    assertThat(input(bob)).hasValue("");
+    say(bob, "hello");
+    assertThat(lines(ann).last()).hasText("hello");
+  }
+
+  @Test
+  void two_people_at_one_computer_neither_see_nor_send_each_others_texts() {
+    Page window = demo.member("cleo");
+    Page other = demo.browser.another(window.context(), demo.page("general"));
+    input(window).fill("from cleo");
+    assertThat(other.locator("nav .me")).containsText("cleo");
+    other.locator("nav .me").click();
+    button(other, "Sign out").last().click();
+    assertThat(window.locator(".trouble")).containsText("is kept for cleo");
+    demo.register(other, "dave");
+    assertThat(window.locator("nav .me")).containsText("dave");
+    assertThat(input(window)).hasValue("");
+
+    other.locator("nav .me").click();
+    button(other, "Sign out").last().click();
+    demo.signIn(other, "cleo");
+    assertThat(input(other)).hasValue("from cleo");
+  }
+
+  @Test
+  void a_session_that_ends_elsewhere_stops_only_the_sending() {
+    Page here = demo.member("erin");
+    Page there = demo.browser.visit(demo.page("general"));
+    demo.signIn(there, "erin");
+    input(here).pressSequentially("my salary ");
+    there.locator("nav .me").click();
+    there.locator("dialog .rows button").click();
+    assertThat(here.locator(".obstacle")).containsText("Your text stays here");
+    here.keyboard().type("is 4000");
+    here.keyboard().press("Enter");
+    assertThat(input(here)).hasValue("my salary is 4000");
+    button(here, "Sign in as erin").click();
+    here.getByLabel("Password").fill(DemoInBrowser.PASSWORD);
+    here.keyboard().press("Enter");
+    assertThat(here.locator(".obstacle")).hasCount(0);
+    here.locator("#line").press("Enter");
+    assertThat(lines(here).last()).hasText("my salary is 4000");
+  }
+
+  @Test
+  void messages_and_edits_wait_for_a_node_even_if_the_tab_is_closed() throws Exception {
+    Page finn = demo.member("finn");
+    say(finn, "lunch at ona?");
+    assertThat(lines(finn).last()).hasText("lunch at ona?");
+    for (DemoNode node : demo.cluster.nodes()) {
+      node.kill();
+    }
+    finn.keyboard().press("ArrowUp");
+    assertThat(input(finn)).hasValue("lunch at ona?");
+    say(finn, "lunch at one?");
+    say(finn, "written offline");
+    input(finn).pressSequentially("half a ");
+    assertThat(finn.locator(".outgoing .mark").last()).containsText("stored here");
+    assertThat(lines(finn).last()).hasText("lunch at one?");
+    assertThat(input(finn)).hasValue("half a ");
+
+    finn.close();
+    demo.repair();
+    Page again = demo.browser.another(finn.context(), demo.page("general"));
+    assertThat(lines(again).last()).hasText("written offline");
+    assertThat(lines(again).filter(new Locator.FilterOptions().setHasText("lunch")))
+        .hasText("lunch at one?edited");
+    assertThat(again.locator(".outgoing, .pending")).hasCount(0);
+    assertThat(input(again)).hasValue("half a ");
+  }
+
+  /** Wherever people tap, and even if they tap twice. */
+  @Test
+  void a_tap_on_a_phone_only_shows_the_toolbar() {
+    Page gina = demo.member("gina");
+    for (String text : new String[] {"tap one", "tap two", "tap three"}) {
+      say(gina, text);
+      assertThat(lines(gina).last()).hasText(text);
+    }
+    var phone = new Browser.NewContextOptions().setViewportSize(390, 844);
+    Page page = demo.browser.visit(demo.page("general"), phone.setHasTouch(true).setIsMobile(true));
+    demo.signIn(page, "gina");
+    assertThat(lines(page).last()).hasText("tap three");
+    Locator row = page.locator("[data-id]", new Page.LocatorOptions().setHasText("tap two"));
+    for (int x = 20; x < 390; x += 40) {
+      // At its beginning, because the other message's toolbar covers its end.
+      page.locator("[data-id]", new Page.LocatorOptions().setHasText("tap one"))
+          .tap(new Locator.TapOptions().setPosition(10, 10));
+      BoundingBox box = row.boundingBox();
+      page.touchscreen().tap(x, box.y + box.height / 2);
+      page.touchscreen().tap(x, box.y + box.height / 2);
+      assertThat(row.locator(".deeds")).isVisible();
+      assertThat(page.locator("dialog, .about, .reactions, .pending")).hasCount(0);
+    }
+  }
+}

@@ -1,0 +1,278 @@
+package dchat.client.browser;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dchat.client.browser.DemoInBrowser.TIMEOUT;
+import static dchat.client.browser.DemoInBrowser.lines;
+import static dchat.client.browser.DemoInBrowser.say;
+import static dchat.client.fake.Eventually.eventually;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.microsoft.playwright.Page;
+import dchat.client.demo.DemoNode;
+import dchat.client.fake.ChatInTmux;
+import dchat.client.fake.Tmux;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Long conversations and large rooms in a browser. The measurements are written to {@code
+ * target/browser}.
+ */
+@Tag("thorough")
+class BrowserThoroughIT {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Path RECORDS = Path.of("target", "browser");
+  private static final int TURNS = 30;
+  private static final int LARGE = 100_000;
+  private static final int LIST = 400;
+
+  private static DemoInBrowser demo;
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final List<String> record = new ArrayList<>();
+
+  @TempDir private Path folder;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws Exception {
+    demo = DemoInBrowser.start(data);
+    Files.createDirectories(RECORDS);
+  }
+
+  @AfterAll
+  static void stop() {
+    if (demo != null) {
+      demo.close();
+    }
+  }
+
+  /** Each waits for the other's message before replying, so a lost message would stop them. */
+  @Test
+  void two_people_talk_in_a_browser_and_a_terminal_while_three_leaders_die() throws Exception {
+    assumeTrue(Tmux.isInstalled(), "tmux is not installed");
+    String nodes = demo.cluster.urls().stream().map(URI::toString).collect(joining(","));
+    Page web = demo.guest("ann", demo.page("general"));
+    try (Tmux terminal = ChatInTmux.start(folder, 90, nodes, folder)) {
+      terminal.awaitText("your name>").type("bob").press("Enter").awaitText("#general");
+      long began = System.nanoTime();
+      long longest = 0;
+      List<String> messages = new ArrayList<>();
+      for (int i = 1; i <= TURNS; i++) {
+        long turn = System.nanoTime();
+        String question = "question %d, from the browser".formatted(i);
+        String answer = "answer %d, from the terminal".formatted(i);
+        if (i % 10 == 5) {
+          DemoNode leader = demo.leader();
+          leader.kill();
+          note(began, "-- %s, the leader, is killed".formatted(leader.id()));
+        }
+        say(web, question);
+        eventually(TIMEOUT, () -> assertThat(terminal.screen()).contains(question));
+        note(began, "ann  " + question);
+        terminal.type(answer).press("Enter");
+        assertThat(lines(web).last()).hasText(answer);
+        note(began, "bob  " + answer);
+        longest = i == 1 ? 0 : Math.max(longest, System.nanoTime() - turn);
+        messages.add(question);
+        messages.add(answer);
+        if (i % 10 == 9) {
+          demo.repair();
+          note(began, "-- all nodes are back");
+        }
+      }
+      note(began, "-- longest turn, question and answer: %s s".formatted(seconds(longest)));
+      write("browser-and-terminal.txt");
+      // This node may be behind the one that the browser uses.
+      eventually(TIMEOUT, () -> assertThat(textsIn("general")).isEqualTo(messages));
+    }
+  }
+
+  /** Each visit begins with an empty browser cache. */
+  @Test
+  void a_first_visit_loads_little_data() throws Exception {
+    post(List.of("{\"type\":\"room_add\",\"room\":\"hall\",\"user\":\"ann\",\"id\":\"hall\"}"));
+    post(commands("hall", 0, 1));
+    for (int i = 0; i < 10; i++) {
+      Page page = demo.browser.visit(demo.page("hall"));
+      Object message =
+          page.evaluate(
+              """
+              () => new Promise((shown) => {
+                const look = () => document.querySelector('[data-id]')
+                  ? shown(Math.round(performance.now())) : requestAnimationFrame(look);
+                look();
+              })
+              """);
+      Object paint = page.evaluate("performance.getEntriesByName('first-paint')[0].startTime");
+      int bytes =
+          (int)
+              page.evaluate(
+                  """
+                  ['navigation', 'resource']
+                    .flatMap((type) => performance.getEntriesByType(type))
+                    .filter(({ name }) => /\\/(web\\/.*)?(#.*)?$/.test(name))
+                    .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)
+                  """);
+      // At most a second on a slow mobile connection (1 Mbit/s).
+      assertThat(bytes).isBetween(20_000, 125_000);
+      record.add(
+          "first paint %s ms, first message %s ms, %d bytes".formatted(paint, message, bytes));
+      page.context().close();
+    }
+    write("first-visit.txt");
+  }
+
+  @Test
+  void two_hundred_messages_a_second_are_all_shown() throws Exception {
+    Page page = demo.guest("reader", demo.page("busy"));
+    post(List.of("{\"type\":\"room_add\",\"room\":\"busy\",\"user\":\"ann\",\"id\":\"busy\"}"));
+    page.navigate(demo.page("busy").toString());
+    page.evaluate(
+        """
+        () => {
+          window.delays = [];
+          new MutationObserver((changes) => {
+            for (const change of changes) {
+              for (const row of change.addedNodes) {
+                const at = row.querySelector?.('time')?.dateTime;
+                if (at) window.delays.push(Date.now() - new Date(at));
+              }
+            }
+          }).observe(document.querySelector('.inner'), { childList: true });
+        }
+        """);
+    int ticks = 100;
+    try (var clock = Executors.newSingleThreadScheduledExecutor()) {
+      for (int tick = 0; tick < ticks; tick++) {
+        int first = tick * 20;
+        clock.schedule(() -> post(commands("busy", first, 20)), tick * 100L, TimeUnit.MILLISECONDS);
+      }
+    }
+    assertThat(lines(page).last()).hasText("line " + (ticks * 20 - 1));
+    record.add(
+        "from commit to screen, ms: "
+            + page.evaluate(
+                "() => { const d = delays.sort((a, b) => a - b);"
+                    + " return `median ${d[d.length >> 1]}, 99 % ${d[Math.floor(d.length * .99)]},"
+                    + " most ${d.at(-1)}, ${d.length} lines`; }"));
+    write("two-hundred-a-second.txt");
+  }
+
+  @Test
+  void a_reader_scrolls_through_a_room_with_100_000_messages() throws Exception {
+    post(List.of("{\"type\":\"room_add\",\"room\":\"large\",\"user\":\"ann\",\"id\":\"large\"}"));
+    for (int first = 0; first < LARGE; first += LIST) {
+      post(commands("large", first, LIST));
+    }
+    Page page = demo.guest("reader", demo.page("large"));
+    assertThat(lines(page).last()).hasText("line " + (LARGE - 1));
+    int oldest = LARGE;
+    List<?> frames = List.of();
+    while (oldest > LARGE - 5_000) {
+      frames =
+          (List<?>)
+              page.evaluate(
+                  """
+                  async () => {
+                    const list = document.querySelector('.lines');
+                    const frames = [];
+                    let last = performance.now();
+                    for (let i = 0; i < 60; i++) {
+                      list.scrollTop -= 120;
+                      const now = await new Promise(requestAnimationFrame);
+                      frames.push(Math.round(now - last));
+                      last = now;
+                    }
+                    return frames;
+                  }
+                  """);
+      List<Integer> shown =
+          lines(page).allTextContents().stream()
+              .map(text -> Integer.parseInt(text.substring("line ".length())))
+              .toList();
+      assertThat(shown).hasSizeLessThan(1_000);
+      assertThat(shown)
+          .isEqualTo(IntStream.rangeClosed(shown.getFirst(), shown.getLast()).boxed().toList());
+      oldest = shown.getFirst();
+    }
+    record.add("milliseconds between frames while scrolling: " + frames);
+    write("large-room.txt");
+    page.getByText("Latest").click();
+    assertThat(lines(page).last()).hasText("line " + (LARGE - 1));
+  }
+
+  private static List<String> commands(String room, int first, int count) {
+    return IntStream.range(first, first + count)
+        .mapToObj(
+            i ->
+                "{\"type\":\"chat\",\"user\":\"ann\",\"room\":\"%s\",\"text\":\"line %d\",\"id\":\"%s-%d\"}"
+                    .formatted(room, i, room, i))
+        .toList();
+  }
+
+  private String post(List<String> commands) {
+    HttpRequest request =
+        HttpRequest.newBuilder(demo.cluster.nodes().getFirst().url().resolve("/chat"))
+            .header("Prefer", "dchat-not-leader=forward")
+            .POST(HttpRequest.BodyPublishers.ofString("[" + String.join(",", commands) + "]"))
+            .build();
+    try {
+      HttpResponse<String> response;
+      do {
+        response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        // On a busy machine, the leader may change. Each command takes effect at most once.
+      } while (response.statusCode() == 503 || response.statusCode() == 504);
+      assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+      return response.body();
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  private List<String> textsIn(String room) throws Exception {
+    URI all = demo.cluster.nodes().getFirst().url().resolve("/messages?room=" + room);
+    JsonNode events =
+        JSON.readTree(
+            http.send(HttpRequest.newBuilder(all).build(), HttpResponse.BodyHandlers.ofString())
+                .body());
+    List<String> texts = new ArrayList<>();
+    events.forEach(
+        event -> {
+          if (event.path("type").asText().equals("chat")) {
+            texts.add(event.path("text").asText());
+          }
+        });
+    return texts;
+  }
+
+  private void note(long began, String words) {
+    record.add("%8s  %s".formatted(seconds(System.nanoTime() - began), words));
+  }
+
+  private static String seconds(long nanos) {
+    return String.format(Locale.ROOT, "%.2f", nanos / 1e9);
+  }
+
+  private void write(String name) throws Exception {
+    Files.write(RECORDS.resolve(name), record);
+  }
+}

@@ -1,0 +1,234 @@
+package dchat.client.browser;
+
+import static dchat.client.fake.Eventually.eventually;
+import static dchat.client.fake.Eventually.found;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.ClientSettings;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.Trust;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.demo.DemoCluster;
+import dchat.client.demo.DemoNode;
+import dchat.client.fake.SharedName;
+import dchat.client.fake.WebBrowser;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Three encrypted nodes with one name, set up by {@code dchat setup}. Only people with an account
+ * can use the chat.
+ */
+final class NamedChat implements AutoCloseable {
+  static final String HOST = "chat.example.org";
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+  private static final int SIZE = 3;
+
+  /** Below the range for outgoing connections, which could take the port of a killed node. */
+  private static final int FIRST_PORT = 30_000;
+
+  private static final int BLOCK = 10;
+  private static final int BLOCKS = 50;
+
+  final ClusterClient client;
+  private final Path folder;
+  private final int firstPort;
+  private final List<DemoNode> nodes = new ArrayList<>();
+  private final SharedName name;
+
+  /** Sets the first node up, and starts none. */
+  NamedChat(Path folder) throws Exception {
+    this.folder = folder;
+    firstPort = freePorts();
+    setUp(0, List.of("--cluster-name", "chat", "--name", HOST));
+    client =
+        new ClusterClient(
+            ClientSettings.of(
+                IntStream.range(0, SIZE).mapToObj(this::url).toList(),
+                Optional.empty(),
+                Optional.of(Trust.in(authority())),
+                Optional.of(read("admin-token"))));
+    name =
+        new SharedName(
+            firstPort + 3 * SIZE,
+            IntStream.range(0, SIZE).map(i -> firstPort + i).boxed().toList());
+  }
+
+  /** Starts all nodes. The others join the first one with the command that it has printed. */
+  void start() throws IOException, InterruptedException {
+    start(0);
+    awaitReady();
+    String command = read("join-command");
+    for (int i = 1; i < SIZE; i++) {
+      setUp(i, List.of(command.substring(command.indexOf("--join")).split(" ")));
+      start(i);
+    }
+    awaitReady();
+  }
+
+  private void setUp(int i, List<String> options) throws IOException, InterruptedException {
+    Path log = folder.resolve("setup" + i + ".log");
+    List<String> command = java();
+    command.addAll(List.of("setup", "--no-start", "--address", "127.0.0.1"));
+    command.addAll(List.of("--id", "server" + (i + 1)));
+    command.addAll(List.of("--http-port", "" + (firstPort + i)));
+    command.addAll(List.of("--raft-port", "" + (firstPort + SIZE + i)));
+    command.addAll(List.of("--config", configuration(i).toString()));
+    command.addAll(List.of("--data", folder.resolve("data" + i).toString()));
+    command.addAll(options);
+    Process setup =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+    assertThat(setup.waitFor()).as(Files.readString(log)).isZero();
+  }
+
+  private void start(int i) throws IOException {
+    List<String> command =
+        java(
+            "-Xmx256m",
+            "-Ddchat.http.public-host=" + address().getAuthority(),
+            "-Ddchat.presence.port=" + (firstPort + 2 * SIZE + i));
+    command.addAll(List.of("--config", configuration(i).resolve("dchat.conf").toString()));
+    String id = "server" + (i + 1);
+    Path log = folder.resolve(id + ".log");
+    DemoNode node = new DemoNode(id, url(i), command, log, words -> {});
+    nodes.add(node);
+    node.start();
+  }
+
+  static List<String> java(String... options) throws IOException {
+    Path home = Path.of(System.getProperty("dchat.home"));
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    command.add("--enable-native-access=ALL-UNNAMED");
+    command.addAll(List.of(options));
+    command.addAll(List.of("-jar", DemoCluster.nodeJar(home).toString()));
+    return command;
+  }
+
+  /** Returns the first of some free ports in a row. */
+  static int freePorts() {
+    return IntStream.range(0, BLOCKS)
+        .map(block -> FIRST_PORT + block * BLOCK)
+        .filter(first -> IntStream.range(first, first + BLOCK).allMatch(NamedChat::isFree))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static boolean isFree(int port) {
+    try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return socket.isBound();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private Path configuration(int i) {
+    return folder.resolve("etc" + i);
+  }
+
+  private String read(String file) throws IOException {
+    return Files.readString(configuration(0).resolve(file)).strip();
+  }
+
+  private URI url(int i) {
+    return URI.create("https://127.0.0.1:" + (firstPort + i));
+  }
+
+  List<URI> urls() {
+    return nodes.stream().map(DemoNode::url).toList();
+  }
+
+  /** Returns the certificate of the authority that browsers and clients have to trust. */
+  Path authority() {
+    return configuration(0).resolve("ca.pem");
+  }
+
+  /** Returns the address that people open. */
+  URI address() {
+    return URI.create("https://" + HOST + ":" + (firstPort + 3 * SIZE));
+  }
+
+  /** Starts a browser that knows the name and trusts the chat's authority. */
+  WebBrowser browser() throws IOException, InterruptedException {
+    Path home = folder.resolve("home");
+    Path store = Files.createDirectories(home.resolve(".pki/nssdb"));
+    String database = "sql:" + store;
+    certutil("-N", "-d", database, "--empty-password");
+    certutil("-A", "-d", database, "-t", "C,,", "-n", "dchat", "-i", authority().toString());
+    return new WebBrowser(
+        List.of("--host-resolver-rules=MAP " + HOST + " 127.0.0.1"),
+        Map.of("HOME", home.toString()));
+  }
+
+  private static void certutil(String... arguments) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of("certutil"));
+    command.addAll(List.of(arguments));
+    assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
+  }
+
+  /** Sends a request as administrator. */
+  JsonNode administer(String method, String path, ObjectNode body) {
+    Outcome answer = client.request(method, path, Optional.of(body), TIMEOUT, progress -> {});
+    assertThat(answer).isInstanceOf(Outcome.Done.class);
+    return ((Outcome.Done) answer).body();
+  }
+
+  /** Kills the leader, and returns it. */
+  DemoNode killLeader() throws InterruptedException {
+    DemoNode leader = found(TIMEOUT, this::leader);
+    leader.kill();
+    return leader;
+  }
+
+  private Optional<DemoNode> leader() {
+    return client.survey(Duration.ofSeconds(2)).replies().stream()
+        .flatMap(reply -> reply.status().leader().stream())
+        .flatMap(id -> nodes.stream().filter(node -> node.id().equals(id) && node.isRunning()))
+        .findFirst();
+  }
+
+  void restart(DemoNode node) throws IOException {
+    node.start();
+    awaitReady();
+  }
+
+  private void awaitReady() {
+    eventually(TIMEOUT, () -> assertThat(urls()).allMatch(client::isReady));
+  }
+
+  /** Returns all events that a node has stored. */
+  List<ChatEvent> events(URI node) throws IOException, InterruptedException {
+    // The client sends its session only to nodes of which it knows that they belong to this chat.
+    assertThat(client.refresh(node)).isPresent();
+    List<ChatEvent> events = new ArrayList<>();
+    client.messages(node, 0, events::add);
+    return events;
+  }
+
+  @Override
+  public void close() {
+    client.close();
+    try {
+      for (DemoNode node : nodes) {
+        node.kill();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    name.close();
+  }
+}

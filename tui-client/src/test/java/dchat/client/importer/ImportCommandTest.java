@@ -1,0 +1,173 @@
+package dchat.client.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.cli.Main;
+import dchat.client.cli.common.ExitCode;
+import dchat.client.fake.FakeCluster;
+import dchat.client.fake.FakeNode.Request;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ImportCommandTest {
+  private final FakeCluster cluster = new FakeCluster(1);
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void open() throws IOException {
+    Files.writeString(folder.resolve("users.json"), "[{\"id\":\"U1\",\"name\":\"ann\"}]");
+    Files.writeString(folder.resolve("channels.json"), "[{\"id\":\"C1\",\"name\":\"ops\"}]");
+    Files.createDirectory(folder.resolve("ops"));
+    Files.writeString(
+        folder.resolve("ops/2012-12-14.json"),
+        "[{\"user\":\"U1\",\"text\":\"hi\",\"ts\":\"1355517523.000005\"}]");
+    cluster.node(0).respond("/v1/accounts", "{\"names\":[\"ann\"],\"next\":null}");
+    cluster.node(0).respond("/v1/policy", "{\"retention\":\"forever\"}");
+    cluster.node(0).respond("/v1/rooms", "{\"rooms\":[{\"name\":\"general\"}]}");
+    cluster
+        .node(0)
+        .respond("/v1/imports/", "{\"room\":\"ops-imported\",\"known\":false,\"added\":1}");
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  private int run(String... options) {
+    List<String> command =
+        List.of("import", "--node", cluster.urls().getFirst().toString(), folder.toString());
+    return Main.run(
+        new PrintWriter(out),
+        new PrintWriter(err),
+        Stream.concat(command.stream(), Stream.of(options)).toArray(String[]::new));
+  }
+
+  private List<String> changes() {
+    return cluster.node(0).requests().stream()
+        .filter(request -> !request.method().equals("GET") && !request.body().contains("preview"))
+        .map(Request::path)
+        .toList();
+  }
+
+  @Test
+  void a_dry_run_shows_where_everything_goes_and_changes_nothing() {
+    assertThat(run("--dry-run")).as("%s", err).isZero();
+
+    assertThat(out.toString())
+        .contains("Slack: 1 room with 1 message, 14 Dec 2012")
+        .contains("1  ops = ops-imported")
+        .contains("ann")
+        .endsWith("Nothing was changed.\n");
+    assertThat(changes()).isEmpty();
+  }
+
+  @Test
+  void an_import_needs_agreement() {
+    assertThat(run()).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("add --yes");
+    assertThat(changes()).isEmpty();
+
+    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(out.toString()).endsWith("Imported 1 message.\n");
+    assertThat(changes())
+        .containsExactly(
+            "/v1/imports/slack.C1", "/v1/imports/slack.C1/messages", "/v1/imports/slack.C1/end");
+  }
+
+  @Test
+  void nobody_loses_old_messages_without_a_decision() {
+    cluster.node(0).respond("/v1/policy", "{\"retention\":\"30d\"}");
+    assertThat(run("--yes")).isEqualTo(ExitCode.USAGE);
+    assertThat(out.toString()).contains("This chat keeps messages for 30 days, and 1 of these");
+    assertThat(err.toString()).contains("--old-messages=keep");
+    assertThat(changes()).isEmpty();
+
+    assertThat(run("--yes", "--old-messages=keep")).as("%s", err).isZero();
+    assertThat(cluster.node(0).requests())
+        .anyMatch(request -> request.body().contains("\"retention\":\"forever\""));
+  }
+
+  @Test
+  void messages_that_a_retried_request_finds_count_as_imported() {
+    cluster.node(0).respond("/v1/imports/slack.C1/messages", "{\"added\":0,\"known\":1}");
+
+    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("1  imported\n         0  already here");
+  }
+
+  @Test
+  void the_numbers_add_up_when_an_import_stops() {
+    cluster.node(0).refuse("/v1/imports/slack.C1/messages", "not-allowed", "No.");
+
+    assertThat(run("--yes")).isEqualTo(ExitCode.REJECTED);
+    assertThat(out.toString())
+        .contains("1  in the export\n         0  imported\n         1  not confirmed");
+    assertThat(err.toString()).contains("import again");
+  }
+
+  @Test
+  void a_private_room_never_asks_for_the_name_general() throws IOException {
+    Files.writeString(
+        folder.resolve("groups.json"),
+        "[{\"id\":\"G1\",\"name\":\"general\",\"members\":[\"U1\"]}]");
+    cluster.node(0).respond("/v1/imports/slack.G1", "{\"room\":\"general-private\"}");
+
+    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(cluster.node(0).requests())
+        .filteredOn(request -> request.path().equals("/v1/imports/slack.G1"))
+        .hasSize(2)
+        .allMatch(request -> request.body().contains("\"room\":\"general-private\""));
+  }
+
+  @Test
+  void a_room_whose_readers_an_old_node_doesnt_name_needs_a_decision() throws IOException {
+    Files.move(folder.resolve("channels.json"), folder.resolve("groups.json"));
+    cluster.node(0).respond("/v1/imports/", "{\"room\":\"ops\",\"known\":true,\"visible\":true}");
+    cluster
+        .node(0)
+        .respond("/v1/imports/slack.C1/messages", "{\"missing\":[\"slack.C1.1355517523.000005\"]}");
+
+    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(out.toString())
+        .contains(
+            "1  left out: messages of rooms that may have other readers", "--keep-readers=ops");
+    assertThat(changes()).isEmpty();
+
+    assertThat(run("--yes", "--keep-readers=ops")).as("%s", err).isZero();
+    assertThat(changes()).contains("/v1/imports/slack.C1/messages");
+  }
+
+  @Test
+  void a_dry_run_warns_of_new_readers_and_of_the_limit_of_rooms() {
+    cluster.node(0).respond("/v1/accounts", "{\"names\":[\"ann\",\"zed\"],\"next\":null}");
+    cluster.node(0).respond("/v1/policy", "{\"guests\":\"allow\",\"rooms.max\":2}");
+
+    assertThat(run("--dry-run")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("guests=deny", "of the export: zed", "rooms.max (2)");
+  }
+
+  @Test
+  void a_misspelt_team_or_room_is_reported() {
+    assertThat(run("--public-team=slak")).isEqualTo(ExitCode.USAGE);
+    assertThat(run("--keep-readers=opps")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("no public channels in slak", "has no room opps");
+  }
+
+  @Test
+  void a_misspelt_account_is_reported() {
+    assertThat(run("--account", "ann=nobody")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("there is no nobody");
+  }
+}

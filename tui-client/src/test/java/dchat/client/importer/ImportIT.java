@@ -1,0 +1,289 @@
+package dchat.client.importer;
+
+import static dchat.client.fake.Eventually.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.client.api.ClientSettings;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Session;
+import dchat.client.api.accounts.SignInOutcome;
+import dchat.client.cli.Main;
+import dchat.client.demo.DemoCluster;
+import dchat.client.fake.Cli;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Imports into one real node. {@code -Ddchat.import.seeds=300} tries more random exports. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ImportIT {
+  private static final int SEEDS = Integer.getInteger("dchat.import.seeds", 24);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+  private static final Pattern LABEL = Pattern.compile("\\[(?:C\\w+/\\w+|direct)]");
+  private static final Pattern NUMBER = Pattern.compile("(?m)^ *([\\d,]+)  (.*)$");
+  private static final String GUEST = "~guest";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final HttpClient http =
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+  private final Map<String, Session> sessions = new TreeMap<>();
+  private Path folder;
+  private DemoCluster cluster;
+  private Path adminToken;
+
+  @BeforeAll
+  void start(@TempDir Path temporary) throws Exception {
+    folder = temporary;
+    System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
+    cluster = DemoCluster.prepare(1, Optional.of(folder), Optional.empty(), words -> {});
+    cluster.start();
+    adminToken = folder.resolve("node0/admin-token");
+    try (var client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
+      eventually(TIMEOUT, () -> assertThat(cluster.urls()).allMatch(client::isReady));
+      for (String name : RandomChat.ACCOUNTS) {
+        client.accounts(TIMEOUT).register(name, "correct horse", "register-" + name);
+        SignInOutcome outcome = client.accounts(TIMEOUT).signIn(name, "correct horse", false, name);
+        sessions.put(name, ((SignInOutcome.SignedIn) outcome).session());
+      }
+    }
+  }
+
+  @AfterAll
+  void stop() throws Exception {
+    http.close();
+    cluster.close();
+  }
+
+  @Test
+  void nobody_reads_more_than_before_and_the_numbers_add_up() throws Exception {
+    Map<String, Long> total = new HashMap<>();
+    for (int seed = 0; seed < SEEDS; seed++) {
+      var chat = new RandomChat(seed, seed >= SEEDS * 3 / 4);
+      Set<String> oldRooms = new HashSet<>();
+      for (String reader : sessions.keySet()) {
+        oldRooms.addAll(get(reader, "/v1/rooms").findValuesAsText("name"));
+      }
+      oldRooms.remove("general");
+      Map<String, List<String>> seen = labels(oldRooms);
+      interruptSomeImports(chat);
+      for (int round = 0; round < 2; round++) {
+        String output = importTwice(chat);
+        String context = "seed " + seed + ", round " + round + ":\n" + output;
+        Map<String, List<String>> now = labels(oldRooms);
+        Set<String> arrived = checkReaders(chat, seen, now, context);
+        Map<String, Long> result = numbers(output, "Result:");
+        assertThat(result.remove("in the export")).as(context).isEqualTo(chat.messages());
+        assertThat(result.values().stream().mapToLong(n -> n).sum())
+            .as(context)
+            .isEqualTo(chat.messages());
+        assertThat(arrived).as(context).hasSize(result.get("imported").intValue());
+        result.forEach((what, number) -> total.merge(what, number, Long::sum));
+        seen = now;
+        chat.change();
+      }
+    }
+    assertThat(total.get("imported")).isGreaterThan(total.get("already here"));
+    assertThat(total.get("already here")).isGreaterThan(SEEDS);
+    assertThat(total.keySet().toString()).contains("other readers", "nobody has an account");
+  }
+
+  /** Begins as the client of 0.3.0 does, which doesn't say whether a room is private. */
+  private void interruptSomeImports(RandomChat chat) throws Exception {
+    for (RandomChat.Channel channel : chat.channels) {
+      Optional<String> id = chat.importId(channel);
+      if (id.isPresent() && channel.name.matches("[!-~]+") && chat.chance(15)) {
+        administer("/v1/imports/" + id.get(), "{\"room\":\"" + channel.name + "\"}");
+      }
+    }
+  }
+
+  /** Returns the output of the real import, after comparing it with that of a dry run. */
+  private String importTwice(RandomChat chat) throws IOException {
+    List<String> options = new ArrayList<>(chat.accountOptions());
+    options.add(RandomExport.write(chat, folder).toString());
+    String dryRun = runAsAdministrator("--dry-run", options);
+    String real = runAsAdministrator("--yes", options);
+    assertThat(numbers(dryRun.replace("to import", "imported"), "Messages:"))
+        .as(dryRun)
+        .isEqualTo(numbers(real, "Result:"));
+    return real;
+  }
+
+  /** Returns the labels of the messages that nobody could see before. */
+  private static Set<String> checkReaders(
+      RandomChat chat,
+      Map<String, List<String>> before,
+      Map<String, List<String>> now,
+      String context) {
+    Set<String> arrived = new HashSet<>();
+    now.forEach(
+        (reader, labels) -> {
+          assertThat(labels).as(context).doesNotHaveDuplicates();
+          List<String> fresh =
+              labels.stream().filter(label -> !before.get(reader).contains(label)).toList();
+          assertThat(fresh)
+              .as("read by %s, %s", reader, context)
+              .allMatch(label -> chat.mayRead(reader, label));
+          arrived.addAll(fresh);
+        });
+    arrived.removeIf(label -> label.endsWith("/topic]"));
+    return arrived;
+  }
+
+  /** Returns the labels of the topics and messages that each reader sees outside some rooms. */
+  private Map<String, List<String>> labels(Set<String> exceptRooms) throws Exception {
+    Map<String, List<String>> labels = new HashMap<>();
+    List<String> readers = new ArrayList<>(sessions.keySet());
+    readers.add(GUEST);
+    for (String reader : readers) {
+      var texts = new StringBuilder();
+      for (JsonNode room : get(reader, "/v1/rooms").path("rooms")) {
+        String name = room.path("name").asText();
+        if (!exceptRooms.contains(name)) {
+          texts.append(room.path("topic"));
+          texts.append(
+              get(reader, "/v1/rooms/" + name + "/messages?limit=200").findValuesAsText("text"));
+        }
+      }
+      labels.put(reader, LABEL.matcher(texts).results().map(MatchResult::group).toList());
+    }
+    return labels;
+  }
+
+  /** Returns the numbers in the paragraph below a heading. */
+  private static Map<String, Long> numbers(String output, String heading) {
+    String paragraph = output.substring(output.indexOf(heading)).split("\n\n", 2)[0];
+    return NUMBER
+        .matcher(paragraph)
+        .results()
+        .collect(
+            Collectors.toMap(
+                line -> line.group(2), line -> Long.valueOf(line.group(1).replace(",", ""))));
+  }
+
+  @Test
+  void files_that_dont_fit_are_announced_stop_nothing_and_come_later() throws Exception {
+    administer("/v1/accounts/ann/role", "{\"role\":\"owner\"}");
+    administer("PATCH", "/v1/policy", "{\"files.max-mib\":1,\"files.mib-per-day\":1}");
+    Path export = exportWithFiles(700_000, 700_000, 1_100_000, 0);
+
+    assertThat(runAsAnn("--dry-run", export))
+        .contains("1  files that are larger than the policy's files.max-mib", "1  empty files")
+        .contains("2  files to store", "dchat policy set files.mib-per-day=2");
+    assertThat(runAsAnn("--yes", export))
+        .contains("1  files beyond the policy's files.mib-per-day", "Imported 4 messages.");
+    assertThat(get("bob", "/v1/rooms/photos/messages").findValuesAsText("text"))
+        .containsExactly("a", "a\n📎 1.bin", "a\n📎 2.bin", "a\n📎 3.bin");
+
+    administer("PATCH", "/v1/policy", "{\"files.mib-per-day\":2}");
+    assertThat(runAsAnn("--yes", export))
+        .contains(
+            "1  file to store", "4  already here", "1 message has its account, reactions or files")
+        .doesNotContain("mib-per-day");
+    assertThat(get("bob", "/v1/rooms/photos/messages").findValuesAsText("name"))
+        .containsExactly("0.bin", "1.bin");
+  }
+
+  private Path exportWithFiles(int... sizes) throws IOException {
+    Path export = Files.createDirectories(folder.resolve("with-files/photos")).getParent();
+    Files.writeString(export.resolve("channels.json"), "[{\"id\":\"P1\",\"name\":\"photos\"}]");
+    List<String> messages = new ArrayList<>();
+    for (int i = 0; i < sizes.length; i++) {
+      Path upload = Files.createDirectories(export.resolve("__uploads/F" + i));
+      Files.write(upload.resolve(i + ".bin"), new byte[sizes[i]]);
+      messages.add(
+          "{\"ts\":\"1%d\",\"text\":\"a\",\"files\":[{\"id\":\"F%<d\",\"name\":\"x\"}]}"
+              .formatted(i));
+    }
+    Files.writeString(export.resolve("photos/2020-01-01.json"), messages.toString());
+    return export;
+  }
+
+  private String runAsAdministrator(String mode, List<String> options) {
+    List<String> command = new ArrayList<>(List.of("import", mode, "--node", node()));
+    command.addAll(List.of("--admin-token-file", adminToken.toString()));
+    command.addAll(options);
+    var output = new StringWriter();
+    int code =
+        Main.run(new PrintWriter(output), new PrintWriter(output), command.toArray(String[]::new));
+    assertThat(code).as("%s", output).isZero();
+    return output.toString();
+  }
+
+  /** The client finds sessions through its environment, so this needs another process. */
+  private String runAsAnn(String mode, Path export) throws Exception {
+    Session ann = sessions.get("ann");
+    Path state = Files.createDirectories(folder.resolve("state/dchat/sessions"));
+    JSON.writeValue(
+        state.resolve("ann.json").toFile(),
+        Map.of("chat", ann.chat().orElseThrow(), "token", ann.token(), "nodes", List.of(node())));
+    Path output = folder.resolve("output");
+    ProcessBuilder builder =
+        new ProcessBuilder(
+                Cli.command("import", mode, "--name", "ann", "--node", node(), export.toString()))
+            .redirectErrorStream(true)
+            .redirectOutput(output.toFile());
+    builder.environment().keySet().removeIf(name -> name.startsWith("DCHAT_"));
+    builder.environment().put("XDG_STATE_HOME", folder.resolve("state").toString());
+    Process process = builder.start();
+    assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(process.exitValue()).as(Files.readString(output)).isZero();
+    return Files.readString(output);
+  }
+
+  private String node() {
+    return cluster.urls().getFirst().toString();
+  }
+
+  private JsonNode get(String reader, String path) throws Exception {
+    return send(Optional.ofNullable(sessions.get(reader)).map(Session::token), request(path));
+  }
+
+  private void administer(String path, String body) throws Exception {
+    administer("PUT", path, body);
+  }
+
+  private void administer(String method, String path, String body) throws Exception {
+    send(
+        Optional.of(Files.readString(adminToken).strip()),
+        request(path).method(method, BodyPublishers.ofString(body)));
+  }
+
+  private HttpRequest.Builder request(String path) {
+    return HttpRequest.newBuilder(cluster.urls().getFirst().resolve(path)).timeout(TIMEOUT);
+  }
+
+  private JsonNode send(Optional<String> token, HttpRequest.Builder request) throws Exception {
+    token.ifPresent(text -> request.header("Authorization", "Bearer " + text));
+    HttpResponse<String> response = http.send(request.build(), BodyHandlers.ofString());
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return JSON.readTree(response.body());
+  }
+}
