@@ -32,7 +32,7 @@ record Bootstrap(boolean withoutData, Optional<JoinedCluster> joined) {
       JoinRecord memory = new JoinRecord(data.journal().writer());
       boolean withoutData = memory.isJournalEmpty() && !beginsRestored(settings, data, memory);
       Optional<JoinedCluster> joining =
-          found.isPresent() ? found : JoinLookup.findIfAsked(settings, tls, withoutData);
+          found.isPresent() ? found : JoinLookup.findIfAsked(settings, tls.trust(), withoutData);
       if (joining.isPresent()) {
         memory.save(joining.get());
       }

@@ -20,6 +20,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -127,7 +128,7 @@ final class InspectCommand implements Callable<Integer> {
       printTable(rows);
     }
     out.flush();
-    return Main.STOPPED;
+    return ExitCode.OK;
   }
 
   private List<Map<String, Object>> chat(String query, Object... values) {

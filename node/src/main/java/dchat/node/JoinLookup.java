@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
+import javax.net.ssl.SSLContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -112,11 +113,11 @@ final class JoinLookup {
 
   /** Returns the cluster to join, if the settings ask for it and the node has no data. */
   static Optional<JoinedCluster> findIfAsked(
-      NodeSettings settings, NodeTls tls, boolean withoutData) {
+      NodeSettings settings, Optional<SSLContext> trust, boolean withoutData) {
     if (settings.join().isEmpty() || !withoutData) {
       return Optional.empty();
     }
-    try (NodeClient pages = new NodeClient(tls.trust(), settings.clients().adminToken())) {
+    try (NodeClient pages = new NodeClient(trust, settings.clients().adminToken())) {
       var lookup = new JoinLookup(settings, pages);
       return settings.founder() ? lookup.findIfRemoved() : Optional.of(lookup.find());
     }

@@ -123,50 +123,18 @@ final class Main implements Callable<Integer> {
   public static void main(String[] args) {
     System.exit(
         switch (args.length == 0 ? "" : args[0]) {
-          case "inspect" -> inspect(rest(args), System.out, System.err);
-          case "restore" -> tool("restore", new RestoreCommand(System.out), rest(args), System.err);
-          case "setup" ->
-              tool(
-                  "setup",
-                  new SetupCommand(System.out, InstantSource.system()),
-                  rest(args),
-                  System.err);
-          case "recover" -> tool("recover", new RecoverCommand(System.out), rest(args), System.err);
-          case "remove" -> tool("remove", new RemoveCommand(System.out), rest(args), System.err);
+          case "inspect" -> tool(new InspectCommand(System.out), args);
+          case "restore" -> tool(new RestoreCommand(System.out), args);
+          case "setup" -> tool(new SetupCommand(System.out, InstantSource.system()), args);
+          case "recover" -> tool(new RecoverCommand(System.out), args);
+          case "remove" -> tool(new RemoveCommand(System.out), args);
           default -> run(args, System.err);
         });
   }
 
-  private static String[] rest(String[] args) {
-    return Arrays.copyOfRange(args, 1, args.length);
-  }
-
-  static int inspect(String[] args, PrintStream out, PrintStream err) {
-    return tool("inspect", new InspectCommand(out), args, err);
-  }
-
-  /** Runs a command other than a node. It reports errors in one line, too. */
-  static int tool(String name, Object command, String[] args, PrintStream err) {
-    return parser(command)
-        .setParameterExceptionHandler((e, a) -> tell(err, name, e.getMessage(), BAD_SETTINGS))
-        .setExecutionExceptionHandler(
-            (e, c, result) ->
-                tell(
-                    err,
-                    name,
-                    e.getMessage(),
-                    e instanceof StartException.BadSettings ? BAD_SETTINGS : FAILED))
-        .execute(args);
-  }
-
-  /** Takes arguments that begin with {@code @} as they are, instead of reading such a file. */
-  private static CommandLine parser(Object command) {
-    return new CommandLine(command).setExpandAtFiles(false);
-  }
-
-  private static int tell(PrintStream err, String name, String line, int code) {
-    err.println("dchat " + name + ": " + line.lines().findFirst().orElse(""));
-    return code;
+  private static int tool(Object command, String[] args) {
+    String[] rest = Arrays.copyOfRange(args, 1, args.length);
+    return CommandRunner.run(args[0], command, rest, System.err);
   }
 
   static int run(String[] args, PrintStream err) {
@@ -175,7 +143,7 @@ final class Main implements Callable<Integer> {
 
   /** Parses a node's options, and starts it when executed. */
   static CommandLine commandLine(PrintStream err) {
-    return parser(new Main())
+    return CommandRunner.parser(new Main())
         .setParameterExceptionHandler((e, arguments) -> refuse(err, e.getMessage(), BAD_SETTINGS))
         .setExecutionExceptionHandler((e, command, result) -> explain(err, e));
   }

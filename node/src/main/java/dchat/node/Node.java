@@ -78,7 +78,7 @@ final class Node {
     refuseIfBusy("raft", settings.raftBind());
     refuseIfBusy("presence", settings.presenceBind());
     Optional<JoinedCluster> found =
-        known.or(() -> JoinLookup.findIfAsked(settings, tls, settings.data().isNew()));
+        known.or(() -> JoinLookup.findIfAsked(settings, tls.trust(), settings.data().isNew()));
     NodeData data =
         settings.data().open(new Identity(settings.id().value(), settings.clusterName()));
     try {

@@ -8,7 +8,6 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dchat.http.api.AdminToken;
 import dchat.http.api.HttpSettings;
-import dchat.node.NodeClient.Answer;
 import dchat.node.StartException.BadSettings;
 import dchat.raft.cluster.JoinPosition;
 import dchat.raft.cluster.Member;
@@ -19,13 +18,11 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -38,7 +35,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
@@ -162,87 +158,6 @@ final class NodeClient implements AutoCloseable {
     return change(put(node, "/v1/cluster/members/" + self.id(), body));
   }
 
-  /** The outcome of bringing a message back. */
-  sealed interface Recovery {
-
-    /** The chat has the message. */
-    record Known() implements Recovery {}
-
-    /** The chat lacks the message. Only a preview returns this. */
-    record Missing() implements Recovery {}
-
-    /** Not possible at the moment. It is safe to try again. */
-    record NotNow(String reason) implements Recovery {}
-
-    /** The chat doesn't take this message. */
-    record Refused(String reason) implements Recovery {}
-
-    /** The token or the address is wrong, so no other message would fare better. */
-    record NotAllowed(String reason) implements Recovery {}
-  }
-
-  /**
-   * Posts a message that only one node's data contained.
-   *
-   * @param preview whether only to find out if the chat lacks it
-   */
-  CompletableFuture<Recovery> recover(URI node, LostMessages.Message message, boolean preview) {
-    ObjectNode body = message.fields().deepCopy();
-    body.put("preview", preview);
-    String id = URLEncoder.encode(message.id(), StandardCharsets.UTF_8).replace("+", "%20");
-    return send(put(node, "/v1/cluster/messages/" + id, body))
-        .handle(
-            (reply, failure) ->
-                failure == null ? recovery(reply, preview) : new Recovery.NotNow(reason(failure)));
-  }
-
-  /** Returns those of the messages that the chat lacks, or empty if the node doesn't tell. */
-  CompletableFuture<Optional<List<LostMessages.Message>>> lacking(
-      URI node, List<LostMessages.Message> messages) {
-    ObjectNode body = JSON.createObjectNode();
-    for (LostMessages.Message message : messages) {
-      ObjectNode one = body.withArrayProperty("messages").addObject().put("id", message.id());
-      if (message.isDirect()) {
-        one.put("from", message.user());
-      }
-    }
-    return send(HttpRequest.newBuilder(node.resolve("/v1/cluster/message-lookup"))
-            .header("Content-Type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(body.toString())))
-        .thenApply(reply -> json(reply.body()).map(answer -> answer.path("known")))
-        .exceptionally(failure -> Optional.empty())
-        .thenApply(
-            answer ->
-                answer
-                    .filter(known -> known.isArray() && known.size() == messages.size())
-                    .map(
-                        known ->
-                            IntStream.range(0, messages.size())
-                                .filter(i -> !known.get(i).asBoolean())
-                                .mapToObj(messages::get)
-                                .toList()));
-  }
-
-  private static Recovery recovery(HttpResponse<String> reply, boolean preview) {
-    Optional<JsonNode> body = json(reply.body());
-    boolean isKnown = body.map(answer -> answer.path("known").asBoolean()).orElse(false);
-    // An id that stands for another text was edited, or has files.
-    boolean isReused =
-        body.filter(answer -> answer.path("code").asText().equals("id-reused")).isPresent();
-    return switch (reply.statusCode()) {
-      case 200 -> isKnown || !preview ? new Recovery.Known() : new Recovery.Missing();
-      case 422 -> isReused ? new Recovery.Known() : new Recovery.Refused(describe(reply, body));
-      case 400, 409, 413 -> new Recovery.Refused(describe(reply, body));
-      case 401, 403, 405 -> new Recovery.NotAllowed(describe(reply, body));
-      // A preview needs no room and no account, so the route itself is missing.
-      case 404 ->
-          preview
-              ? new Recovery.NotAllowed(describe(reply, body))
-              : new Recovery.Refused(describe(reply, body));
-      default -> new Recovery.NotNow(describe(reply, body));
-    };
-  }
-
   /** Asks {@code node} to remove the member {@code id}. */
   CompletableFuture<Answer> remove(URI node, NodeId id) {
     return change(HttpRequest.newBuilder(node.resolve("/v1/cluster/members/" + id)).DELETE());
@@ -268,7 +183,7 @@ final class NodeClient implements AutoCloseable {
     return send(HttpRequest.newBuilder(node.resolve(path)));
   }
 
-  private static HttpRequest.Builder put(URI node, String path, ObjectNode body) {
+  static HttpRequest.Builder put(URI node, String path, ObjectNode body) {
     return HttpRequest.newBuilder(node.resolve(path))
         .header("Content-Type", "application/json")
         .PUT(HttpRequest.BodyPublishers.ofString(body.toString()));
@@ -282,7 +197,7 @@ final class NodeClient implements AutoCloseable {
   }
 
   /** Sends a request with the admin token: this node's, or the one that the other node names. */
-  private CompletableFuture<HttpResponse<String>> send(HttpRequest.Builder request) {
+  CompletableFuture<HttpResponse<String>> send(HttpRequest.Builder request) {
     return send(request, adminToken)
         .thenCompose(
             reply ->
@@ -377,7 +292,7 @@ final class NodeClient implements AutoCloseable {
     }
   }
 
-  private static String describe(HttpResponse<String> answer, Optional<JsonNode> body) {
+  static String describe(HttpResponse<String> answer, Optional<JsonNode> body) {
     return body.map(problem -> problem.path("detail").asText())
         .filter(detail -> !detail.isEmpty())
         .map(detail -> "answered: " + detail)
@@ -385,7 +300,7 @@ final class NodeClient implements AutoCloseable {
             () -> "answered " + answer.statusCode() + "; it doesn't seem to be a DChat node");
   }
 
-  private static Optional<JsonNode> json(String text) {
+  static Optional<JsonNode> json(String text) {
     try {
       return Optional.ofNullable(JSON.readTree(text)).filter(JsonNode::isObject);
     } catch (JsonProcessingException e) {
@@ -393,7 +308,7 @@ final class NodeClient implements AutoCloseable {
     }
   }
 
-  private static String reason(Throwable failure) {
+  static String reason(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()

@@ -19,7 +19,6 @@ import javax.net.ssl.SSLContext;
  */
 record NodeTls(
     Optional<Credentials> peers, Optional<Credentials> clients, Optional<SetupRenewal> renewal) {
-  static final NodeTls OFF = new NodeTls(Optional.empty(), Optional.empty(), Optional.empty());
 
   /**
    * @throws BadSettings if files can't be used; the message is one line that names the file

@@ -3,8 +3,8 @@ package dchat.node;
 import dchat.http.api.AdminToken;
 import dchat.node.LostMessages.Message;
 import dchat.node.NodeClient.Answer;
-import dchat.node.NodeClient.Recovery;
 import dchat.node.NodeClient.View;
+import dchat.node.RecoveryClient.Recovery;
 import dchat.node.StartException.BadSettings;
 import dchat.node.StartException.InTheWay;
 import dchat.raft.cluster.Member;
@@ -37,6 +37,7 @@ import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
 import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /**
@@ -142,7 +143,7 @@ final class RecoverCommand implements Callable<Integer> {
         missing.add(findMissing(client, data, missing));
       }
       if (missing.stream().anyMatch(one -> one.count() > 0) && !isConfirmed()) {
-        return Main.FAILED;
+        return ExitCode.SOFTWARE;
       }
       // First, because a repetition doesn't look at messages that were posted.
       missing.forEach(this::saveFiles);
@@ -163,7 +164,7 @@ final class RecoverCommand implements Callable<Integer> {
         out.printf("To post the rest: dchat recover --data %s --node %s%n", folder, node);
       }
       out.flush();
-      return isAllRead && unfinished.isEmpty() ? Main.STOPPED : Main.FAILED;
+      return isAllRead && unfinished.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
     }
   }
 
@@ -230,7 +231,7 @@ final class RecoverCommand implements Callable<Integer> {
    * can't, asks for each.
    */
   private List<Message> unknown(NodeClient client, List<Message> page) throws InterruptedException {
-    Optional<List<Message>> answered = client.lacking(node, page).join();
+    Optional<List<Message>> answered = new RecoveryClient(client).lacking(node, page).join();
     if (answered.isPresent()) {
       return answered.get();
     }
@@ -346,7 +347,7 @@ final class RecoverCommand implements Callable<Integer> {
         new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2), RandomGenerator.getDefault());
     long deadline = System.nanoTime() + PATIENCE.toNanos();
     while (true) {
-      Recovery outcome = client.recover(node, message, preview).join();
+      Recovery outcome = new RecoveryClient(client).recover(node, message, preview).join();
       if (outcome instanceof Recovery.NotAllowed(String why)) {
         throw new InTheWay(node + " " + why);
       }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /**
@@ -71,7 +72,7 @@ final class RemoveCommand implements Callable<Integer> {
       remove(client, nodes, member, Duration.ofSeconds(withinSeconds));
     }
     out.println(member + " is no longer a member of the cluster");
-    return Main.STOPPED;
+    return ExitCode.OK;
   }
 
   /**

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -95,7 +96,7 @@ final class RestoreCommand implements Callable<Integer> {
       throw new StartException.InTheWay("can't write to " + data + ": " + e.getMessage(), e);
     }
     tell(backup.header(), restored);
-    return Main.STOPPED;
+    return ExitCode.OK;
   }
 
   /** What an administrator has to know about the restored chat. */

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -155,7 +156,7 @@ final class SetupCommand implements Callable<Integer> {
   public Integer call() throws GeneralSecurityException {
     if (renew) {
       SetupRenewal.renew(folder, clock.instant()).forEach(file -> out.println("Renewed " + file));
-      return Main.STOPPED;
+      return ExitCode.OK;
     }
     Optional<JoinCode> joined = code.map(first -> JoinCode.parse(first + String.join("", rest)));
     if (joined.isEmpty() && !rest.isEmpty()) {
@@ -172,7 +173,7 @@ final class SetupCommand implements Callable<Integer> {
     data = data.toAbsolutePath().normalize();
     if (chosen.isPresent() && joined.isEmpty() && Files.exists(folder.resolve(SetupPlan.CONFIG))) {
       rename(chosen.get());
-      return Main.STOPPED;
+      return ExitCode.OK;
     }
     SetupPlan plan = plan(joined, chosen);
     JoinCode own =
@@ -199,7 +200,7 @@ final class SetupCommand implements Callable<Integer> {
       out.println("For the first account, which owns the chat, run: sudo dchat invite");
     }
     out.flush();
-    return Main.STOPPED;
+    return ExitCode.OK;
   }
 
   /** Gives a node that is set up already a name, or renews the certificate for it. */

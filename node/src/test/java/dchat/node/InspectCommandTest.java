@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.ExitCode;
 
 class InspectCommandTest {
   @TempDir Path folder;
@@ -53,14 +54,14 @@ class InspectCommandTest {
 
   @Test
   void any_other_folder_is_refused_and_left_unchanged() {
-    assertThat(inspect("rooms")).isEqualTo(Main.FAILED);
+    assertThat(inspect("rooms")).isEqualTo(ExitCode.SOFTWARE);
     assertThat(err.toString(StandardCharsets.UTF_8))
         .startsWith("dchat inspect: there is no chat.db in ")
         .hasLineCount(1);
     assertThat(folder).isEmptyDirectory();
-    assertThat(inspect("secrets")).isEqualTo(Main.BAD_SETTINGS);
+    assertThat(inspect("secrets")).isEqualTo(ExitCode.USAGE);
     err.reset();
-    assertThat(inspect("log", "--limit", "-1")).isEqualTo(Main.BAD_SETTINGS);
+    assertThat(inspect("log", "--limit", "-1")).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString(StandardCharsets.UTF_8)).contains("--limit must be at least 1, not -1");
     assertThat(Files.exists(folder.resolve("chat.db"))).isFalse();
   }
@@ -91,9 +92,10 @@ class InspectCommandTest {
   private int inspect(String... what) {
     List<String> arguments = new ArrayList<>(List.of("--data", folder.toString()));
     arguments.addAll(List.of(what));
-    return Main.inspect(
+    return CommandRunner.run(
+        "inspect",
+        new InspectCommand(new PrintStream(out, true, StandardCharsets.UTF_8)),
         arguments.toArray(String[]::new),
-        new PrintStream(out, true, StandardCharsets.UTF_8),
         new PrintStream(err, true, StandardCharsets.UTF_8));
   }
 

@@ -149,7 +149,7 @@ class JoinLookupTest {
                         peers,
                         "dchat.node.join",
                         urls))));
-    return JoinLookup.findIfAsked(settings, NodeTls.OFF, true);
+    return JoinLookup.findIfAsked(settings, Optional.empty(), true);
   }
 
   private static Answer cluster(String name, String... members) {

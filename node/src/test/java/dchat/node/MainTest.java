@@ -35,7 +35,8 @@ class MainTest {
     String file = "@" + Files.writeString(temp.resolve("options"), "--prot");
     assertEnds(Main.BAD_SETTINGS, "dchat node: Unmatched argument at index 0: '" + file, file);
     ByteArrayOutputStream err = new ByteArrayOutputStream();
-    Main.inspect(new String[] {file}, System.out, new PrintStream(err));
+    CommandRunner.run(
+        "inspect", new InspectCommand(System.out), new String[] {file}, new PrintStream(err));
     assertThat(err.toString(StandardCharsets.UTF_8)).contains(file).doesNotContain("--prot");
   }
 

@@ -43,7 +43,7 @@ class OldBackupTest {
       "--keep-tokens"
     };
 
-    assertThat(Main.tool("restore", new RestoreCommand(out), arguments, out))
+    assertThat(CommandRunner.run("restore", new RestoreCommand(out), arguments, out))
         .as(() -> output.toString(UTF_8))
         .isZero();
 
@@ -86,7 +86,7 @@ class OldBackupTest {
       "src/test/resources/compat/3020de5.backup", "--data", restored.toString()
     };
 
-    assertThat(Main.tool("restore", new RestoreCommand(out), arguments, out)).isZero();
+    assertThat(CommandRunner.run("restore", new RestoreCommand(out), arguments, out)).isZero();
 
     assertThat(output.toString(UTF_8)).contains("these webhooks are stopped: ");
     try (var chat = ReadOnlyDatabase.open(restored, "chat.db")) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.ExitCode;
 
 /** Recovers the folder of a node that was started alone. */
 class RecoverCommandTest {
@@ -62,14 +63,14 @@ class RecoverCommandTest {
   @Test
   void the_node_can_join_first_and_the_rest_follows_later(@TempDir Path other) throws Exception {
     try (var chat = new SingleNode(other)) {
-      assertThat(recover(data, chat.url())).isEqualTo(Main.FAILED);
+      assertThat(recover(data, chat.url())).isEqualTo(ExitCode.SOFTWARE);
       assertThat(output())
           .contains("5 of which the chat lacks", "Posted: 2", "--join-anyway")
           .contains("no private room board")
           .containsOnlyOnce("no account ann");
       assertThat(DataFolder.isNew(data)).isFalse();
 
-      assertThat(recover(data, chat.url(), "--join-anyway")).isEqualTo(Main.FAILED);
+      assertThat(recover(data, chat.url(), "--join-anyway")).isEqualTo(ExitCode.SOFTWARE);
       assertThat(DataFolder.isNew(data)).isTrue();
       Path aside = find("chat.db").getFirst().getParent();
       assertThat(output()).contains("dchat recover --data " + aside + " --node " + chat.url());
@@ -106,7 +107,7 @@ class RecoverCommandTest {
     Path copy = Files.createDirectory(data.resolve("aside-2"));
     Files.copy(data.resolve("chat.db"), copy.resolve("chat.db"));
     try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
-      assertThat(recover(data, chat.url())).isEqualTo(Main.FAILED);
+      assertThat(recover(data, chat.url())).isEqualTo(ExitCode.SOFTWARE);
 
       assertThat(output())
           .contains("Skipped", damaged.toString(), "5 are in a folder above", "Start the node")
@@ -119,7 +120,7 @@ class RecoverCommandTest {
     Path file = data.resolve("token");
     try (var chat = new FakeNode(Answer.json(200, "{\"known\":true}"))) {
       assertThat(recover(data, chat.url(), "--admin-token-file", file.toString()))
-          .isEqualTo(Main.BAD_SETTINGS);
+          .isEqualTo(ExitCode.USAGE);
       assertThat(output()).contains("can't read the admin token from " + file);
 
       Files.writeString(file, "a-token-of-the-operator\n");
@@ -184,8 +185,8 @@ class RecoverCommandTest {
   @Test
   void nothing_is_set_aside_without_the_admin_token() throws Exception {
     try (var chat = new FakeNode(Answer.problem(401, "admin-token-required", "No token."))) {
-      assertThat(recover(data, chat.url())).isEqualTo(Main.FAILED);
-      assertThat(recover(data, chat.url(), "--join-anyway")).isEqualTo(Main.FAILED);
+      assertThat(recover(data, chat.url())).isEqualTo(ExitCode.SOFTWARE);
+      assertThat(recover(data, chat.url(), "--join-anyway")).isEqualTo(ExitCode.SOFTWARE);
 
       assertThat(output()).contains("No token.").doesNotContain("the chat lacks");
       assertThat(DataFolder.isNew(data)).isFalse();
@@ -195,7 +196,7 @@ class RecoverCommandTest {
   @Test
   void a_refused_message_is_not_taken_for_a_known_one() throws Exception {
     try (var chat = new FakeNode(Answer.problem(400, "invalid-name", "Not a name."))) {
-      assertThat(recover(data, chat.url())).isEqualTo(Main.FAILED);
+      assertThat(recover(data, chat.url())).isEqualTo(ExitCode.SOFTWARE);
 
       assertThat(output()).contains("5 of which the chat lacks", "Not a name.");
     }
@@ -206,7 +207,8 @@ class RecoverCommandTest {
     Path restored = data.resolve("restored");
     String[] arguments = {data.resolve("chat.backup").toString(), "--data", restored.toString()};
     var stream = new PrintStream(output, true, UTF_8);
-    assertThat(Main.tool("restore", new RestoreCommand(stream), arguments, stream)).isZero();
+    assertThat(CommandRunner.run("restore", new RestoreCommand(stream), arguments, stream))
+        .isZero();
     try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
       assertThat(recover(restored, chat.url())).as(this::output).isZero();
 
@@ -238,7 +240,7 @@ class RecoverCommandTest {
                 Stream.of("--data", folder.toString(), "--node", node.toString(), "--yes"),
                 Stream.of(options))
             .toArray(String[]::new);
-    return Main.tool("recover", new RecoverCommand(stream), arguments, stream);
+    return CommandRunner.run("recover", new RecoverCommand(stream), arguments, stream);
   }
 
   private List<Path> find(String ending) throws IOException {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine.ExitCode;
 
 class RemoveCommandTest {
   private static final Answer DONE = Answer.json(200, "{}");
@@ -45,7 +46,8 @@ class RemoveCommandTest {
   @Test
   void a_permanent_failure_is_one_line_and_exit_code_1() throws Exception {
     try (FakeNode node = new FakeNode(Answer.problem(409, "last-voter", "n4 is the last voter."))) {
-      assertThat(remove("--node", node.url().toString(), "--id", "n4")).isEqualTo(Main.FAILED);
+      assertThat(remove("--node", node.url().toString(), "--id", "n4"))
+          .isEqualTo(ExitCode.SOFTWARE);
       assertThat(output())
           .isEqualTo("dchat remove: " + node.url() + " answered: n4 is the last voter.");
     }
@@ -55,21 +57,22 @@ class RemoveCommandTest {
   void a_missing_leader_is_one_line_and_exit_code_1() throws Exception {
     try (FakeNode node = new FakeNode(Answer.problem(503, "no-quorum", "no leader is known"))) {
       assertThat(remove("--node", node.url().toString(), "--id", "n4", "--within", "0"))
-          .isEqualTo(Main.FAILED);
+          .isEqualTo(ExitCode.SOFTWARE);
       assertThat(output()).startsWith("dchat remove: n4 wasn't removed within 0 s: ");
     }
   }
 
   @Test
   void wrong_options_are_one_line_and_exit_code_2() {
-    assertThat(remove("--id", "n4")).isEqualTo(Main.BAD_SETTINGS);
+    assertThat(remove("--id", "n4")).isEqualTo(ExitCode.USAGE);
     assertThat(output()).startsWith("dchat remove: Missing required option: '--node=URLS'");
   }
 
   private int remove(String... options) {
     PrintStream stream = new PrintStream(output, true, StandardCharsets.UTF_8);
     List<String> arguments = new ArrayList<>(List.of(options));
-    return Main.tool("remove", new RemoveCommand(stream), arguments.toArray(String[]::new), stream);
+    return CommandRunner.run(
+        "remove", new RemoveCommand(stream), arguments.toArray(String[]::new), stream);
   }
 
   private String output() {

@@ -149,7 +149,7 @@ class RestoreCommandTest {
     String[] args =
         Stream.concat(Stream.of(file.toString(), "--data", data.toString()), Stream.of(options))
             .toArray(String[]::new);
-    int code = Main.tool("restore", new RestoreCommand(out), args, out);
+    int code = CommandRunner.run("restore", new RestoreCommand(out), args, out);
     return printed.toString(StandardCharsets.UTF_8) + code;
   }
 

@@ -66,7 +66,7 @@ class SetupCommandTest {
         arguments.addAll(option);
       }
     }
-    return Main.tool(
+    return CommandRunner.run(
         "setup",
         new SetupCommand(new PrintStream(out, true, StandardCharsets.UTF_8), clock),
         arguments.toArray(String[]::new),

@@ -48,7 +48,7 @@ class SetupNameTest {
     arguments.addAll(List.of(more));
     out.reset();
     err.reset();
-    return Main.tool(
+    return CommandRunner.run(
         "setup",
         new SetupCommand(new PrintStream(out, true, StandardCharsets.UTF_8), clock),
         arguments.toArray(String[]::new),

@@ -1,5 +1,8 @@
 package dchat.http.api;
 
+import dchat.chat.command.ChatSyntax;
+import dchat.http.message.ProblemException;
+import dchat.http.message.ProblemType;
 import dchat.service.Subnet;
 import java.net.InetAddress;
 import java.net.URI;
@@ -15,6 +18,7 @@ import java.util.stream.Stream;
  * nodes to reach services in their network that trust every machine there.
  */
 public final class AllowedTargets {
+  private static final int MAX_URL_LENGTH = 2_000;
   private static final Pattern ENTRY =
       Pattern.compile(
           "(https?)://(\\*|(?:\\*\\.)?[a-z0-9_-]+(?:\\.[a-z0-9_-]+)*|\\[[0-9a-f:.]+])(?::([0-9]{1,5}))?/?");
@@ -133,5 +137,37 @@ public final class AllowedTargets {
   private static boolean isPublic(InetAddress address) {
     boolean reserved = NOT_PUBLIC.stream().anyMatch(subnet -> subnet.contains(address));
     return !reserved && (address.getAddress().length == 4 || PUBLIC_V6.contains(address));
+  }
+
+  /** Checks the URL of a program to which nodes send something. */
+  public String checkedUrl(String field, String text) {
+    // Java takes a lone surrogate in a URL, and fails later when it encodes it.
+    if (ChatSyntax.forbiddenCharacter(text).isPresent()) {
+      throw invalid(field, field + " isn't a URL.");
+    }
+    URI url;
+    try {
+      url = URI.create(text);
+    } catch (IllegalArgumentException e) {
+      throw invalid(field, field + " isn't a URL.");
+    }
+    boolean isHttp =
+        "https".equalsIgnoreCase(url.getScheme()) || "http".equalsIgnoreCase(url.getScheme());
+    if (!isHttp || url.getHost() == null || text.length() > MAX_URL_LENGTH) {
+      throw invalid(field, field + " must be a URL such as https://ci.example.org/deploy.");
+    }
+    if (url.getRawUserInfo() != null || url.getRawFragment() != null) {
+      throw invalid(field, field + " must be a URL without a password and without #.");
+    }
+    refusal(url)
+        .ifPresent(
+            why -> {
+              throw invalid(field, why + ".");
+            });
+    return url.toASCIIString();
+  }
+
+  private static ProblemException invalid(String field, String detail) {
+    return ProblemType.INVALID_ADDRESS.exception(field, detail);
   }
 }

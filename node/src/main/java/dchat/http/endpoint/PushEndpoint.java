@@ -85,7 +85,7 @@ public final class PushEndpoint extends Endpoint {
   }
 
   private SetPush device(JsonFields fields, Caller member) {
-    String address = HookTarget.url("address", fields.required("address"), settings.pushServices());
+    String address = settings.pushServices().checkedUrl("address", fields.required("address"));
     String key = fields.required("key");
     String secret = fields.required("secret");
     if (!Encryption.isUsable(key, secret)) {
