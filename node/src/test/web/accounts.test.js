@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accounts } from './accounts.js';
+import { accounts } from './accounts/accounts.js';
 
 const listed = (room) => ({ status: 200, data: { rooms: [{ name: 'board', ...room }] } });
 const done = (status) => ({ status, data: {} });

@@ -1,6 +1,6 @@
 import test from 'node:test';
 import assert from 'node:assert/strict';
-import { PEOPLE, accountFor, accountsLike, isCalled, shownName } from './directory.js';
+import { PEOPLE, accountFor, accountsLike, isCalled, shownName } from './accounts/directory.js';
 import { opened } from './sample.js';
 
 const people = [

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { matching, namedAtEnd, read, suggested, withEmoji } from './emoji.js';
+import { matching, namedAtEnd, read, suggested, withEmoji } from './emoji/emoji.js';
 
 const all = read(readFileSync(process.env.EXAMPLES + '/../../main/resources/dchat/web/emoji.txt', 'utf8'));
 

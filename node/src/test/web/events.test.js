@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { calls, conversations, firstModel, isModerator } from './model.js';
+import { calls, conversations, firstModel, isModerator } from './state/model.js';
 import { AT, MEMBER, after, kept, line, opened, receive, sent, snapshot, texts } from './sample.js';
-import { update } from './update.js';
+import { update } from './state/update.js';
 
 test('a line that arrives again appears once', () => {
   const [model] = receive(opened(), ['chat', line(3)], ['chat', line(3)], ['chat', line(2)]);

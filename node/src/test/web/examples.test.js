@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { PEOPLE, pictureOf, shownName } from './directory.js';
-import { onEvent } from './events.js';
-import { firstModel, roleOf } from './model.js';
-import { observe } from './observe.js';
-import { deletingWords, erasingWords, hidingWords } from './questions.js';
+import { PEOPLE, pictureOf, shownName } from './accounts/directory.js';
+import { onEvent } from './state/events.js';
+import { firstModel, roleOf } from './state/model.js';
+import { observe } from './cluster/observe.js';
+import { deletingWords, erasingWords, hidingWords } from './rooms/questions.js';
 import { after, kept, opened } from './sample.js';
 
 const FOLDER = process.env.EXAMPLES + '/events/';

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { linesOf, pair } from './format.js';
-import { clean } from './text.js';
+import { linesOf, pair } from './messages/format.js';
+import { clean } from './messages/text.js';
 
 /** Writes lines as the examples do. */
 function written({ kind, depth, pieces }) {

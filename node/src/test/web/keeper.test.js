@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Keeper } from './keeper.js';
-import { firstModel } from './model.js';
+import { Keeper } from './storage/keeper.js';
+import { firstModel } from './state/model.js';
 import { GUEST, MEMBER, kept, sent, typed } from './sample.js';
-import { update } from './update.js';
-import { draftOf } from './writing.js';
+import { update } from './state/update.js';
+import { draftOf } from './composer/writing.js';
 
 /** A store that tabs share, in memory. */
 function sharedStore() {

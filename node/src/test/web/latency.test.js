@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { firstModel } from './model.js';
-import { Nodes } from './nodes.js';
+import { firstModel } from './state/model.js';
+import { Nodes } from './api/nodes.js';
 import { kept } from './sample.js';
-import { Watcher } from './watcher.js';
+import { Watcher } from './cluster/watcher.js';
 
 const URLS = ['http://n0', 'http://n1', 'http://n2'];
 const REFUSED = -1;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { withoutLocation } from './location.js';
+import { withoutLocation } from './files/location.js';
 
 const photos = `${process.env.EXAMPLES}/photos`;
 const bytesOf = async (file) => Buffer.from(await file.arrayBuffer());

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { namesFor } from './names.js';
+import { namesFor } from './composer/names.js';
 import { line, opened } from './sample.js';
 
 /** These people have written here, the last one first. @param {...string} users */

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Nodes } from './nodes.js';
+import { Nodes } from './api/nodes.js';
 
 test('a request on a dead connection ends, although the same name leads to a server that answers', async () => {
   globalThis.fetch = (url, { signal }) => new Promise((resolve, reject) => {

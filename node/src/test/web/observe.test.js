@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { observe } from './observe.js';
+import { observe } from './cluster/observe.js';
 
 const members = ['n0', 'n1', 'n2'].map((id) => ({ id, http: `http://${id}`, suffrage: 'voter' }));
 const reply = (node, role, term, last = 5) => ({ node, role, term, lastLogIndex: last, commitIndex: last, members });

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { firstModel } from './model.js';
-import { Outbox } from './outbox.js';
+import { firstModel } from './state/model.js';
+import { Outbox } from './composer/outbox.js';
 import { AT, MEMBER, after, kept, line, sent } from './sample.js';
-import { update } from './update.js';
+import { update } from './state/update.js';
 
 // A long wait mustn't keep this process alive.
 const { setTimeout: realTimeout } = globalThis;

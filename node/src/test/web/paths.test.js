@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { messagePath, path } from './paths.js';
+import { messagePath, path } from './api/paths.js';
 
 /** Browsers read an address like this. */
 const asked = (place) => new URL(place, 'http://node').pathname;

@@ -1,7 +1,7 @@
 // @ts-check
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { deletingWords, erasingWords, hidingWords, leavingWords } from './questions.js';
+import { deletingWords, erasingWords, hidingWords, leavingWords } from './rooms/questions.js';
 
 const room = { messages: 12345, people: 12, members: 1, others: 490, keepDeleted: '30d' };
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Nodes } from './nodes.js';
+import { Nodes } from './api/nodes.js';
 
 const NAME = 'https://chat.example.org';
 const OWN = 'https://10.0.0.10:9000';
@@ -19,7 +19,7 @@ async function look({ forbidden = false, refusals = Infinity }) {
     await new Promise((resolve) => setTimeout(resolve, 5));
     return new Response(JSON.stringify({ members: [{ presence: 'up', http: OWN }] }));
   };
-  const { Reach } = await import('./reach.js');
+  const { Reach } = await import('./api/reach.js');
   const nodes = new Nodes(NAME, [OWN]);
   const changes = [];
   const reach = new Reach({

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accounts } from './accounts.js';
+import { accounts } from './accounts/accounts.js';
 import { MEMBER, after, line, opened } from './sample.js';
 
 globalThis.addEventListener = () => {};
 globalThis.navigator ??= {};
-const { effects } = await import('./effects.js');
+const { effects } = await import('./state/effects.js');
 
 const SECRETS = {
   messages: [line(9, { text: 'secret' })],

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Tabs } from './tabs.js';
+import { Tabs } from './api/tabs.js';
 
 /** Two tabs in one browser. */
 function browser() {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parser } from './stream.js';
-import { clean, initialsOf, mentions, oneLine, parts, timeOf, writable } from './text.js';
+import { parser } from './api/stream.js';
+import { clean, initialsOf, mentions, oneLine, parts, timeOf, writable } from './messages/text.js';
 
 const kinds = (text) => parts(text).map((part) => [part.kind, part.text]);
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { conversations, firstModel } from './model.js';
+import { conversations, firstModel } from './state/model.js';
 import { AT, GUEST, MEMBER, after, kept, line, opened, receive, sent, snapshot, typed } from './sample.js';
-import { update } from './update.js';
-import { attachedTo, changed, changesIn, draftOf, obstacle } from './writing.js';
+import { update } from './state/update.js';
+import { attachedTo, changed, changesIn, draftOf, obstacle } from './composer/writing.js';
 
 const rooms = (model) => conversations(model).rooms.map((chat) => chat.key);
 const deleteOps = ['room_delete', { room: 'ops' }];

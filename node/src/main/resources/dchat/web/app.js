@@ -2,28 +2,28 @@
 /** Starts the page: connects the state, the screen and the cluster. */
 
 import { h, render } from './preact.js';
-import { accounts } from './accounts.js';
-import { Connection } from './connection.js';
-import { effects } from './effects.js';
-import { PEOPLE, shownName } from './directory.js';
-import { download, forget, forgetUnused, prepared, upload } from './files.js';
-import { isComposing } from './forms.js';
-import { Keeper } from './keeper.js';
-import { Markers } from './markers.js';
-import { calls, conversations, firstModel, isModerator, isRoom, nameOf, unreadInAll, whoOf } from './model.js';
-import { Nodes, reasonOf } from './nodes.js';
-import { isSeen } from './notify.js';
-import { Outbox, newId } from './outbox.js';
-import { portrait } from './photos.js';
-import { pushes } from './push.js';
-import { Reach } from './reach.js';
-import { sessionReader } from './session.js';
-import { keep, onKept, recall } from './storage.js';
-import { onWritten, read, write } from './store.js';
-import { update } from './update.js';
-import { App } from './view.js';
-import { Watcher } from './watcher.js';
-import { MOST_FILES, attachedTo, draftOf } from './writing.js';
+import { accounts } from './accounts/accounts.js';
+import { Connection } from './api/connection.js';
+import { effects } from './state/effects.js';
+import { PEOPLE, shownName } from './accounts/directory.js';
+import { download, forget, forgetUnused, prepared, upload } from './files/files.js';
+import { isComposing } from './page/forms.js';
+import { Keeper } from './storage/keeper.js';
+import { Markers } from './messages/markers.js';
+import { calls, conversations, firstModel, isModerator, isRoom, nameOf, unreadInAll, whoOf } from './state/model.js';
+import { Nodes, reasonOf } from './api/nodes.js';
+import { isSeen } from './notifications/notify.js';
+import { Outbox, newId } from './composer/outbox.js';
+import { portrait } from './files/photos.js';
+import { pushes } from './notifications/push.js';
+import { Reach } from './api/reach.js';
+import { sessionReader } from './api/session.js';
+import { keep, onKept, recall } from './storage/storage.js';
+import { onWritten, read, write } from './storage/store.js';
+import { update } from './state/update.js';
+import { App } from './page/view.js';
+import { Watcher } from './cluster/watcher.js';
+import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
 
 const route = readRoute();
 const demo = readDemo();
@@ -103,7 +103,7 @@ const actions = {
   },
   /** Someone who pastes a picture and presses Enter wants to send it. @returns {Promise<unknown> | null} */
   attaching: () => (preparing ? attaching : null),
-  /** Sends a refused text as a file. @param {import('./model.js').Outgoing} line */
+  /** Sends a refused text as a file. @param {import('./state/model.js').Outgoing} line */
   async asFile(line) {
     const file = await prepared(new File([line.text], 'text.txt', { type: 'text/plain' }));
     if (typeof file !== 'string') dispatch({ type: 'as-file', id: line.id, file });
@@ -118,9 +118,9 @@ const actions = {
     await actions.change('PUT', '/v1/accounts/me/picture', { file: ready.id }, PEOPLE);
     return forget([ready]);
   },
-  /** @param {import('./files.js').SharedFile} file */
+  /** @param {import('./files/files.js').SharedFile} file */
   content: (file) => download(nodes, file, model.me?.token),
-  /** @param {import('./files.js').SharedFile} file */
+  /** @param {import('./files/files.js').SharedFile} file */
   async save(file) {
     const content = await actions.content(file);
     if (!content) return actions.set({ notice: `${file.name} can’t be read at the moment, or its message was deleted.` });
@@ -148,7 +148,7 @@ const actions = {
 /** On a small screen, a panel covers the conversation, so it closes when one is opened. */
 const panelBeside = () => (matchMedia('(max-width: 1000px)').matches ? null : model.panel);
 
-/** @param {import('./update.js').Message} message */
+/** @param {import('./state/update.js').Message} message */
 function dispatch(message) {
   const before = model;
   const [next, commands] = update(model, { now: Date.now(), ...message });

@@ -59,9 +59,11 @@ class WebLogicTest {
   }
 
   private void copyScripts(Path from) throws IOException {
-    try (Stream<Path> files = Files.list(from)) {
+    try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(f -> f.toString().endsWith(".js")).toList()) {
-        Files.copy(file, folder.resolve(file.getFileName()));
+        Path copy = folder.resolve(from.relativize(file));
+        Files.createDirectories(copy.getParent());
+        Files.copy(file, copy);
       }
     }
   }

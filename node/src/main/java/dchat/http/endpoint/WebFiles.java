@@ -5,11 +5,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,73 +33,14 @@ final class WebFiles {
   private static final String FOLDER = "/dchat/web/";
 
   private static final List<String> STYLES =
-      List.of("style.css", "chat.css", "files.css", "panels.css", "cluster.css");
-
-  /** The scripts, in the order in which the page needs them. */
-  static final List<String> SCRIPTS =
       List.of(
-          "app.js",
-          "preact.js",
-          "model.js",
-          "update.js",
-          "events.js",
-          "writing.js",
-          "text.js",
-          "effects.js",
-          "notify.js",
-          "push.js",
-          "accounts.js",
-          "connection.js",
-          "stream.js",
-          "tabs.js",
-          "nodes.js",
-          "probes.js",
-          "session.js",
-          "paths.js",
-          "outbox.js",
-          "keeper.js",
-          "store.js",
-          "storage.js",
-          "reach.js",
-          "view.js",
-          "trouble.js",
-          "timeline.js",
-          "content.js",
-          "format.js",
-          "attachments.js",
-          "photos.js",
-          "location.js",
-          "markers.js",
-          "faces.js",
-          "directory.js",
-          "files.js",
-          "outgoing.js",
-          "deeds.js",
-          "welcome.js",
-          "composer.js",
-          "names.js",
-          "suggestions.js",
-          "emoji.js",
-          "emoji-picker.js",
-          "slash.js",
-          "restrictions.js",
-          "forms.js",
-          "panels.js",
-          "people.js",
-          "invitations.js",
-          "dialogs.js",
-          "account-dialogs.js",
-          "room-dialogs.js",
-          "message-dialogs.js",
-          "switcher.js",
-          "help.js",
-          "listing.js",
-          "questions.js",
-          "manage.js",
-          "cluster.js",
-          "picture.js",
-          "observe.js",
-          "watcher.js");
+          "page/style.css",
+          "messages/chat.css",
+          "files/files.css",
+          "page/panels.css",
+          "cluster/cluster.css");
+
+  private static final Pattern IMPORT = Pattern.compile("(?m)^(?:import|}) .*?from '(\\.[^']+)';$");
 
   private static final List<String> OTHERS =
       List.of("icon.svg", "icon.png", "manifest.webmanifest");
@@ -140,10 +83,9 @@ final class WebFiles {
 
   private WebFiles() {
     MessageDigest all = Sha256.newDigest();
-    Map<String, byte[]> contents = new HashMap<>();
-    for (String name : SCRIPTS) {
-      contents.put(name, name.equals("preact.js") ? preact() : script(name));
-    }
+    Map<String, byte[]> scripts = new LinkedHashMap<>();
+    addWithImports("app.js", scripts);
+    Map<String, byte[]> contents = new HashMap<>(scripts);
     for (String name : OTHERS) {
       contents.put(name, read(FOLDER + name));
     }
@@ -161,7 +103,7 @@ final class WebFiles {
     String base = "/web/" + version;
     contents.forEach((name, content) -> put(base + "/" + name, name, content, true));
     String preloads =
-        SCRIPTS.stream()
+        scripts.keySet().stream()
             .map(name -> "<link rel=\"modulepreload\" href=\"" + base + "/" + name + "\">")
             .collect(Collectors.joining("\n"));
     put(
@@ -213,6 +155,17 @@ final class WebFiles {
   /** Returns the number of bytes that a browser downloads to show the chat for the first time. */
   int compressedSize() {
     return firstVisit;
+  }
+
+  private static void addWithImports(String name, Map<String, byte[]> scripts) {
+    if (!scripts.containsKey(name)) {
+      scripts.put(name, name.equals("preact.js") ? preact() : script(name));
+      IMPORT
+          .matcher(text(scripts.get(name)))
+          .results()
+          .forEach(
+              found -> addWithImports(URI.create(name).resolve(found.group(1)).getPath(), scripts));
+    }
   }
 
   private static byte[] script(String name) {

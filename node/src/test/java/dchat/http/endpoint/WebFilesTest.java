@@ -30,15 +30,23 @@ class WebFilesTest {
   }
 
   @Test
-  void every_script_is_served() throws IOException, URISyntaxException {
+  void every_script_is_served_preloaded_and_kept_by_the_service_worker()
+      throws IOException, URISyntaxException {
     Path web = Path.of(WebFiles.class.getResource("/dchat/web/app.js").toURI()).getParent();
-    try (Stream<Path> files = Files.list(web)) {
+    WebFiles served = WebFiles.load();
+    try (Stream<Path> files = Files.walk(web)) {
       List<String> scripts =
-          files.map(file -> file.getFileName().toString()).filter(n -> n.endsWith(".js")).toList();
-      assertThat(WebFiles.SCRIPTS).contains("preact.js").doesNotHaveDuplicates();
-      assertThat(Stream.concat(scripts.stream(), Stream.of("preact.js")))
-          .containsExactlyInAnyOrderElementsOf(
-              Stream.concat(WebFiles.SCRIPTS.stream(), Stream.of("worker.js")).toList());
+          files
+              .map(file -> web.toUri().relativize(file.toUri()).getPath())
+              .filter(name -> name.endsWith(".js") && !name.equals("worker.js"))
+              .map(name -> "/web/" + served.version() + "/" + name)
+              .toList();
+      assertThat(scripts).isNotEmpty().allMatch(path -> served.find(path).isPresent());
+      for (String path : List.of("/", "/worker.js")) {
+        assertThat(served.find(path).orElseThrow().plain())
+            .asString(StandardCharsets.UTF_8)
+            .contains(scripts);
+      }
     }
   }
 }

@@ -1,0 +1,105 @@
+// @ts-check
+/** Dialogs about the reader's own account. */
+
+import { h } from '../preact.js';
+import { NAME, PEOPLE, accountFor, personOf, pictureOf } from './directory.js';
+import { faceOf, nameWithAccount } from './faces.js';
+import { NAME_HINT, Remote, copyable, field, form, submitTo } from '../page/forms.js';
+import { path } from '../api/paths.js';
+import { NotificationChoice } from '../notifications/push.js';
+import { momentOf } from '../messages/text.js';
+
+const WEB_NAME = { name: 'name', pattern: NAME, title: NAME_HINT, autocomplete: 'username', autofocus: true };
+const NEW_PASSWORD = { type: 'password', minLength: 8, autocomplete: 'new-password' };
+
+/** @param {{model: import('../state/model.js').Model, actions: any}} props */
+const PictureChoice = ({ model, actions }) =>
+  h('p', { class: 'buttons' },
+    h('label', { class: 'button' }, pictureOf(model, model.me?.name ?? '') ? 'Change picture' : 'Add a picture',
+      h('input', { type: 'file', accept: 'image/*', class: 'unseen', onChange: (/** @type {any} */ { currentTarget }) => {
+        const [file] = currentTarget.files;
+        if (file) actions.setPicture(file);
+        currentTarget.value = '';
+      } })),
+    pictureOf(model, model.me?.name ?? '') &&
+      h('button', { onClick: () => actions.change('DELETE', '/v1/accounts/me/picture', undefined, PEOPLE) }, 'Remove picture'));
+
+/** Until somebody has chosen an account, it follows the name. @param {any} event */
+function proposeAccount({ target }) {
+  const account = target.form.elements.namedItem('name');
+  if (!account.dataset.chosen) account.value = accountFor(target.value);
+}
+
+/** @param {any} event */
+const keepAccount = ({ target }) => (target.dataset.chosen = target.value);
+
+/** @param {{model: import('../state/model.js').Model, actions: any, state: any}} props */
+const NameChoice = ({ model, actions, state }) =>
+  h('form', { class: 'add', onSubmit: submitTo(({ displayName }) => actions.setDisplayName(displayName.trim())) },
+    h('input', { name: 'displayName', defaultValue: personOf(model, model.me?.name ?? '')?.displayName, maxLength: 64, autocomplete: 'name', placeholder: 'Your name, such as Carl Müller', 'aria-label': 'The name that others see' }),
+    h('button', { disabled: state.busy }, 'Change name'),
+    state.problem && h('p', { class: 'problem', role: 'alert' }, state.problem));
+
+/** @type {Record<string, (props: any) => any>} */
+export const ACCOUNT_DIALOGS = {
+  'sign-in': ({ actions, name, takeover, ...state }) => [
+    form({ title: 'Sign in', done: takeover ? 'Sign in here and end it there' : 'Sign in', submit: (given) => actions.signIn({ ...given, takeover }), ...state },
+      field('Account', { ...WEB_NAME, value: name, placeholder: 'carl.mueller', title: 'Your account as it is written after @, without spaces' }),
+      field('Password', { name: 'password', type: 'password', autocomplete: 'current-password' })),
+    h('p', null, 'New here? ', h('button', { onClick: () => actions.dialog({ kind: 'register', problem: '' }) }, 'Create an account')),
+    h('details', null, h('summary', null, 'Forgot your password?'),
+      h('p', null, 'Ask a moderator for a code, and enter it here in place of the password. Then you can choose a new one.')),
+  ],
+
+  register: ({ actions, name, invitation, ...state }) => [
+    form({ title: 'Create an account', done: 'Create account', submit: actions.register, ...state },
+      field('Name', { name: 'displayName', value: name, maxLength: 64, autocomplete: 'name', placeholder: 'Carl Müller', autofocus: true, onInput: proposeAccount }),
+      field('Account, for signing in and after @', { ...WEB_NAME, autofocus: false, value: name, maxLength: 32, placeholder: 'carl.mueller', onInput: keepAccount }),
+      field('Password, at least 8 characters', { ...NEW_PASSWORD, name: 'password' }),
+      field('Invitation, if you have one', { name: 'invitation', value: invitation, required: false, autocomplete: 'off' })),
+    h('p', { class: 'faint' }, 'With an account, nobody else can write under your name, and you can send direct messages.'),
+    h('p', null, 'Have an account? ', h('button', { onClick: () => actions.dialog({ kind: 'sign-in', problem: '' }) }, 'Sign in')),
+  ],
+
+  account: ({ actions, model, ...state }) => [
+    h('div', { class: 'with-face' },
+      faceOf(model, model.me?.name ?? '', Boolean(model.me?.token), actions, true),
+      h('h2', null, nameWithAccount(model, model.me?.name ?? '', Boolean(model.me?.token || model.me?.ended)))),
+    model.me?.token && h(PictureChoice, { model, actions }),
+    model.me?.token && h(NameChoice, { model, actions, state }),
+    h(NotificationChoice, { model, actions }),
+    model.me?.token
+      ? [
+          h('h3', null, 'Signed in on'),
+          h(Remote, { model, actions, path: '/v1/sessions', show: ({ sessions }) => h('ul', { class: 'rows' }, sessions.map((/** @type {any} */ device) =>
+            h('li', { key: device.id },
+              h('span', { title: momentOf(device.lastUsed ?? device.createdAt) }, device.device || 'unnamed device', device.address && h('small', null, ` ${device.address}`)),
+              device.current ? h('small', null, 'this device') : h('button', { onClick: () => actions.change('DELETE', path`/v1/sessions/${device.id}`, undefined, '/v1/sessions') }, 'Sign out')))) }),
+          h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'password' }) }, 'Change password')),
+          h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'delete-account' }) }, 'Delete account …')),
+        ]
+      : [
+          h('p', { class: 'faint' }, model.me?.ended || 'You are a guest. Anyone can use this name until someone registers it.'),
+          h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'register', name: model.me?.name }) }, 'Create an account')),
+          h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'sign-in', name: model.me?.name }) }, 'Sign in')),
+        ],
+    h('p', null, h('button', { onClick: actions.signOut }, model.me?.token ? 'Sign out' : 'Use another name')),
+    h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'help' }) }, 'Keys and commands')),
+  ],
+
+  password: ({ actions, ...state }) =>
+    form({ title: 'Change password', done: 'Change password', submit: actions.changePassword, ...state },
+      field('Current password', { name: 'old', type: 'password', autocomplete: 'current-password', autofocus: true }),
+      field('New password, at least 8 characters', { ...NEW_PASSWORD, name: 'next' })),
+
+  'new-password': ({ actions, name, code, ...state }) =>
+    form({ title: `A new password for ${name}`, done: 'Save and sign in', submit: (given) => actions.choosePassword({ name, code, ...given }), ...state },
+      field('New password, at least 8 characters', { ...NEW_PASSWORD, name: 'next', autofocus: true })),
+
+  'delete-account': ({ actions, ...state }) =>
+    form({ title: 'Delete your account?', done: 'Delete my account', submit: actions.deleteAccount, ...state },
+      h('p', null, 'Your messages stay, marked as coming from a deleted account. For 30 days, the owners of the chat can bring your account back.'),
+      field('Password', { name: 'password', type: 'password', autocomplete: 'current-password', autofocus: true })),
+
+  invited: ({ link }) => [h('h2', null, 'Send this link'), copyable(link)],
+};

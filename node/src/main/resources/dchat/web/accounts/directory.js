@@ -1,0 +1,72 @@
+// @ts-check
+/** What people are called, and how they are found. Messages contain only the names of accounts. */
+
+/** The display names and pictures of everybody. An event says when to read them again. */
+export const PEOPLE = '/v1/people';
+
+/** What the names of rooms and accounts consist of. */
+export const NAME = '[A-Za-z0-9_.\\-]{1,32}';
+const WHOLE_NAME = new RegExp(`^${NAME}$`);
+
+/** @param {string} text */
+export const isName = (text) => WHOLE_NAME.test(text);
+
+/** @typedef {{name: string, displayName?: string, mistakable?: boolean, picture?: string}} Person */
+/** @typedef {import('../state/model.js').Model} Model */
+
+/** By the names of the accounts, for each answer of a node. @type {WeakMap<Person[], Map<string, Person>>} */
+const indexes = new WeakMap();
+
+/** @param {Model} model @returns {Person[]} */
+const everybody = (model) => model.data[PEOPLE]?.people ?? [];
+
+/** @param {Model} model @param {string} name of an account @returns {Person | undefined} */
+export function personOf(model, name) {
+  const people = everybody(model);
+  const index = indexes.get(people) ?? new Map(people.map((one) => [one.name, one]));
+  indexes.set(people, index);
+  return index.get(name);
+}
+
+/** @param {Model} model @param {string} name @returns {string | undefined} the id of the file */
+export const pictureOf = (model, name) => personOf(model, name)?.picture;
+
+/**
+ * Returns what others see: the display name if there is one, with the account if somebody else has a similar name. Guests
+ * are marked, because anyone may use their names.
+ *
+ * @param {Model} model @param {string} name @param {boolean} [member]
+ */
+export function shownName(model, name, member = true) {
+  if (!member) return `~${name}`;
+  const { displayName, mistakable } = personOf(model, name) ?? {};
+  return displayName && mistakable ? `${displayName} @${name}` : displayName ?? name;
+}
+
+/** "Müller" and "MULLER" are the same to somebody who types in a hurry. @param {string} text */
+const plain = (text) => text.normalize('NFKD').replace(/\p{M}+/gu, '').toLowerCase();
+
+/** Whether the account or a word of the display name begins like this. @param {Model} model @param {string} name @param {string} begun */
+export function isCalled(model, name, begun) {
+  const wanted = plain(begun);
+  const shown = plain(personOf(model, name)?.displayName ?? '');
+  return plain(name).startsWith(wanted) || shown.startsWith(wanted) || shown.split(/[^\p{L}\p{N}]+/u).some((word) => word.startsWith(wanted));
+}
+
+/** @param {Model} model @param {string} begun @returns {string[]} */
+export const accountsLike = (model, begun) =>
+  begun ? everybody(model).map(({ name }) => name).filter((name) => isCalled(model, name, begun)) : [];
+
+/** Letters that have no accent to remove, as people write them in addresses. */
+const LETTERS = Object.fromEntries(
+  ('ä ae,ö oe,ü ue,ß ss,æ ae,œ oe,ø oe,å aa,ł l,đ d,ð d,þ th,ı i,'
+    + 'а a,б b,в v,г g,ґ g,д d,е e,ё e,є ye,ж zh,з z,и i,і i,ї yi,й y,к k,л l,м m,н n,о o,п p,р r,с s,т t,у u,ф f,х kh,ц ts,ч ch,ш sh,щ shch,ъ ,ы y,ь ,э e,ю yu,я ya,'
+    + 'α a,β v,γ g,δ d,ε e,ζ z,η i,θ th,ι i,κ k,λ l,μ m,ν n,ξ x,ο o,π p,ρ r,σ s,ς s,τ t,υ y,φ f,χ ch,ψ ps,ω o')
+    .split(',').map((pair) => pair.split(' ')));
+
+/** Proposes an account for a person: "carl.mueller" for Carl Müller. Empty if the letters are unknown here. @param {string} displayName */
+export const accountFor = (displayName) =>
+  /^(?=.*[a-z\d])[\w.-]{1,32}$/i.test(displayName.trim())
+    ? displayName.trim()
+    : [...displayName.normalize('NFC').toLowerCase()].map((letter) => LETTERS[letter] ?? LETTERS[plain(letter)] ?? plain(letter)).join('')
+        .replace(/['’()]/g, '').replace(/[^a-z0-9_-]+/g, '.').slice(0, 32).replace(/^[._-]+|[._-]+$/g, '');

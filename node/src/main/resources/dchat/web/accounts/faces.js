@@ -1,0 +1,64 @@
+// @ts-check
+/** How people look: their picture, or the first letters of their name, and the name in its colour. */
+
+import { personOf, pictureOf, shownName } from './directory.js';
+import { Component, h } from '../preact.js';
+import { hueOf, initialsOf } from '../messages/text.js';
+
+/** @typedef {import('../state/model.js').Model} Model */
+
+/** @param {Model} model @param {string} name @param {boolean} member @param {any} actions @param {boolean} [large] */
+export const faceOf = (model, name, member, actions, large) =>
+  h(Face, { name, initials: initialsOf((member && personOf(model, name)?.displayName) || name), file: member ? pictureOf(model, name) : undefined, actions, large });
+
+/** The name of a person as others see it. The account is in the tooltip. @param {Model} model @param {string} name @param {boolean} [member] */
+export const nameTag = (model, name, member = true) =>
+  h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: member ? name : `${name}, a guest or a webhook` }, h('bdi', null, shownName(model, name, member)));
+
+/** The same in a list, where the account stands beside it. @param {Model} model @param {string} name @param {boolean} [member] */
+export function nameWithAccount(model, name, member = true) {
+  const displayName = member && personOf(model, name)?.displayName;
+  return displayName
+    ? h('span', { class: 'names-of' }, h('b', { class: 'name', style: { '--hue': hueOf(name) } }, h('bdi', null, displayName)), ' ', h('small', null, name))
+    : nameTag(model, name, member);
+}
+
+/** Each picture is loaded once, however often it is shown. @type {Map<string, Promise<string>>} */
+const addresses = new Map();
+
+/** @typedef {{name: string, initials: string, file?: string, actions: any, large?: boolean}} Props */
+
+/** @extends {Component<Props, {url: string}>} */
+export class Face extends Component {
+  constructor() {
+    super();
+    this.state = { url: '' };
+  }
+
+  componentDidMount() {
+    this.load();
+  }
+
+  /** @param {Props} old */
+  componentDidUpdate(old) {
+    if (old.file !== this.props.file) this.load();
+  }
+
+  async load() {
+    const { file, actions } = this.props;
+    if (file && !addresses.has(file)) {
+      addresses.set(file, actions.content({ id: file }).then((/** @type {Blob | null} */ content) => content ? URL.createObjectURL(content) : ''));
+    }
+    const url = file ? await addresses.get(file) : '';
+    // Otherwise it stays missing until the page is loaded again.
+    if (file && !url) addresses.delete(file);
+    if (file === this.props.file) this.setState({ url });
+  }
+
+  /** @param {Props} props @param {{url: string}} state */
+  render({ name, initials, large }, { url }) {
+    // The style sheet shows the letters, so nobody copies them together with messages.
+    return h('span', { class: large ? 'face large' : 'face', style: { '--hue': hueOf(name) }, 'data-initials': url ? undefined : initials },
+      url && h('img', { src: url, alt: '' }));
+  }
+}

@@ -1,0 +1,160 @@
+// @ts-check
+/** The list of all accounts, and the dialog about one person. */
+
+import { Component, h } from '../preact.js';
+import { PEOPLE, personOf, pictureOf } from './directory.js';
+import { faceOf, nameWithAccount } from './faces.js';
+import { Pages, Remote, choice, field, form, readFrom } from '../page/forms.js';
+import { listButtons } from '../page/listing.js';
+import { isModerator, isRoom, nameOf, roleOf } from '../state/model.js';
+import { path } from '../api/paths.js';
+import { ownerQuestion } from '../rooms/questions.js';
+import { restrictionWords, subjectOf } from '../moderation/restrictions.js';
+import { dayIn, momentOf } from '../messages/text.js';
+
+const ROLES = ['owner', 'moderator', 'bot', 'member'];
+
+/**
+ * @typedef {{name: string, role: string, online: boolean, lastUsed: string | null, createdAt: string, restrictions: Restriction[]}} Account
+ * @typedef {{id: string, kind: string, account?: string, guest?: string, address?: string, room?: string, until?: string, reason?: string}} Restriction
+ */
+
+/** @param {Account} account @param {number} now */
+const lastUse = ({ online, lastUsed }, now) => (online ? 'here now' : lastUsed ? `last here ${dayIn(lastUsed, now)}` : 'signed out');
+
+/** What has to be read again after a change to a person. @param {import('../state/model.js').Model} model */
+const shown = (model) => readFrom(model, '/v1/accounts', '/v1/restrictions');
+
+/** @extends {Component<{model: import('../state/model.js').Model, actions: any}, {prefix: string, role: string}>} */
+export class Everyone extends Component {
+  constructor() {
+    super();
+    this.state = { prefix: '', role: '' };
+  }
+
+  /** @param {{model: import('../state/model.js').Model, actions: any}} props @param {{prefix: string, role: string}} state */
+  render({ model, actions }, { prefix, role }) {
+    const wanted = `/v1/accounts?limit=50${prefix && `&search=${encodeURIComponent(prefix)}`}${role && `&role=${role}`}`;
+    return h('section', { class: 'everyone' },
+      h('h3', null, 'All accounts'),
+      h('div', { class: 'add' },
+        h('input', { type: 'search', 'aria-label': 'First letters of a name', placeholder: 'Name', autocomplete: 'off',
+          onInput: (/** @type {any} */ event) => this.setState({ prefix: event.target.value.trim().slice(0, 64) }) }),
+        h('select', { 'aria-label': 'Role', onChange: (/** @type {any} */ event) => this.setState({ role: event.target.value }) },
+          h('option', { value: '' }, 'all roles'), ROLES.map((one) => h('option', { key: one, value: one }, `${one}s`)))),
+      h(Pages, { key: wanted, model, actions, path: wanted,
+        next: ({ next }) => next && `${wanted}&after=${next}`,
+        show: ({ accounts }) => accounts?.length
+          ? h('ul', null, accounts.map((/** @type {Account} */ account) => h('li', { key: account.name }, entry(account, model, actions))))
+          : h('p', { class: 'faint' }, 'Nobody.') }));
+  }
+}
+
+/** @param {Account} account @param {import('../state/model.js').Model} model @param {any} actions */
+const entry = (account, model, actions) =>
+  h('button', { onClick: () => actions.dialog({ kind: 'person', name: account.name, member: true }) },
+    faceOf(model, account.name, true, actions),
+    nameWithAccount(model, account.name),
+    h('small', null, [
+      account.role !== 'member' && account.role,
+      ...new Set(account.restrictions.map(({ kind, room }) => (kind === 'ban' ? 'banned' : 'muted') + (room ? ` in #${room}` : ''))),
+      lastUse(account, model.now),
+    ].filter(Boolean).join(', ')));
+
+/** The bans and mutes of one person, or all. @param {{all: Restriction[], model: import('../state/model.js').Model, actions: any}} props */
+export const Restrictions = ({ all, model, actions }) =>
+  h('ul', { class: 'rows' }, all.map((one) => h('li', { key: one.id },
+    h('span', null, h('b', null, one.account ?? (one.guest && `~${one.guest}`) ?? one.address), ` ${one.kind === 'ban' ? 'banned' : 'muted'}${one.room ? ` in #${one.room}` : ''}`,
+      h('small', null, ` ${one.until ? `until ${momentOf(one.until)}` : 'permanently'} ${one.reason ?? ''}`)),
+    h('button', { onClick: () => actions.change('DELETE', path`/v1/restrictions/${one.id}`, undefined, ...shown(model)) }, 'Lift'))));
+
+/** A person, with more for moderators. */
+export const PERSON_DIALOG = {
+  /** @param {any} props */
+  person: ({ actions, model, name, member, code, ...state }) => [
+    h('div', { class: 'with-face' },
+      faceOf(model, name, member, actions, true),
+      h('h2', null, nameWithAccount(model, name, member))),
+    !member && h(WithoutAccount, { name, model, actions }),
+    member && model.me?.token && name !== model.me.name && h('p', { class: 'buttons' },
+      model.current !== '@' + name &&
+        h('button', { class: 'main', autofocus: true, onClick: () => { actions.dialog(null); actions.open('@' + name); } }, `Write to ${personOf(model, name)?.displayName ?? name}`),
+      model.chats['@' + name] && listButtons('@' + name, model, actions)),
+    isModerator(model) && !(member && name === model.me?.name) && h(ForModerators, { key: name, actions, model, name, member, code, state }),
+  ],
+
+  /** Shows how a typed command was read. @param {any} props */
+  restrict: ({ actions, model, restriction, ...state }) => {
+    const verb = capitalized(restriction.kind);
+    const submit = async () => {
+      await actions.restrict(restriction);
+      shown(model).forEach(actions.read);
+    };
+    return form({ title: `${verb} ${subjectOf(restriction)}?`, done: verb, submit, ...state },
+      h('p', null, `${subjectOf(restriction)} will be `, h('b', null, restrictionWords(restriction)), '.'),
+      h('p', { class: 'faint' }, restriction.reason ? `Reason: ${restriction.reason}` : 'No reason is given.'));
+  },
+};
+
+/** @param {string} word */
+const capitalized = (word) => word[0].toUpperCase() + word.slice(1);
+
+/**
+ * Messages of webhooks look like those of guests. Only moderators may list the webhooks.
+ *
+ * @param {{name: string, model: import('../state/model.js').Model, actions: any}} props
+ */
+function WithoutAccount({ name, model, actions }) {
+  const byPolicy = h(Remote, { key: 'policy', model, actions, path: '/v1/policy', show: ({ guests }) => h('p', { class: 'faint' }, guests === 'allow'
+    ? 'A guest or a webhook. This name belongs to no account.'
+    : 'A program that posts through a webhook, or a guest from the time when guests could write here.') });
+  if (!isModerator(model)) return byPolicy;
+  return h(Remote, { key: 'hooks', model, actions, path: '/v1/hooks', show: ({ hooks }) => {
+    const hook = hooks.find((/** @type {{name: string}} */ one) => one.name.toLowerCase() === name.toLowerCase());
+    return hook ? h('p', { class: 'faint' }, `A webhook: a program posts under this name. Added by ${hook.by}.`) : byPolicy;
+  } });
+}
+
+/** @param {any} props */
+function ForModerators({ actions, model, name, member, code, state }) {
+  const restrict = async (/** @type {any} */ given) => {
+    await actions.restrict({ name, member, ...given, ...(given.kind === 'kick' && { duration: '' }) });
+    shown(model).forEach(actions.read);
+  };
+  /** @param {Restriction} one */
+  const concerns = (one) => (member ? one.account : one.guest)?.toLowerCase() === name.toLowerCase();
+  return [
+    member && h(Remote, { model, actions, path: path`/v1/accounts?limit=1&prefix=${name}`, show: ({ accounts }) => {
+      const account = accounts?.find((/** @type {Account} */ one) => one.name.toLowerCase() === name.toLowerCase());
+      return account ? h(AboutAccount, { account, model, actions }) : h('p', { class: 'faint' }, 'This account was deleted.');
+    } }),
+    h(Remote, { model, actions, path: '/v1/restrictions', show: ({ restrictions }) =>
+      restrictions?.some(concerns) && h(Restrictions, { all: restrictions.filter(concerns), model, actions }) }),
+    state.problem && h('p', { class: 'problem', role: 'alert' }, state.problem),
+    h('details', { class: 'restricting' }, h('summary', null, 'Mute, kick or ban'),
+      form({ done: 'Apply', submit: restrict, ...state, problem: '' },
+        choice('What', 'kind', [['mute', 'Mute: can read, but not write'], ['kick', 'Kick: no access for a minute'], ['ban', 'Ban: no access']]),
+        choice('How long', 'duration', [['1h', 'an hour'], ['1d', 'a day'], ['7d', 'a week'], ['', 'permanently']]),
+        choice('Where', 'room', [['', 'Everywhere'], ...(isRoom(model.current) ? [[nameOf(model.current), `Only in ${model.current}${model.chats[model.current]?.private ? '' : ', which everyone can still read'}`]] : [])]),
+        field('Reason', { name: 'reason', required: false, autocomplete: 'off' }))),
+    member && (personOf(model, name)?.displayName || pictureOf(model, name)) && h('p', { class: 'buttons' },
+      pictureOf(model, name) && h('button', { onClick: () => actions.change('DELETE', path`/v1/accounts/${name}/picture`, undefined, PEOPLE) }, 'Remove the picture'),
+      personOf(model, name)?.displayName && h('button', { onClick: () => actions.change('DELETE', path`/v1/accounts/${name}/display-name`, undefined, PEOPLE) }, 'Remove the name')),
+    member &&
+      h('p', null, code ? ['One-time code for a new password: ', h('code', null, code)] : h('button', { onClick: () => actions.resetPassword(name) }, 'Create a code for a new password')),
+  ];
+}
+
+/** @param {{account: Account, model: import('../state/model.js').Model, actions: any}} props */
+const AboutAccount = ({ account, model, actions }) => [
+  h('p', { class: 'faint' }, `${capitalized(account.role)}, ${lastUse(account, model.now)}. Account since ${dayIn(account.createdAt, model.now)}.`),
+  roleOf(model) === 'owner' && h('p', { class: 'buttons' }, ROLES.filter((role) => role !== account.role).map((role) =>
+    h('button', { key: role, onClick: () => giveRole(account.name, role, model, actions) }, role === 'owner' ? 'Make owner …' : `Make ${role}`))),
+];
+
+/** @param {string} name @param {string} role @param {import('../state/model.js').Model} model @param {any} actions */
+function giveRole(name, role, model, actions) {
+  const request = { method: 'PUT', place: path`/v1/accounts/${name}/role`, body: { role }, stale: shown(model) };
+  if (role === 'owner') actions.dialog({ kind: 'confirm', question: ownerQuestion(name), request });
+  else actions.change(request.method, request.place, request.body, ...request.stale);
+}

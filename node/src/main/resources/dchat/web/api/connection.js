@@ -1,0 +1,132 @@
+// @ts-check
+/** Follows the chat: reads the event stream of one node after the other, as long as the page is open. */
+
+import { isProxyLogin, pause } from './nodes.js';
+import { readEvents } from './stream.js';
+import { Tabs } from './tabs.js';
+
+/** The stream sends something every 5 seconds. */
+const SILENCE = 6500;
+
+/** A stream that ends sooner wasn't a success. */
+const LASTING = 2000;
+
+/** How long a banned guest waits before trying again. */
+const BANNED = 15_000;
+
+export class Connection {
+  /**
+   * @param {{
+   *   nodes: import('./nodes.js').Nodes,
+   *   model: () => import('../state/model.js').Model,
+   *   dispatch: (message: import('../state/update.js').Message) => void,
+   * }} world
+   * @param {() => void} connected
+   */
+  constructor({ nodes, model, dispatch }, connected) {
+    this.nodes = nodes;
+    this.model = model;
+    this.dispatch = dispatch;
+    this.connected = connected;
+    this.receivedAt = Date.now();
+    /** When a node has sent something, whatever was tried since. */
+    this.heardAt = Date.now();
+    this.stream = new AbortController();
+    nodes.onLeave = () => this.stream.abort();
+    this.tabs = new Tabs(model, (events) => this.deliver(events), () => this.stream.abort());
+  }
+
+  /** @param {import('./stream.js').StreamEvent[]} events */
+  deliver(events) {
+    this.receivedAt = this.heardAt = Date.now();
+    if (events.length) this.dispatch({ type: 'events', events });
+  }
+
+  /** Begins with a new snapshot, for example for another person. */
+  restart() {
+    this.dispatch({ type: 'set', change: { cursor: 0 } });
+    this.tabs.follow(false);
+    this.stream.abort();
+  }
+
+  async run() {
+    setInterval(() => this.watch(), 1000);
+    for (let failures = 0; ; failures++) {
+      while (this.tabs.follows) await pause(100);
+      const { nodes } = this;
+      const node = nodes.current;
+      this.stream = new AbortController();
+      const began = (this.receivedAt = Date.now());
+      try {
+        if (await this.read(node)) failures = -1;
+      } catch {
+        // The node has failed. Another one has the same messages.
+      }
+      if (Date.now() - began > LASTING) failures = 0;
+      if (failures < 0 || (this.stream.signal.aborted && nodes.current === node)) continue;
+      if (nodes.current === node) nodes.moveOn(node);
+      if (failures >= nodes.all.length - 1) {
+        this.dispatch({ type: 'cut' });
+        await pause(Math.min(2000, 100 * 1.5 ** failures));
+      }
+    }
+  }
+
+  /** @param {string} node @returns {Promise<boolean>} whether the node has refused, and another try is worthwhile */
+  async read(node) {
+    const { me, cursor } = this.model();
+    const token = me?.token;
+    const response = await fetch(`${node}/v1/events${cursor ? `?after=${cursor}` : ''}`, {
+      headers: token ? { Authorization: `Bearer ${token}` } : {},
+      signal: this.stream.signal,
+      cache: 'no-store',
+      credentials: 'omit',
+    });
+    if (isProxyLogin(response)) {
+      this.dispatch({ type: 'set', change: { proxyLogin: true } });
+      return false;
+    }
+    if (!response.ok) {
+      const problem = await response.json().catch(() => null);
+      const banned = problem?.code === 'banned';
+      if (response.status !== 401 && !banned) return false;
+      if (token === this.model().me?.token) await this.refused(problem?.detail ?? '', banned, response.headers.get('X-DChat-Cluster'));
+      return true;
+    }
+    this.dispatch({ type: 'connected', node });
+    this.connected();
+    await readEvents(response, (events) => {
+      if (this.tabs.follows || token !== this.model().me?.token) return;
+      const before = this.model().cursor;
+      this.deliver(events);
+      if (events.length) this.tabs.share(events, before);
+    });
+    return false;
+  }
+
+  /**
+   * The session has ended, guests can't read this chat, or the reader is banned. Without a session, waits until someone has
+   * signed in, or until the ban may be over.
+   *
+   * @param {string} detail @param {boolean} banned @param {string | null} cluster
+   */
+  async refused(detail, banned, cluster) {
+    const hadSession = Boolean(this.model().me?.token);
+    this.dispatch({ type: 'refused', detail, banned, cluster });
+    const until = banned ? Date.now() + BANNED : Infinity;
+    // Until then there is no stream that could be silent.
+    this.receivedAt = this.heardAt = Infinity;
+    while (!hadSession && !this.model().me?.token && Date.now() < until) await pause(200);
+    this.heardAt = Date.now();
+  }
+
+  watch() {
+    const silence = Date.now() - this.receivedAt;
+    if (Date.now() - this.heardAt > 2 * SILENCE) this.dispatch({ type: 'cut' });
+    // The other tab may be asleep.
+    if (silence > SILENCE) this.tabs.follow(false);
+    // After a change of networks, the node may answer although this connection to it is dead.
+    if (silence > 2 * SILENCE) this.nodes.moveOn(this.nodes.current);
+    else if (silence > SILENCE) this.nodes.check();
+  }
+}

@@ -1,0 +1,21 @@
+// @ts-check
+/** Addresses of the API. */
+
+import { isRoom, nameOf } from '../state/model.js';
+
+/**
+ * A template for a path. Each value becomes one segment, whatever it contains: ids may have "#", "?" or "/".
+ *
+ * @param {TemplateStringsArray} fixed @param {...(string | number)} values
+ */
+export const path = (fixed, ...values) =>
+  fixed.reduce((whole, piece, i) => whole + segment(String(values[i - 1])) + piece);
+
+/** Browsers shorten a path with "." or "..", even if they are encoded, and would ask for something else. @param {string} value */
+const segment = (value) => (/^\.{1,2}$/.test(value) ? value.replaceAll('.', '%252E') : encodeURIComponent(value));
+
+/** The path of a conversation. @param {string} chat "#general" or "@ann" */
+export const chatPath = (chat) => (isRoom(chat) ? path`/v1/rooms/${nameOf(chat)}` : path`/v1/dms/${nameOf(chat)}`);
+
+/** @param {string} chat @param {string} id */
+export const messagePath = (chat, id) => chatPath(chat) + path`/messages/${id}`;

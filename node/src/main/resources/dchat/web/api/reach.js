@@ -1,0 +1,95 @@
+// @ts-check
+/**
+ * Finds out whether the other nodes can be reached from this browser, before they are needed. If it doesn't trust their
+ * certificates, only the node that sent the page works, and nobody would notice until that one fails.
+ */
+
+import { pause } from './nodes.js';
+
+const AGAIN = 60_000;
+
+/** After a pause of this length, nobody minds that the page loads again. */
+const CALM = 5000;
+
+/** A node that has just started may not know yet which pages belong to its chat. */
+const ACQUAINTED = 5000;
+
+export class Reach {
+  /**
+   * @param {{
+   *   nodes: import('./nodes.js').Nodes,
+   *   model: () => import('../state/model.js').Model,
+   *   dispatch: (message: import('../state/update.js').Message) => void,
+   *   wait?: (millis: number) => Promise<unknown>,
+   * }} world
+   */
+  constructor({ nodes, model, dispatch, wait = pause }) {
+    this.wait = wait;
+    this.nodes = nodes;
+    this.model = model;
+    this.dispatch = dispatch;
+    this.lookedAt = 0;
+    /** Addresses that the page may not use, because they were unknown when it was loaded. */
+    this.moved = false;
+    /** The members' addresses, when the page was loaded and now. @type {Set<string>} */
+    this.first = new Set();
+    /** @type {Set<string>} */ this.latest = new Set();
+    this.touchedAt = 0;
+    document.addEventListener('securitypolicyviolation', ({ effectiveDirective, blockedURI }) => {
+      if (effectiveDirective === 'connect-src') this.forbidden(new URL(blockedURI).origin);
+    });
+    for (const event of ['keydown', 'pointerdown']) addEventListener(event, () => (this.touchedAt = Date.now()), true);
+  }
+
+  /** Called whenever a node has named the members. @param {string[]} urls */
+  learned(urls) {
+    this.latest = new Set(urls.map((url) => new URL(url).origin));
+    if (!this.first.size) this.first = this.latest;
+    if (this.moved) this.reload();
+    if (Date.now() - this.lookedAt < AGAIN) return;
+    this.lookedAt = Date.now();
+    this.look();
+  }
+
+  async look() {
+    const { nodes, model } = this;
+    const others = nodes.all.filter((node) => node !== nodes.current);
+    let silent = await this.silent(others);
+    if (silent.length) {
+      await this.wait(ACQUAINTED);
+      silent = await this.silent(silent);
+    }
+    const { data } = silent.length ? await nodes.attempt('GET', '/v1/cluster', { token: model().me?.token }) : { data: null };
+    // Those that are really down are no news about this browser.
+    const up = (data?.members ?? []).filter((/** @type {any} */ member) => member.presence === 'up' && member.http);
+    const hidden = up.map((/** @type {any} */ member) => new URL(member.http).origin)
+      // Meanwhile the browser has told which ones the page may not use.
+      .filter((/** @type {string} */ url) => silent.includes(url) && nodes.all.includes(url));
+    if (hidden.join() !== model().hidden.join()) this.dispatch({ type: 'set', change: { hidden } });
+  }
+
+  /** Returns the nodes that don't answer this page. @param {string[]} asked */
+  async silent(asked) {
+    const known = asked.filter((node) => this.nodes.all.includes(node));
+    const answered = await Promise.all(known.map((node) => this.answers(node)));
+    return known.filter((node, index) => !answered[index] && this.nodes.all.includes(node));
+  }
+
+  /** @param {string} url */
+  forbidden(url) {
+    this.nodes.forbid(url);
+    // Behind a proxy, the page never uses the members' own addresses.
+    if (this.latest.has(url) && !this.first.has(url)) this.moved = true;
+  }
+
+  /** A new page may use the new addresses. Texts are stored, and an old node has to answer. */
+  async reload() {
+    if (this.model().dialog || (!document.hidden && Date.now() - this.touchedAt < CALM)) return;
+    if (await this.answers(location.origin)) location.reload();
+  }
+
+  /** @param {string} node */
+  async answers(node) {
+    return (await this.nodes.probes.probe(node)) !== null;
+  }
+}

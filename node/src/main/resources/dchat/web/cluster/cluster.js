@@ -1,0 +1,63 @@
+// @ts-check
+/** The cluster page: who leads, how far each node is, and what has happened. */
+
+import { h } from '../preact.js';
+import { Picture, inWords } from './picture.js';
+import { timeOf } from '../messages/text.js';
+
+/** How many of the newest entries are drawn for each node. */
+const CELLS = 36;
+
+/** @param {{model: import('../state/model.js').Model, actions: any}} props */
+export function ClusterPage({ model, actions }) {
+  const { watch, demo } = model;
+  const states = Object.fromEntries((demo?.nodes ?? []).map((node) => [node.id, node.state]));
+  const last = Math.max(0, ...watch.nodes.map((node) => node.last));
+  const leader = watch.nodes.find((node) => node.role === 'leader');
+  if (watch.nodes.length === 0) return h('div', { class: 'faint' }, 'Looking for the nodes …');
+  const playable = Boolean(demo?.nodes.length);
+  return h('div', { class: 'cluster' },
+    h(Picture, { watch, states }),
+    watch.slow && h('p', { class: 'faint' }, 'Your connection is slow, so changes appear late here.'),
+    playable && h('p', { class: 'dare' },
+      h('button', { class: 'main', disabled: !leader, onClick: () => actions.demo(`kill/${leader?.id}`) },
+        'Kill the leader'),
+      h('span', null, 'and keep typing. No message gets lost.')),
+    h('table', { class: 'log' },
+      h('caption', null, 'The newest entries on each node'),
+      h('tbody', null, watch.nodes.map((node) =>
+        h('tr', { key: node.id, class: node.role },
+          h('th', { scope: 'row' }, node.id),
+          h('td', null, h(Tape, { node, last })),
+          h('td', { class: 'count' }, progress(node, last)),
+          playable && h('td', { class: 'deeds' }, deeds(node.id, states[node.id], actions)))))),
+    h('h3', null, 'What happened'),
+    watch.story.length === 0
+      ? h('p', { class: 'faint' }, playable ? 'Nothing yet. Kill a node and see.' : `${inWords(watch.nodes)} Changes appear here.`)
+      : h('ol', { class: 'story' }, watch.story.map((event) =>
+        h('li', { key: event.at + event.text, class: event.kind }, h('time', null, timeOf(event.at)), event.text))));
+}
+
+function progress(node, last) {
+  if (node.role === 'gone') return 'away';
+  const behind = last - node.last;
+  return behind > 0 ? `${behind.toLocaleString('en')} behind` : node.last.toLocaleString('en');
+}
+
+/** The end of a node's log: one cell for each entry, filled once a majority has it. */
+function Tape({ node, last }) {
+  const first = Math.max(1, last - CELLS + 1);
+  const cells = Array.from({ length: Math.min(CELLS, last) }, (_, i) => first + i);
+  return h('span', { class: 'tape', 'aria-hidden': 'true' }, cells.map((index) =>
+    h('i', { key: index, class: index <= node.commit ? 'committed' : index <= node.last ? 'stored' : '' })));
+}
+
+const DEEDS = {
+  running: [['pause', 'Pause'], ['kill', 'Kill']],
+  paused: [['resume', 'Resume'], ['kill', 'Kill']],
+  stopped: [['start', 'Start']],
+};
+
+const deeds = (id, state, actions) =>
+  (DEEDS[state] ?? []).map(([act, label]) =>
+    h('button', { key: act, 'aria-label': `${label} ${id}`, onClick: () => actions.demo(`${act}/${id}`) }, label));

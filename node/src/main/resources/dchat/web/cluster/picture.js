@@ -1,0 +1,77 @@
+// @ts-check
+/** The nodes as a picture: a circle of discs, with the leader's messages on their way to the others. */
+
+import { h } from '../preact.js';
+
+const WIDTH = 520;
+const HEIGHT = 360;
+const CENTRE = [WIDTH / 2, HEIGHT / 2];
+const RADIUS = 40;
+
+/** A triangle's centre of gravity lies below the middle of its height. */
+const liftOf = (count) => (count === 3 ? 24 : 0);
+
+/** @returns {[number, number]} */
+function place(index, count) {
+  if (count === 1) return [CENTRE[0], 74];
+  const angle = -Math.PI / 2 + (2 * Math.PI * index) / count + (count === 2 ? Math.PI / 2 : 0);
+  return [CENTRE[0] + 190 * Math.cos(angle), CENTRE[1] + liftOf(count) + 128 * Math.sin(angle)];
+}
+
+/** A line from disc to disc that leaves room for the term in the middle. */
+function link([x1, y1], [x2, y2]) {
+  const [mx, my] = [(x1 + x2) / 2, (y1 + y2) / 2];
+  const [dx, dy] = [mx - CENTRE[0], my - CENTRE[1]];
+  const distance = Math.hypot(dx, dy);
+  const away = distance < 1 ? [0, 1] : [dx / distance, dy / distance];
+  const bend = Math.max(distance + 12, 118);
+  const [cx, cy] = [CENTRE[0] + away[0] * bend, CENTRE[1] + away[1] * bend];
+  const from = towards([x1, y1], [cx, cy]);
+  const to = towards([x2, y2], [cx, cy]);
+  return `M${from} Q${cx.toFixed(1)} ${cy.toFixed(1)} ${to}`;
+}
+
+function towards([x, y], [tx, ty]) {
+  const length = Math.hypot(tx - x, ty - y) || 1;
+  const gap = RADIUS + 7;
+  return `${(x + ((tx - x) / length) * gap).toFixed(1)} ${(y + ((ty - y) / length) * gap).toFixed(1)}`;
+}
+
+const LABELS = { leader: 'leads', follower: 'follows', candidate: 'asks for votes', gone: 'no answer' };
+
+/** @param {{watch: import('./observe.js').Watch, states: Record<string, string>}} props */
+export function Picture({ watch, states }) {
+  const { nodes } = watch;
+  const places = nodes.map((node, index) => place(index, nodes.length));
+  const leader = nodes.findIndex((node) => node.role === 'leader');
+  const term = Math.max(0, ...nodes.filter((node) => node.role !== 'gone').map((node) => node.term));
+  const commit = Math.max(0, ...nodes.map((node) => node.commit));
+  const middle = CENTRE[1] + liftOf(nodes.length) * 1.4;
+  const links = leader < 0 ? [] : nodes.flatMap((node, index) =>
+    index === leader ? [] : [{ node, path: link(places[leader], places[index]) }]);
+  return h('svg', { class: 'picture', viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: 'img', 'aria-label': inWords(nodes) },
+    links.map(({ node, path }) => h('path', { key: 'link ' + node.id, d: path, class: `link ${node.role}` })),
+    links.filter(({ node }) => node.role !== 'gone').map(({ node, path }) =>
+      h('circle', { key: `entry ${node.id} ${commit}`, r: 5, class: 'entry', style: { offsetPath: `path("${path}")` } })),
+    h('g', { class: 'term' },
+      h('text', { x: CENTRE[0], y: middle - 18 }, leader < 0 ? 'no leader in term' : 'term'),
+      h('text', { x: CENTRE[0], y: middle + 26, class: 'number' }, term || '–')),
+    nodes.map((node, index) => disc(node, places[index], states[node.id])));
+}
+
+function disc(node, [x, y], state) {
+  const label = state === 'paused' ? 'paused' : state === 'stopped' ? 'stopped' : LABELS[node.role];
+  return h('g', { key: node.id, class: `disc ${node.role}`, transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})` },
+    node.role === 'leader' && h('circle', { r: RADIUS + 10, class: 'halo' }),
+    node.role === 'candidate' && h('circle', { r: RADIUS, class: 'call' }),
+    h('circle', { r: RADIUS }),
+    h('text', { y: 5, class: 'id', textLength: node.id.length > 8 ? 66 : undefined }, node.id),
+    h('text', { y: RADIUS + 23, class: 'role' }, label));
+}
+
+/** @param {import('./observe.js').Seen[]} nodes */
+export function inWords(nodes) {
+  const leader = nodes.find((node) => node.role === 'leader');
+  const up = nodes.filter((node) => node.role !== 'gone').length;
+  return `${leader ? `${leader.id} leads` : 'No node leads'}. ${up} of ${nodes.length} nodes answer.`;
+}

@@ -1,0 +1,124 @@
+// @ts-check
+/** Asks every node for its state while the cluster page is open, and controls the nodes of a demo. */
+
+import { observe } from './observe.js';
+import { pause } from '../api/nodes.js';
+
+const PATIENCE = 700;
+
+/** A node is gone if it is this much later than another one. A slow connection delays them all. */
+const GONE_AFTER = 2000;
+const TIMEOUT = 15_000;
+const MAX_BACKOFF = 2000;
+
+/**
+ * @typedef {object} Poll      the requests to one node
+ * @prop {any} [reply]         the latest; null if the node is gone, and missing until that is known
+ * @prop {number} askedAt
+ * @prop {number} answeredAt
+ * @prop {number} millis       how long the latest reply took
+ * @prop {number} failures
+ * @prop {number} dueAt
+ * @prop {Promise<void> | null} request
+ */
+
+export class Watcher {
+  /** @param {{nodes: import('../api/nodes.js').Nodes, model: () => import('../state/model.js').Model, dispatch: (message: object) => void}} world */
+  constructor({ nodes, model, dispatch }) {
+    this.nodes = nodes;
+    this.model = model;
+    this.dispatch = dispatch;
+    this.open = false;
+    this.running = false;
+    /** @type {Map<string, Poll>} */ this.polls = new Map();
+  }
+
+  /** @param {boolean} open */
+  watch(open) {
+    this.open = open;
+    if (open && !this.running) this.run();
+  }
+
+  async run() {
+    this.running = true;
+    for (const poll of this.polls.values()) Object.assign(poll, { reply: undefined, dueAt: 0 });
+    try {
+      while (this.open) {
+        if (!document.hidden) await this.look();
+        // An election is over in less than a second, and people want to see it.
+        const calm = this.model().watch.nodes.some((node) => node.role === 'leader');
+        await pause(document.hidden ? 1000 : calm ? 250 : 80);
+      }
+    } finally {
+      this.running = false;
+    }
+  }
+
+  async look() {
+    const asked = this.nodes.all;
+    const polls = asked.map((node) => this.poll(node));
+    await Promise.all([Promise.race([Promise.all(polls.map(({ request }) => request)), pause(PATIENCE)]), this.askDemo()]);
+    for (const poll of polls) {
+      const overtaken = polls.some(({ answeredAt, millis }) => answeredAt - poll.askedAt > GONE_AFTER + 2 * millis);
+      if (poll.request && overtaken) poll.reply = null;
+    }
+    const replies = polls.map(({ reply }) => reply);
+    const members = replies.flatMap((reply) => reply?.members ?? []);
+    // Without an answer, the known nodes are the only ones to ask later.
+    if (members.length) this.nodes.learn(members.flatMap((member) => member.http ?? []));
+    // The first answers contained the addresses of further nodes, which are asked next time.
+    if (this.nodes.all.length > asked.length || replies.includes(undefined)) return;
+    const times = polls.filter(({ reply }) => reply).map(({ millis }) => millis);
+    const slow = times.length > 0 && Math.min(...times) > PATIENCE;
+    this.dispatch({ type: 'set', change: { watch: { ...observe(this.model().watch, replies, Date.now()), slow } } });
+  }
+
+  /** Asks a node, unless a request is under way or the last one was too recent. @param {string} node */
+  poll(node) {
+    const poll = this.polls.get(node) ?? { askedAt: 0, answeredAt: 0, millis: 0, failures: 0, dueAt: 0, request: null };
+    this.polls.set(node, poll);
+    if (poll.request || Date.now() < poll.dueAt) return poll;
+    poll.askedAt = Date.now();
+    poll.request = this.ask(node).then((reply) => {
+      const now = Date.now();
+      if (reply) Object.assign(poll, { answeredAt: now, millis: now - poll.askedAt, failures: 0 });
+      // A slow connection is left to the chat for half of the time.
+      const rest = reply ? poll.millis : 100 * 2 ** poll.failures++;
+      Object.assign(poll, { reply, request: null, dueAt: now + Math.min(MAX_BACKOFF, rest) });
+    });
+    return poll;
+  }
+
+  /** @param {string} node @returns {Promise<any>} the node's view of the cluster, or null */
+  async ask(node) {
+    const token = this.model().me?.token;
+    try {
+      const response = await fetch(`${node}/v1/cluster`, {
+        headers: token ? { Authorization: `Bearer ${token}` } : {},
+        signal: AbortSignal.timeout(TIMEOUT),
+        cache: 'no-store',
+        credentials: 'omit',
+      });
+      return response.ok ? await response.json() : null;
+    } catch {
+      return null;
+    }
+  }
+
+  /** Reads which nodes of a demo run, or does something to one. @param {string} [act] for example "kill/node1" */
+  async askDemo(act) {
+    const { demo } = this.model();
+    if (!demo) return;
+    try {
+      const response = await fetch(`${demo.url}/${act ?? 'nodes'}`, {
+        method: act ? 'POST' : 'GET',
+        headers: { Authorization: `Bearer ${demo.token}` },
+        signal: AbortSignal.timeout(act ? 10_000 : PATIENCE),
+      });
+      const { nodes } = await response.json();
+      this.dispatch({ type: 'set', change: { demo: { ...demo, nodes: response.ok ? nodes : [] } } });
+    } catch {
+      this.dispatch({ type: 'set', change: { demo: { ...demo, nodes: [] } } });
+    }
+  }
+}

@@ -1,0 +1,323 @@
+// @ts-check
+/** Where lines are written. Typing never waits for the cluster. */
+
+import { Component, h } from '../preact.js';
+import { Attached } from '../files/attachments.js';
+import { ICONS } from '../messages/deeds.js';
+import { emojis, namedAtEnd, remember, suggested, withEmoji } from '../emoji/emoji.js';
+import { copy, isComposing, isEnter } from '../page/forms.js';
+import { shownName } from '../accounts/directory.js';
+import { isRoom, nameOf, whoOf } from '../state/model.js';
+import { namesFor } from './names.js';
+import { parse, run } from './slash.js';
+import { Suggestions, choiceOf, nameChoice } from './suggestions.js';
+import { oneLine, writable } from '../messages/text.js';
+import { MembersOnly, Welcome } from '../page/welcome.js';
+import { attachedTo, draftOf, obstacle } from './writing.js';
+
+/** How long a typing notice stays visible. */
+const TYPING = 5000;
+const GROWS = CSS.supports('field-sizing', 'content');
+
+/** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat}} Props */
+
+/** @typedef {{choices: import('./suggestions.js').Choice[], at: number, problem: string}} State */
+
+/** @extends {Component<Props, State>} */
+export class Composer extends Component {
+  constructor() {
+    super();
+    /** @type {State} */ this.state = { choices: [], at: 0, problem: '' };
+    /** The emoji, once somebody has written a name. @type {import('../emoji/emoji.js').Emoji[]} */ this.emojis = [];
+    /** @type {HTMLTextAreaElement | null} */ this.input = null;
+    /** @type {HTMLInputElement | null} */ this.chooser = null;
+    /** The text isn't an attribute, because an earlier one would replace what was typed since the last painting. */
+    this.take = (/** @type {HTMLTextAreaElement | null} */ input) => {
+      this.input = input;
+      if (input) input.value = draftOf(this.props.model, this.props.chat.key).text;
+    };
+  }
+
+  /** @param {Props} props @param {State} state */
+  render({ model, actions, chat }, { choices, at, problem }) {
+    if (!model.me) return h(model.membersOnly ? MembersOnly : Welcome, { actions });
+    if (!isRoom(chat.key) && !model.me.token && !model.me.ended) {
+      return h('footer', { class: 'composer' }, h('p', null, 'Direct messages need an account. ',
+        h('button', { onClick: () => actions.dialog({ kind: 'register', name: model.me?.name }) }, 'Create one')));
+    }
+    const place = isRoom(chat.key) ? chat.key : shownName(model, nameOf(chat.key));
+    const { text, about } = draftOf(model, chat.key);
+    const files = attachedTo(model, chat.key);
+    const typing = Object.keys(chat.typing).filter((name) => model.now - chat.typing[name] < TYPING).map((name) => shownName(model, name));
+    return h('footer', { class: 'composer' },
+      h('p', { class: 'typing' }, typing.length > 3 ? 'Several people are typing …' : typing.length > 0 &&
+        `${typing.join(' and ')} ${typing.length === 1 ? 'is' : 'are'} typing …`),
+      h(Obstacle, { model, actions, chat, text }),
+      problem && h('p', { class: 'problem', role: 'alert' }, problem),
+      about && h('p', { class: 'about' },
+        h('span', null, about.act === 'edit' ? 'Editing your message' : ['Replying to ', h('b', null, shownName(model, about.line.user)), ': ', oneLine(about.line.text)]),
+        h('button', { class: 'quiet', 'aria-label': 'Stop', onClick: () => this.leave() }, '×')),
+      files.length > 0 && h(Attached, { files, actions, remove: (file) => actions.dispatch({ type: 'detach', chat: chat.key, id: file.id }) }),
+      choices.length > 0 && h(Suggestions, { choices, at, choose: (value) => this.complete(value) }),
+      h('textarea', {
+        id: 'line',
+        rows: 1,
+        dir: 'auto',
+        enterKeyHint: 'send',
+        placeholder: `Write to ${place}`,
+        'aria-label': `Write to ${place}`,
+        'aria-autocomplete': 'list',
+        'aria-activedescendant': choices.length ? choiceOf(at) : undefined,
+        ref: this.take,
+        onInput: (/** @type {any} */ event) => this.typed(event.currentTarget),
+        onKeyDown: (/** @type {any} */ event) => this.key(event),
+        onBlur: () => this.setState({ choices: [] }),
+      }),
+      h('button', { class: 'send', 'aria-label': 'Send', onClick: () => this.send() },
+        h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M10 16V4M5 9l5-5l5 5' }))),
+      h('button', { class: 'smile', title: 'Emoji', 'aria-label': 'Emoji', onClick: () => this.openEmoji() },
+        h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: ICONS.react }))),
+      model.me.token && h('button', { class: 'attach', title: 'Add files or pictures', 'aria-label': 'Add files or pictures', onClick: () => this.chooser?.click() },
+        h('svg', { viewBox: '0 0 20 20', 'aria-hidden': 'true' }, h('path', { d: 'M14.5 9l-5 5a2.500 2.500 0 0 1-3.500-3.500l6-6a1.700 1.700 0 0 1 2.400 2.400l-5.800 5.800' }))),
+      h('input', {
+        type: 'file',
+        multiple: true,
+        hidden: true,
+        'aria-label': 'Files',
+        ref: (/** @type {HTMLInputElement | null} */ input) => { this.chooser = input; },
+        onChange: (/** @type {any} */ { currentTarget }) => {
+          this.attach([...currentTarget.files]);
+          currentTarget.value = '';
+        },
+      }));
+  }
+
+  componentDidMount() {
+    acceptFiles((files) => this.attach(files));
+    this.fit();
+    // On a phone this would open the keyboard over the messages.
+    if (matchMedia('(hover: hover)').matches) this.input?.focus({ preventScroll: true });
+  }
+
+  /** @param {Props} old */
+  componentDidUpdate(old) {
+    const { model, chat } = this.props;
+    const { text } = draftOf(model, chat.key);
+    // The old draft may lack the last keys, which must not follow into another conversation or to another person.
+    const replaced = old.chat.key !== chat.key || old.model.me !== model.me || text !== draftOf(old.model, old.chat.key).text;
+    if (this.input && replaced && text !== this.input.value) this.input.value = text;
+    if (old.chat.key !== chat.key || Boolean(old.model.me) !== Boolean(model.me)) {
+      this.setState({ choices: [], problem: '' });
+      this.componentDidMount();
+    } else if (old.model.drafts !== model.drafts) this.fit();
+  }
+
+  fit() {
+    if (GROWS || !this.input) return;
+    this.input.style.height = 'auto';
+    this.input.style.height = `${this.input.scrollHeight}px`;
+  }
+
+  /** @param {HTMLTextAreaElement} input */
+  typed(input) {
+    const { model, actions, chat } = this.props;
+    const text = writable(input.value);
+    // What is pasted may contain characters that no node accepts.
+    if (text !== input.value) {
+      const end = writable(input.value.slice(0, input.selectionStart)).length;
+      input.value = text;
+      input.setSelectionRange(end, end);
+    }
+    actions.dispatch({ type: 'draft', chat: chat.key, text });
+    const begun = begunIn(input);
+    const name = begun.startsWith('@') ? begun.slice(1) : null;
+    this.setState({ choices: namesFor(model, name).map(nameChoice(model)), at: 0, problem: '' });
+    actions.namesLike(name ?? '').then((/** @type {string[]} */ found) => {
+      if (found.length && begunIn(input) === begun) this.setState({ choices: namesFor(this.props.model, name, found).map(nameChoice(this.props.model)) });
+    });
+    if (begun.startsWith(':')) this.suggestEmoji(input, begun);
+  }
+
+  /** @param {HTMLTextAreaElement} input @param {string} begun */
+  async suggestEmoji(input, begun) {
+    this.emojis = await emojis();
+    if (begunIn(input) !== begun) return;
+    const named = namedAtEnd(this.emojis, input.value.slice(0, input.selectionStart));
+    if (named) this.complete(named.emoji);
+    else if (!begun.endsWith(':')) this.setState({ choices: suggested(this.emojis, begun).map(({ emoji, names }) => ({ value: emoji, shown: [emoji, ` ${names[0]}`] })) });
+  }
+
+  /** @param {KeyboardEvent & {currentTarget: HTMLTextAreaElement}} event */
+  key(event) {
+    if (isComposing(event)) return;
+    const input = event.currentTarget;
+    const { choices, at } = this.state;
+    // The cursor leaves the word that they complete.
+    if (choices.length && /^(Arrow(Left|Right)|Home|End)$/.test(event.key)) this.setState({ choices: [] });
+    const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+    const chooses = event.key === 'Tab' || (isEnter(event) && `@${choices[at]?.value}` !== begunIn(input));
+    if (choices.length && (step || chooses || event.key === 'Escape')) {
+      event.preventDefault();
+      if (step) this.setState({ at: (at + step + choices.length) % choices.length });
+      else if (event.key === 'Escape') this.setState({ choices: [] });
+      else this.complete(choices[at].value);
+    } else if (isEnter(event)) {
+      if (event.shiftKey) return;
+      event.preventDefault();
+      if (event.altKey || event.ctrlKey) {
+        input.setRangeText('\n', input.selectionStart, input.selectionEnd, 'end');
+        this.typed(input);
+      } else {
+        this.send();
+      }
+    } else if (event.key === 'Tab' && event.shiftKey) {
+      // Otherwise the focus would go to the last link or reaction, from where the arrows choose no message.
+      event.preventDefault();
+      /** @type {HTMLElement | null} */ (document.querySelector('.lines'))?.focus({ preventScroll: true });
+    } else if (event.key === 'Escape' && draftOf(this.props.model).about) {
+      this.leave();
+    } else if (event.key === 'ArrowUp' && !input.value && !event.altKey) {
+      event.preventDefault();
+      this.editLast();
+    }
+  }
+
+  /** The same key as in terminals and other chats. */
+  editLast() {
+    const { model, actions, chat } = this.props;
+    const last = chat.lines.findLast((line) => line.member && line.user === model.me?.name && !line.deleted);
+    if (last && chat.live && model.me?.token) actions.about('edit', last);
+  }
+
+  /** @param {File[]} files */
+  attach(files) {
+    const { actions, chat } = this.props;
+    actions.attach(chat.key, files);
+    // The next key may be Enter.
+    if (matchMedia('(hover: hover)').matches) this.input?.focus();
+  }
+
+  leave() {
+    this.props.actions.dispatch({ type: 'about', about: null });
+  }
+
+  /** Writes a name or an emoji in place of its beginning. @param {string} value */
+  complete(value) {
+    const { input } = this;
+    if (!input) return;
+    const begun = begunIn(input);
+    const isName = begun.startsWith('@');
+    if (!isName) remember(value);
+    input.setRangeText(isName ? `@${value} ` : value, input.selectionStart - begun.length, input.selectionStart, 'end');
+    this.typed(input);
+    input.focus();
+  }
+
+  /** Asks for an emoji. Afterwards the focus returns to where it was, which on a phone isn't the input: that would open the keyboard. */
+  openEmoji() {
+    const { input } = this;
+    if (matchMedia('(hover: hover)').matches) input?.focus();
+    this.props.actions.dialog({ kind: 'emoji', choose: (/** @type {string} */ emoji) => {
+      input?.setRangeText(emoji, input.selectionStart, input.selectionEnd, 'end');
+      if (input) this.typed(input);
+    } });
+  }
+
+  send() {
+    const { model, actions, chat } = this.props;
+    if (!this.input) return;
+    const attaching = actions.attaching();
+    if (attaching) {
+      attaching.then(() => this.sendFrom(chat.key, whoOf(model.me)));
+      return;
+    }
+    // The screen may be behind, so what counts is the input itself.
+    const typed = this.ready(this.input.value);
+    const files = actions.attached(chat.key);
+    if (!typed.trim() && !files.length) return;
+    if (obstacle(model, chat.key)) {
+      document.querySelector('.obstacle')?.animate([{ outline: '3px solid currentColor' }, {}], 600);
+      return;
+    }
+    const command = draftOf(model, chat.key).about?.act === 'edit' ? { text: typed } : parse(typed);
+    const say = (/** @type {string} */ text) => actions.send(chat.key, text, whoOf(model.me));
+    if ('text' in command) say(command.text);
+    else {
+      const problem = files.length ? 'A command can’t have files. Remove them, or begin with two slashes to send this as a text.' : run(command, model, { ...actions, say });
+      this.setState({ problem });
+      if (problem) return;
+      actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
+    }
+    this.setState({ choices: [] });
+    this.input.value = actions.draft(chat.key);
+    this.input.focus();
+  }
+
+  /** Sends what waited for its files. Meanwhile, the reader may write in another conversation, or be somebody else. @param {string} key @param {string} who */
+  sendFrom(key, who) {
+    const { model, actions, chat } = this.props;
+    if (who !== whoOf(model.me)) return;
+    const typed = parse(this.ready(actions.draft(key)));
+    if (key === chat.key) this.send();
+    else if ('text' in typed && actions.attached(key).length) actions.send(key, typed.text, who);
+  }
+
+  /** Returns a text as it is sent. @param {string} text */
+  ready(text) {
+    return withEmoji(this.emojis, text.replace(/^\n+|\s+$/g, ''));
+  }
+}
+
+/**
+ * Takes files that are pasted or dropped anywhere. Otherwise the browser would leave the chat and open what is dropped.
+ *
+ * @param {(files: File[]) => void} take
+ */
+function acceptFiles(take) {
+  document.onpaste = (event) => {
+    const files = [...(event.clipboardData?.files ?? [])];
+    const text = event.clipboardData?.getData('text/plain') ?? '';
+    // Office programs add a picture to a copied text, and macOS adds the name to a copied file.
+    if (!files.length || document.querySelector('dialog') || text && !files.every(({ name }) => text.includes(name))) return;
+    event.preventDefault();
+    take(files);
+  };
+  const isFiles = (/** @type {DragEvent} */ event) => Boolean(event.dataTransfer?.types.includes('Files'));
+  const show = (/** @type {boolean} */ dropping) => document.body.classList.toggle('dropping', dropping);
+  ondragover = (event) => {
+    if (!isFiles(event)) return;
+    event.preventDefault();
+    show(true);
+  };
+  ondragleave = (event) => event.relatedTarget === null && show(false);
+  ondrop = (event) => {
+    show(false);
+    if (!isFiles(event)) return;
+    event.preventDefault();
+    take([...(event.dataTransfer?.files ?? [])]);
+  };
+}
+
+/** The beginning of a name after "@", or of an emoji after ":" and two letters. @param {HTMLTextAreaElement} input @returns {string} with its sign */
+const begunIn = (input) => input.value.slice(0, input.selectionStart).match(/(?<![\p{L}\p{N}_.@-])@[\p{L}\p{M}\p{N}_.-]*$|(?<![\w:]):[a-z0-9_+-]{2,}:?$/u)?.[0] ?? '';
+
+/**
+ * Says why nothing can be sent here. The text stays, and the reader can go on writing it.
+ *
+ * @param {Props & {text: string}} props
+ */
+function Obstacle({ model, actions, chat, text }) {
+  const words = obstacle(model, chat.key);
+  if (!words) return null;
+  const { me } = model;
+  /** @param {string} label @param {() => void} act */
+  const button = (label, act) => h('button', { onClick: act }, label);
+  return h('p', { class: 'obstacle', role: 'status' }, h('span', null, words, text.trim() && ' Your text stays here.'),
+    me?.ended
+      ? [button(`Sign in as ${me.name}`, () => actions.dialog({ kind: 'sign-in', name: me.name })), button('Use another name', actions.signOut)]
+      : [
+          text.trim() && h('button', { onClick: (/** @type {any} */ event) => copy(text, event.target) }, 'Copy it'),
+          text.trim() && button('Discard it', () => actions.dispatch({ type: 'leave', chat: chat.key })),
+          button('Go to #general', () => actions.open('#general')),
+        ]);
+}

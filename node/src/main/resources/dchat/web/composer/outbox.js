@@ -1,0 +1,186 @@
+// @ts-check
+/** Sends what the reader has written: in order, until the outcome is certain, and never twice. */
+
+import { isPassing, paceOf, pause, reasonOf } from '../api/nodes.js';
+import { isRoom, nameOf, whoOf } from '../state/model.js';
+import { messagePath, path } from '../api/paths.js';
+
+/** Another tab that wrote a line sends it, unless it has been closed or hangs. */
+const FOREIGN_AFTER = 10_000;
+
+/** Larger files are only sent by the page that has them open. Copying them would take long, and most chats refuse them. */
+export const MOST_STORED = 100e6;
+
+/** Bytes per millisecond over a slow connection. */
+const SLOW = 50;
+
+/** Shorter waits need no explanation. */
+const WORTH_TELLING = 2000;
+
+/** @typedef {import('../state/model.js').Outgoing} Outgoing */
+
+/**
+ * Returns a UUID that begins with the time, so that ids sort by creation time.
+ *
+ * @param {number} now
+ */
+export function newId(now) {
+  const bytes = crypto.getRandomValues(new Uint8Array(16));
+  for (let i = 0; i < 6; i++) bytes[i] = Math.floor(now / 2 ** (8 * (5 - i)));
+  bytes[6] = (bytes[6] & 15) | 112;
+  bytes[8] = (bytes[8] & 63) | 128;
+  const hex = [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
+  return hex.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
+}
+
+/** @param {Outgoing} line @returns {[string, string, any]} method, path and body */
+function requestFor({ id, kind, target = '', emoji = '', chat, user, text, replyTo, files }) {
+  const message = messagePath(chat, target);
+  switch (kind) {
+    case 'edit': return ['PATCH', message, { text }];
+    case 'delete': return ['DELETE', message, undefined];
+    case 'react': return ['PUT', message + path`/reactions/${emoji}`, undefined];
+    case 'unreact': return ['DELETE', message + path`/reactions/${emoji}`, undefined];
+    default:
+      if (files?.length) return ['PUT', messagePath(chat, id), { text, replyTo, files: files.map((file) => file.id) }];
+      return isRoom(chat)
+      ? ['POST', '/chat', { type: 'chat', user, room: nameOf(chat), text, id, replyTo }]
+      : ['PUT', messagePath(chat, id), { text, replyTo }];
+  }
+}
+
+/** Files of this size can take minutes. */
+const LARGE = 2 ** 20;
+
+/** @param {Outgoing} line */
+const isLarge = ({ files = [] }) => files.reduce((sum, file) => sum + file.size, 0) > LARGE;
+
+/** How long another tab may need for a line. Only that tab has files that aren't stored. @param {Outgoing} line */
+const patienceFor = ({ files = [] }) =>
+  files.reduce((sum, { size }) => sum + (size > MOST_STORED ? Infinity : size / SLOW), FOREIGN_AFTER);
+
+/** Messages of a conversation keep their order, and so do changes of one message. Large files hold up nothing. @param {Outgoing} line */
+const laneOf = (line) => line.target ?? (isLarge(line) ? line.id : line.chat);
+
+export class Outbox {
+  /**
+   * @param {import('../api/nodes.js').Nodes} nodes
+   * @param {() => import('../state/model.js').Model} model
+   * @param {(message: import('../state/update.js').Message) => void} dispatch
+   * @param {Pick<typeof import('../files/files.js'), 'upload' | 'forget'>} [files]
+   */
+  constructor(nodes, model, dispatch, files) {
+    this.files = /** @type {NonNullable<typeof files>} */ (files);
+    this.nodes = nodes;
+    this.model = model;
+    this.dispatch = dispatch;
+    /** Lanes in which a line is on its way. @type {Set<string>} */
+    this.busy = new Set();
+  }
+
+  /** Sends all waiting lines. A slow conversation doesn't hold up the others. */
+  deliver() {
+    for (const line of this.model().outbox) {
+      const lane = laneOf(line);
+      if (!this.busy.has(lane) && this.isDue(line)) this.run(lane);
+    }
+  }
+
+  /** @param {string} lane */
+  async run(lane) {
+    this.busy.add(lane);
+    try {
+      const next = () => this.model().outbox.find((line) => laneOf(line) === lane && this.isDue(line));
+      for (let line = next(); line; line = next()) await this.send(line);
+    } finally {
+      this.busy.delete(lane);
+    }
+  }
+
+  /** @param {Outgoing} line */
+  isDue(line) {
+    const { me, cluster } = this.model();
+    return line.state === 'waiting' && me !== null && !me.ended && line.who === whoOf(me)
+      && (!line.cluster || line.cluster === cluster)
+      && (!line.foreign || Date.now() - Date.parse(line.at) > patienceFor(line));
+  }
+
+  /**
+   * Files go first: a message appears with everything that belongs to it.
+   *
+   * @param {Outgoing} line @param {import('../files/files.js').SharedFile[]} files @param {(change: Partial<Outgoing>) => void} report
+   * @returns {Promise<boolean>} whether the cluster has all of them
+   */
+  async sendFiles(line, files, report) {
+    const all = files.reduce((sum, file) => sum + file.size, 0);
+    let before = 0;
+    for (const file of files) {
+      const token = () => {
+        const { me, outbox } = this.model();
+        return outbox.some((waiting) => waiting.id === line.id) && line.who === whoOf(me) && !me?.ended ? me?.token : undefined;
+      };
+      const answer = await this.files.upload(this.nodes, file, token, (bytes) => report({ progress: (before + bytes) / all }));
+      if (answer) {
+        const { me } = this.model();
+        const ended = answer.status === 401;
+        if (ended && answer.data && me?.token) this.dispatch({ type: 'refused', detail: reasonOf(answer) });
+        report(ended ? { state: 'waiting' } : { state: 'rejected', reason: reasonOf(answer), progress: undefined });
+        return false;
+      }
+      before += file.size;
+    }
+    return true;
+  }
+
+  /** @param {Outgoing} line */
+  async send(line) {
+    /** @param {Partial<Outgoing>} change */
+    const report = (change) => this.dispatch({ type: 'delivery', id: line.id, change });
+    report({ state: 'sending', reason: '', tried: true });
+    if (line.files?.length && !(await this.sendFiles(line, line.files, report))) return;
+    for (let tries = 0; ; tries++) {
+      const { me, outbox } = this.model();
+      // The stream may deliver the message before its answer arrives, and the reader may discard it.
+      if (!outbox.some((waiting) => waiting.id === line.id)) return;
+      if (!me || line.who !== whoOf(me) || me.ended) return report({ state: 'waiting' });
+      const node = this.nodes.after(this.nodes.current, tries % this.nodes.all.length);
+      const [method, place, body] = requestFor(line);
+      const answer = await this.nodes.attempt(method, place, { token: me.token, body, key: line.kind && line.id, node });
+      const code = answer.data?.code;
+      if (answer.status >= 200 && answer.status < 300 || line.kind === 'delete' && code === 'unknown-message') {
+        if (line.files) this.files.forget(line.files);
+        return report({ state: 'sent', index: answer.data?.index });
+      }
+      if (answer.status === 401 && me.token) {
+        // After a change of the password, there is a new session already.
+        if (me.token !== this.model().me?.token) continue;
+        // The message itself is valid. It is sent when its author has signed in again.
+        this.dispatch({ type: 'refused', detail: reasonOf(answer) });
+        return report({ state: 'waiting' });
+      }
+      if (!isPassing(answer)) return report(refusal(line, answer));
+      const wait = Math.max(answer.wait > 1000 ? answer.wait : 0, paceOf(tries, this.nodes.all.length));
+      if (answer.status === 0 || answer.status === 504) report({ state: 'unknown' });
+      else if (answer.wait > WORTH_TELLING) report({ state: 'sending', reason: waitWords(answer) });
+      await pause(wait);
+    }
+  }
+}
+
+/** @param {import('../api/nodes.js').Answer} answer */
+const waitWords = (answer) =>
+  `${answer.data?.code === 'slow-mode' ? 'Slow mode' : 'Too many messages'}: this is sent in ${Math.ceil(answer.wait / 1000)} s.`;
+
+/** @param {Outgoing} line @param {import('../api/nodes.js').Answer} answer @returns {Partial<Outgoing>} */
+function refusal({ text, replyTo }, answer) {
+  const { code } = answer.data ?? {};
+  if (code === 'unknown-message' && replyTo) {
+    return { state: 'rejected', replyTo: undefined, reason: 'The message that you answered was deleted. Try again to send yours without it.' };
+  }
+  const limit = answer.data?.detail?.match(/at most ([\d,.]+)/)?.[1];
+  const tooLong = answer.status === 413;
+  const reason = tooLong
+    ? `Too long, with ${text.length.toLocaleString('en')} characters${limit ? ` instead of at most ${limit}` : ''}. Shorten it, or send it as a file.`
+    : reasonOf(answer);
+  return { state: 'rejected', reason, tooLong };
+}

@@ -1,0 +1,63 @@
+// @ts-check
+/** Messages that only their author sees. They stand below all others, so that their order is never faked. */
+
+import { h } from '../preact.js';
+import { whoOf } from '../state/model.js';
+import { content } from '../messages/content.js';
+import { Files } from '../files/attachments.js';
+import { faceOf, nameTag } from '../accounts/faces.js';
+import { MOST_FILES } from './writing.js';
+
+const MOST_OF_A_REFUSED_LINE = 600;
+
+/** @typedef {import('../state/model.js').Outgoing} Outgoing */
+
+/** Whether a line stands here: a new message, or an edit that was refused. Others are shown in the message itself. @param {Outgoing} line */
+const standsHere = (line) => !line.kind || line.kind === 'edit' && line.state === 'rejected';
+
+/** @param {{model: import('../state/model.js').Model, chat: import('../state/model.js').Chat, actions: any}} props */
+export function OutgoingLines({ model, chat, actions }) {
+  // A screen reader reads the message when it arrives.
+  return h('div', { 'aria-live': 'off' },
+    model.outbox.filter((line) => line.chat === chat.key && standsHere(line)).map((line) => outgoing(line, model, actions)));
+}
+
+/** @param {Outgoing} line @param {import('../state/model.js').Model} model @param {any} actions */
+function outgoing(line, model, actions) {
+  const mine = line.who === whoOf(model.me);
+  const { me } = model;
+  const refused = line.state === 'rejected' || !mine;
+  const [mark, words] = refused ? ['!', 'not sent'] : stateOf(line);
+  const shown = refused && line.text.length > MOST_OF_A_REFUSED_LINE ? line.text.slice(0, MOST_OF_A_REFUSED_LINE) + ' …' : line.text;
+  /** @param {string} type @param {string} label */
+  const button = (type, label) => h('button', { onClick: () => actions.dispatch({ type, id: line.id }) }, label);
+  const free = Boolean(me && !me.ended && !chatIsGone(model, line.chat));
+  const uploading = Boolean(line.files && !refused && line.state !== 'sent' && (line.progress ?? 0) < 1);
+  const idle = line.state === 'waiting' && !line.tried && model.link.phase !== 'live';
+  return h('article', { key: line.id, class: `line outgoing ${refused ? 'rejected' : line.state}` },
+    h('span', { class: 'who' }, nameTag(model, line.user, !line.who.startsWith('~')), faceOf(model, line.user, !line.who.startsWith('~'), actions)),
+    h('div', { class: 'what', dir: 'auto' }, content(shown, me?.name, line.id),
+      line.files && h(Files, { files: line.files, actions }),
+      uploading && h('progress', { value: line.progress ?? 0, 'aria-label': 'Sent' }),
+      (refused || line.reason || idle || uploading) && h('p', { class: 'reason' },
+        line.kind === 'edit' && 'Your edit wasn’t saved. ', !mine && `Written as ${line.who}, and not sent. `, line.reason, ' ',
+        free && refused && line.tooLong && me?.token && !line.kind && (line.files ?? []).length < MOST_FILES && h('button', { onClick: () => actions.asFile(line) }, 'Send as a file'),
+        free && refused && button('rewrite', 'Edit'),
+        free && refused && button('retry', mine ? 'Try again' : `Send as ${me?.name}`),
+        (refused || idle || uploading) && button('drop', uploading ? 'Cancel' : 'Discard'))),
+    h('span', { class: 'mark', title: words }, mark, h('span', { class: 'unseen' }, words)));
+}
+
+/** @param {import('../state/model.js').Model} model @param {string} chat */
+const chatIsGone = (model, chat) => Boolean(model.chats[chat]?.gone);
+
+/** @param {Outgoing} line @returns {[string, string]} */
+function stateOf({ state, stored }) {
+  const kept = stored === false ? 'not stored: keep this page open until a node answers' : 'stored here until a node answers';
+  switch (state) {
+    case 'waiting': return stored === undefined ? ['···', 'waiting'] : [stored ? '~' : '!', kept];
+    case 'sending': return ['···', 'sending'];
+    case 'unknown': return ['?', `no answer yet, sending again; ${kept}`];
+    default: return ['', ''];
+  }
+}

@@ -1,0 +1,101 @@
+// @ts-check
+/**
+ * Slash commands, as in the terminal client. One that doesn't exist is refused, because "/ban bob" isn't meant for everyone.
+ */
+
+import { PEOPLE, isName } from '../accounts/directory.js';
+import { isModerator, isRoom, nameOf } from '../state/model.js';
+import { parseRestriction } from '../moderation/restrictions.js';
+
+/**
+ * @typedef {import('../state/model.js').Model} Model
+ * @typedef {object} Command
+ * @prop {string[]} names     the first one is shown
+ * @prop {string} [what]      what has to follow; in brackets if it may be missing
+ * @prop {string} does
+ * @prop {(what: string, model: Model, actions: any) => string | void} run   returns why it can't be done
+ */
+
+/** Asks whether a ban, kick or mute is meant as it was read. @param {string} kind @returns {Command['run']} */
+const restrict = (kind) => (typed, model, actions) => {
+  if (!isModerator(model)) return 'Only moderators can do this.';
+  const restriction = parseRestriction(kind, typed, model.current);
+  return typeof restriction === 'string' ? restriction : actions.dialog({ kind: 'restrict', restriction });
+};
+
+/** @param {string} kind @returns {Command['run']} */
+const lift = (kind) => (typed, model, actions) => {
+  if (!isModerator(model)) return 'Only moderators can do this.';
+  if (!/^\S+(\s+here)?$/i.test(typed)) return `Write /un${kind} NAME, or /un${kind} NAME here.`;
+  const restriction = parseRestriction(kind, typed, model.current);
+  return typeof restriction === 'string' ? restriction : void actions.lift(restriction);
+};
+
+/** Without a name, the command is about notifications. @param {boolean} muted @param {Command['run']} withName @returns {Command['run']} */
+const muting = (muted, withName) => (typed, model, actions) =>
+  typed ? withName(typed, model, actions) : actions.dispatch({ type: 'mute', chat: model.current, muted });
+
+/** @type {Command[]} */
+export const COMMANDS = [
+  { names: ['join', 'room'], what: 'ROOM', does: 'go to a room', run(name, model, actions) {
+    const key = name.replace(/^#?/, '#');
+    if (!model.chats[key]) return `There is no room ${key}. To create it, write /create ${nameOf(key)}`;
+    actions.open(key);
+  } },
+  { names: ['create'], what: 'ROOM', does: 'create a room', run: (name, model, actions) =>
+    actions.dialog({ kind: 'new-room', name: name.replace(/^#/, '') }) },
+  { names: ['topic'], what: '[TEXT]', does: 'show or change the topic of this room', run: (topic, model, actions) =>
+    isRoom(model.current) ? actions.dialog({ kind: 'room', room: nameOf(model.current), ...(topic && { wanted: topic }) }) : 'Only rooms have a topic.' },
+  { names: ['dm', 'msg', 'query'], what: 'NAME [TEXT]', does: 'write to one person', run(what, model, actions) {
+    const [, name = '', text = ''] = what.match(/^@?(\S+)\s*([^]*)$/) ?? [];
+    if (!model.me?.token) return 'Direct messages need an account.';
+    if (!isName(name)) return `${name} isn’t the name of an account.`;
+    const gone = model.chats['@' + name]?.gone;
+    if (gone) return gone;
+    actions.open('@' + name);
+    if (text) actions.tell('@' + name, text);
+  } },
+  { names: ['me'], what: 'TEXT', does: 'say what you are doing', run: (text, model, actions) => actions.say(`* ${model.me?.name} ${text}`) },
+  { names: ['search'], what: 'WORDS', does: 'search all messages', run(text, model, actions) {
+    actions.set({ panel: 'search' });
+    actions.dispatch({ type: 'search', text });
+  } },
+  { names: ['who', 'users', 'names'], does: 'show who is here', run: (_, model, actions) => actions.set({ panel: 'people' }) },
+  { names: ['mute'], what: '[NAME …]', does: 'no notifications from here; with a name, as for /ban: that person can’t write', run: muting(true, restrict('mute')) },
+  { names: ['unmute'], what: '[NAME [here]]', does: 'notifications from here again; with a name: that person can write again', run: muting(false, lift('mute')) },
+  { names: ['ban'], what: 'NAME [2h] [here] [REASON]', does: 'for moderators: ban someone, by default permanently and everywhere', run: restrict('ban') },
+  { names: ['unban'], what: 'NAME [here]', does: 'for moderators: end a ban', run: lift('ban') },
+  { names: ['kick'], what: 'NAME …', does: 'for moderators: as /ban, by default for a minute', run: restrict('kick') },
+  { names: ['invite'], does: 'for moderators: invite people', run: (_, model, actions) =>
+    isModerator(model) ? actions.set({ panel: 'manage' }) : 'Only moderators can invite people.' },
+  { names: ['close'], does: 'take this conversation off the list', run: (_, model, actions) => actions.dispatch({ type: 'close', chat: model.current }) },
+  { names: ['name', 'nick'], what: '[NAME]', does: 'change the name that others see', run: (name, model, actions) =>
+    name && model.me?.token ? void actions.change('PUT', '/v1/accounts/me/display-name', { displayName: name }, PEOPLE) : actions.dialog({ kind: 'account' }) },
+  { names: ['login', 'register', 'logout'], does: 'your account', run: (_, model, actions) => actions.dialog({ kind: 'account' }) },
+  { names: ['help', '?'], does: 'show keys and commands', run: (_, model, actions) => actions.dialog({ kind: 'help' }) },
+];
+
+/** @param {Command} command */
+export const usageOf = ({ names, what = '' }) => `/${names[0]} ${what}`.trim();
+
+/**
+ * Reads what was typed: a command, or a text to send. "/home/ann/notes" is a text, and "//x" sends "/x". Blanks and invisible
+ * characters before the slash don't count, because "/dm" would otherwise be posted together with what follows.
+ *
+ * @param {string} typed
+ * @returns {{text: string} | {name: string, what: string}}
+ */
+export function parse(typed) {
+  const visible = typed.replace(/^[\s\p{Cf}\p{Cc}]+/u, '');
+  if (typed.startsWith('//')) return { text: typed.slice(1) };
+  const [, name, what = ''] = visible.match(/^\/([a-z-]+|\?)(?:\s+([^]*))?$/i) ?? [];
+  return name ? { name: name.toLowerCase(), what: what.trim() } : { text: typed };
+}
+
+/** Runs a command. @param {{name: string, what: string}} typed @param {Model} model @param {any} actions @returns {string} why it can't be done */
+export function run({ name, what }, model, actions) {
+  const command = COMMANDS.find(({ names }) => names.includes(name));
+  if (!command) return `There is no command /${name} here; /help lists them. To send this as a text, begin with two slashes.`;
+  if (command.what && !command.what.startsWith('[') && !what) return `Something is missing: ${usageOf(command)}`;
+  return command.run(what, model, actions) || '';
+}

@@ -1,0 +1,23 @@
+// @ts-check
+/** The list above the input while somebody writes a name or an emoji. */
+
+import { nameWithAccount } from '../accounts/faces.js';
+import { h } from '../preact.js';
+
+/** @param {number} at */
+export const choiceOf = (at) => `choice-${at}`;
+
+/** @typedef {{value: string, shown: any}} Choice */
+
+/** @param {import('../state/model.js').Model} model @returns {(name: string) => Choice} */
+export const nameChoice = (model) => (name) => ({ value: name, shown: nameWithAccount(model, name) });
+
+/** @param {{choices: Choice[], at: number, choose: (value: string) => void}} props */
+export const Suggestions = ({ choices, at, choose }) =>
+  h('ul', { class: 'names', role: 'listbox', 'aria-label': 'Suggestions' }, choices.map(({ value, shown }, index) =>
+    h('li', {
+      key: value, id: choiceOf(index), role: 'option', 'aria-selected': index === at ? 'true' : 'false',
+      // Pressing would take the focus from the input, and close the list.
+      onPointerDown: (/** @type {Event} */ event) => event.preventDefault(),
+      onClick: () => choose(value),
+    }, shown)));

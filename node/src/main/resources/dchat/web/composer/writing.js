@@ -1,0 +1,290 @@
+// @ts-check
+/**
+ * What the reader has written: texts in the input, and messages, edits and reactions on their way. Pure, like update.js.
+ * A text belongs to the person who typed it and to the conversation where it was typed. Whatever happens to either, it
+ * stays there until that person decides.
+ */
+
+import { chatOf, isRoom, nameOf, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
+
+/**
+ * @typedef {import('../state/model.js').Model} Model
+ * @typedef {import('../state/model.js').Draft} Draft
+ * @typedef {import('../state/model.js').Line} Line
+ * @typedef {import('../state/model.js').Outgoing} Outgoing
+ * @typedef {import('../state/update.js').Result} Result
+ */
+
+/** @param {Model} model @param {string} [chat] @returns {Draft} */
+export const draftOf = (model, chat = model.current) => model.drafts[chat] ?? { text: '' };
+
+/** @param {Model} model @param {string} chat @param {Draft} draft @returns {Model} */
+function withDraft(model, chat, draft) {
+  const { [chat]: before, ...drafts } = model.drafts;
+  return { ...model, drafts: draft.text || draft.about || draft.files?.length ? { ...drafts, [chat]: draft } : drafts };
+}
+
+/** A message has at most so many files. */
+export const MOST_FILES = 10;
+
+/** Files that go with the next message. An edited one keeps its own. @param {Model} model @param {string} [chat] */
+export function attachedTo(model, chat) {
+  const { about, files = [] } = draftOf(model, chat);
+  return about?.act === 'edit' ? [] : files;
+}
+
+/** The draft without the message that it answers or edits. @param {Draft} draft @returns {Draft} */
+const alone = ({ text, about, aside = '', files }) => ({ text: about?.act === 'edit' ? aside : text, ...(files?.length && { files }) });
+
+/** @param {Draft} draft @param {import('../files/files.js').SharedFile[]} more @returns {Draft} */
+const withFiles = (draft, more) => ({ ...draft, files: [...(draft.files ?? []), ...more].slice(0, MOST_FILES) });
+
+/** Why the reader can't write there now; empty if nothing is in the way. @param {Model} model @param {string} chat */
+export const obstacle = (model, chat) => model.me?.ended || model.chats[chat]?.gone || '';
+
+/** @param {Outgoing} line */
+const isText = (line) => !line.kind || line.kind === 'edit';
+
+/** Whether a conversation has a text that nobody else has. @param {Model} model @param {string} chat */
+export const hasText = (model, chat) =>
+  Boolean(draftOf(model, chat).text.trim() || draftOf(model, chat).files?.length) || model.outbox.some((line) => line.chat === chat && isText(line));
+
+/**
+ * Notes that the reader can't use a conversation any more. It disappears, unless the reader is there or has written there.
+ *
+ * @param {Model} model @param {string} key @param {string} gone the reason
+ * @returns {Model}
+ */
+export function lost(model, key, gone) {
+  if (key === model.current || hasText(model, key)) {
+    return withChat(model, key, { gone, loading: false, unread: 0, mention: false, typing: {} });
+  }
+  const { [key]: removed, ...chats } = model.chats;
+  return { ...model, chats };
+}
+
+/** @param {string} key */
+export const goneWords = (key) =>
+  isRoom(key) ? `${key} was deleted, or you can’t see it any more.` : `${nameOf(key)} has no account any more.`;
+
+/** Gives each text a conversation to stand in. @param {Model} model @returns {Model} */
+export function placed(model) {
+  if (!model.started) return model;
+  const outbox = model.outbox.map((line) =>
+    line.cluster && line.cluster !== model.cluster && line.state !== 'rejected'
+      ? { ...line, state: /** @type {const} */ ('rejected'), reason: 'You wrote this for a different chat, which was at this address before.' }
+      : line);
+  const keys = new Set([...Object.keys(model.drafts), ...outbox.filter(isText).map((line) => line.chat)]);
+  return [...keys].filter((key) => !model.chats[key]).reduce(
+    (next, key) => withChat(next, key, isRoom(key) ? { gone: goneWords(key) } : {}), { ...model, outbox });
+}
+
+/** What is under way for earlier messages, by their ids. @param {Outgoing[]} outbox */
+export function changesIn(outbox) {
+  /** @type {Map<string, Outgoing[]>} */ const changes = new Map();
+  for (const line of outbox) {
+    if (line.target && line.state !== 'rejected') changes.set(line.target, [...(changes.get(line.target) ?? []), line]);
+  }
+  return changes;
+}
+
+/** A message as it will be. @param {Line} line @param {Outgoing[]} [changes] @returns {Line} */
+export const changed = (line, changes = []) =>
+  changes.reduce((next, { kind, text, emoji = '', user }) => {
+    if (kind === 'edit') return { ...next, text };
+    if (kind === 'delete') return { ...next, text: '', deleted: true, reactions: undefined };
+    return withReaction(next, emoji, user, kind === 'react');
+  }, line);
+
+/** @param {Line} line @param {string} emoji @param {string} user @param {boolean} added @returns {Line} */
+export function withReaction(line, emoji, user, added) {
+  const { [emoji]: names = [], ...others } = line.reactions ?? {};
+  const next = [...names.filter((name) => name !== user), ...(added ? [user] : [])];
+  return { ...line, reactions: next.length ? { ...line.reactions, [emoji]: next } : others };
+}
+
+/** Drops sent lines from before the stream's position: everybody sees them, or an earlier visit had sent them already. @param {Model} model @returns {Model} */
+export const withoutPassed = (model) =>
+  model.outbox.some((line) => Number(line.index) <= model.cursor)
+    ? { ...model, outbox: model.outbox.filter((line) => !(Number(line.index) <= model.cursor)) }
+    : model;
+
+/** @param {Model} model @param {string} id @param {Partial<Outgoing>} [change] without one, the line is dropped @returns {Model} */
+const withLine = (model, id, change) => ({
+  ...model,
+  outbox: change
+    ? model.outbox.map((line) => (line.id === id ? { ...line, ...change } : line))
+    : model.outbox.filter((line) => line.id !== id),
+});
+
+/** @param {Model} model @param {Pick<Outgoing, 'id' | 'chat' | 'at'> & Partial<Outgoing>} line @returns {Result} */
+const queued = (model, line) => {
+  const user = model.me?.name ?? '';
+  const whole = { text: '', ...line, who: whoOf(model.me), user, cluster: model.cluster, state: /** @type {const} */ ('waiting') };
+  return [{ ...model, outbox: [...model.outbox, whole] }, [{ do: 'deliver' }]];
+};
+
+/** @type {Record<string, (model: Model, message: any) => Model | Result>} */
+export const WRITING = {
+  draft: (model, { chat, text }) => [
+    withDraft(model, chat, { ...draftOf(model, chat), text }),
+    [{ do: 'check' }, ...(text && draftOf(model, chat).about?.act !== 'edit' ? [{ do: 'typing', chat }] : [])],
+  ],
+
+  /** The reader adds files to the next message, or removes one. */
+  attach: (model, { chat, files }) => withDraft(model, chat, withFiles(draftOf(model, chat), files)),
+  detach(model, { chat, id }) {
+    const draft = draftOf(model, chat);
+    return withDraft(model, chat, { ...draft, files: draft.files?.filter((file) => file.id !== id) });
+  },
+
+  /** Answers or edits a message, or stops with null. */
+  about(model, { about }) {
+    const draft = alone(draftOf(model));
+    // With a correction that waits for a node.
+    const shown = about && changed(about.line, changesIn(model.outbox).get(about.line.id));
+    const line = about && { id: shown.id, user: shown.user, text: shown.text };
+    const next = about?.act === 'edit'
+      ? { ...draft, text: line.text, about: { act: about.act, line }, aside: draft.text }
+      : { ...draft, about: about && { act: about.act, line } };
+    return [withDraft(model, model.current, next), [{ do: 'focus' }]];
+  },
+
+  /** The page says who has pressed Enter, because another tab may have signed in someone else a moment ago. */
+  send(model, { chat, text, id, at, who }) {
+    if (who !== whoOf(model.me) || obstacle(model, chat)) return model;
+    const draft = draftOf(model, chat);
+    const { about } = draft;
+    if (about?.act === 'edit') {
+      const next = withDraft(model, chat, alone(draft));
+      const target = chatOf(model, chat).lines.find((line) => line.id === about.line.id);
+      const same = target && text === changed(target, changesIn(model.outbox).get(target.id)).text;
+      return same ? next : queued(next, { id, chat, at, text, kind: 'edit', target: about.line.id });
+    }
+    const files = attachedTo(model, chat);
+    const [next, commands] = queued(
+      withDraft(model, chat, { text: '' }),
+      { id, chat, text, at, replyTo: about?.line.id, ...(files.length && { files }) });
+    // Files may be ready only after the reader has opened another conversation.
+    if (chat !== model.current) return [next, commands];
+    const here = { ...withChat(next, chat, { newAfter: null, unread: 0, mention: false }), atEnd: true, jump: null };
+    const { live, unread, lastIndex, lines } = chatOf(model, chat);
+    // Nodes don't take an answer for a sign that the messages before it were read.
+    if (unread) commands.push({ do: 'mark-read', chat, index: Math.max(lastIndex, lines.at(-1)?.index ?? 0) });
+    if (!live) commands.push({ do: 'load', chat, latest: true });
+    return [here, commands];
+  },
+
+  /** Sends a text to a conversation whose draft stays as it is. */
+  tell: (model, { chat, text, id, at }) => (obstacle(model, chat) ? model : queued(model, { id, chat, at, text })),
+
+  /** Adds the reader's reaction, or removes it. */
+  react(model, { chat, line, emoji, id, at }) {
+    const name = model.me?.name ?? '';
+    /** @param {Outgoing[]} outbox */
+    const shown = (outbox) => changed(line, changesIn(outbox).get(line.id)).reactions?.[emoji]?.includes(name) ?? false;
+    const rest = model.outbox.filter((other) =>
+      other.target !== line.id || other.emoji !== emoji || other.tried || other.state !== 'waiting');
+    const wanted = !shown(model.outbox);
+    const next = { ...model, outbox: rest };
+    return shown(rest) === wanted ? next : queued(next, { id, chat, at, emoji, kind: wanted ? 'react' : 'unreact', target: line.id });
+  },
+
+  remove: (model, { chat, target, id, at }) => queued(model, { id, chat, at, kind: 'delete', target }),
+
+  /** The delivery of a line has made progress. */
+  delivery(model, { id, change }) {
+    const line = model.outbox.find((waiting) => waiting.id === id);
+    if (!line) return model;
+    if (change.state === 'sent' && change.index === undefined) return withLine(model, id);
+    if (change.state === 'rejected' && !isText(line)) return { ...withLine(model, id), notice: change.reason };
+    return withoutPassed(withLine(model, id, change));
+  },
+
+  /** Sends a refused line again, or one that the reader has written under another name. */
+  retry: (model, { id }) =>
+    model.me && !model.me.ended
+      ? [
+          withLine(model, id, { state: 'waiting', reason: '', cluster: model.cluster, who: whoOf(model.me), user: model.me.name }),
+          [{ do: 'deliver' }],
+        ]
+      : model,
+
+  drop: (model, { id }) => withLine(model, id),
+
+  /** Replaces a text that is too long by a file with this text. */
+  'as-file'(model, { id, file }) {
+    const { files = [] } = model.outbox.find((line) => line.id === id) ?? {};
+    return [withLine(model, id, { text: '', files: [...files, file], state: 'waiting', reason: '', tooLong: false }), [{ do: 'deliver' }]];
+  },
+
+  /** Takes a line back into the input, above the present draft. */
+  rewrite(model, { id }) {
+    const line = model.outbox.find((waiting) => waiting.id === id);
+    if (!line) return model;
+    const { chat, text } = line;
+    const { text: before, files = [] } = alone(draftOf(model, chat));
+    const target = chatOf(model, chat).lines.find((other) => other.id === line.target && !other.deleted);
+    const draft = target
+      ? { text, about: { act: /** @type {const} */ ('edit'), line: { id: target.id, user: target.user, text } }, aside: before, files }
+      : withFiles({ text: [text, before].filter(Boolean).join('\n'), files: line.files }, files);
+    return [withDraft(withLine(model, id), chat, draft), [{ do: 'focus' }]];
+  },
+
+  /** Gives up what was written in a conversation that is gone, and goes to #general. */
+  leave(model, { chat }) {
+    const { [chat]: removed, ...chats } = model.chats;
+    const outbox = model.outbox.filter((line) => line.chat !== chat);
+    const next = { ...withDraft(model, chat, { text: '' }), outbox, chats, current: '#general', atEnd: true, jump: null };
+    return [withoutPast(next, '#general'), [{ do: 'open', chat: '#general' }]];
+  },
+
+  /** Texts and settings of this person, from the store or from another tab. */
+  kept: (model, { kept }) => [placed({ ...model, ...kept }), [{ do: 'deliver' }]],
+
+  /** The browser has stored some lines, or couldn't. */
+  stored(model, { ids, stored }) {
+    /** @param {Outgoing} line */
+    const isNews = (line) => ids.includes(line.id) && line.stored !== stored;
+    return model.outbox.some(isNews)
+      ? { ...model, outbox: model.outbox.map((line) => (isNews(line) ? { ...line, stored } : line)) }
+      : model;
+  },
+
+  /** Someone has signed in or out, perhaps elsewhere (in another tab), a guest has chosen a name, or the session has ended. */
+  become(model, { me, id, elsewhere = false }) {
+    const [before, after] = [whoOf(model.me), whoOf(me)];
+    const dialog = elsewhere || me?.ended ? model.dialog : null;
+    if (before === after) return { ...(me?.token === model.me?.token ? model : withoutSecrets(model)), me, dialog, notice: '' };
+    const next = { ...withoutSecrets(model), me, dialog, notice: '' };
+    // A guest has registered the name, and goes on writing.
+    if (before === `~${after}`) return next;
+    const left = before.startsWith('~') ? leftBehind(model, before, id) : [];
+    return {
+      ...next,
+      drafts: {},
+      marks: {},
+      muted: {},
+      closed: {},
+      outbox: [...model.outbox.filter((line) => line.who.startsWith('~')), ...left],
+      current: isRoom(model.current) ? model.current : '#general',
+      notice: changeWords(model, before, after, elsewhere),
+    };
+  },
+};
+
+/** Offers the texts that a guest hasn't sent to whoever comes next: probably the same person. @param {Model} model @param {string} who @param {string} id @returns {Outgoing[]} */
+const leftBehind = (model, who, id) =>
+  Object.entries(model.drafts).filter(([, draft]) => draft.text.trim()).map(([chat, { text }], index) => ({
+    id: `${id}-${index}`, chat, who, user: nameOf(who), cluster: model.cluster, text, at: new Date(model.now).toISOString(), state: 'rejected', reason: '',
+  }));
+
+/** @param {Model} model @param {string} before @param {string} after @param {boolean} elsewhere */
+function changeWords(model, before, after, elsewhere) {
+  const unsent = before && !before.startsWith('~')
+    && (Object.values(model.drafts).some(({ text }) => text.trim()) || model.outbox.some((line) => line.who === before));
+  return [
+    elsewhere && (after ? `You write as ${after} now, because that was chosen in another window.` : 'You have signed out in another window.'),
+    unsent && `What ${before} has written and not sent is kept for ${before}.`,
+  ].filter(Boolean).join(' ');
+}

@@ -1,0 +1,162 @@
+// @ts-check
+/** Files on their way to the cluster and back. Their contents never enter the model, only what it has to show. */
+
+import { isPassing, paceOf, pause } from '../api/nodes.js';
+import { MOST_STORED, newId } from '../composer/outbox.js';
+import { path } from '../api/paths.js';
+import { drawn } from './photos.js';
+import { read, write } from '../storage/store.js';
+
+/**
+ * @typedef {object} SharedFile
+ * @prop {string} id
+ * @prop {string} name
+ * @prop {string} type      only pictures that browsers may show have the type of one
+ * @prop {number} size
+ * @prop {number} [width]   of a picture in pixels
+ * @prop {number} [height]
+ */
+
+/** Sent with one request: a multiple of the part that nodes store, and not much for a slow connection. */
+const SLICE = 4 * 128 * 1024;
+
+/** How long a slice may take over a slow connection. */
+const LONGEST = 60_000;
+
+const DAY = 24 * 3600_000;
+
+/** Contents of files that this page has sent or shown, the latest last. @type {Map<string, Blob>} */
+const contents = new Map();
+const MOST_BYTES = 200e6;
+
+/** Chosen files that the browser doesn't store. They are references to the disk and need hardly any memory. @type {Map<string, Blob>} */
+const chosen = new Map();
+
+/** @param {string} id @param {Blob} content */
+function remember(id, content) {
+  contents.delete(id);
+  contents.set(id, content);
+  let bytes = [...contents.values()].reduce((sum, { size }) => sum + size, 0);
+  for (const [oldest, { size }] of contents) {
+    if (bytes <= MOST_BYTES || oldest === id) break;
+    contents.delete(oldest);
+    bytes -= size;
+  }
+}
+
+/**
+ * Prepares a file that the reader has chosen. It is stored until it was sent.
+ *
+ * @param {File} file
+ * @returns {Promise<SharedFile | string>} or why it can't be sent
+ */
+export async function prepared(file) {
+  try {
+    await file.slice(0, 1).arrayBuffer();
+  } catch {
+    return `${file.name} can’t be read. To send a folder, pack it into an archive first.`;
+  }
+  if (!file.size) return `${file.name} is empty.`;
+  const id = newId(Date.now());
+  const ready = await drawn(file).catch(() => null);
+  if (!ready) return `${file.name} can’t be searched for the place where it was taken. To send it as it is, pack it into an archive.`;
+  const { content, name, width, height } = ready;
+  remember(id, content);
+  if (content.size > MOST_STORED || !(await write([[['file', id], content]]))) chosen.set(id, content);
+  return { id, name: name || 'file', type: content.type || 'application/octet-stream', size: content.size, width, height };
+}
+
+/** @param {SharedFile[]} files */
+export function forget(files) {
+  for (const { id } of files) chosen.delete(id);
+  return write(files.map(({ id }) => [['file', id], undefined]));
+}
+
+/** Forgets old files that no message needs, for example because the reader has removed them. */
+export async function forgetUnused() {
+  const [files, lines, drafts] = await Promise.all([read('file'), read('line'), read('drafts')]);
+  const used = new Set([...lines, ...drafts].flatMap(([, text]) => (text?.files ?? []).map((/** @type {SharedFile} */ file) => file.id)));
+  // Another tab may be about to use a new one. Ids begin with the time.
+  const old = newId(Date.now() - DAY);
+  const unused = files.filter(([[, id]]) => !used.has(id) && id < old);
+  if (unused.length) await write(unused.map(([key]) => [key, undefined]));
+}
+
+/** The stored copy stays the same when the file on the disk changes. @param {string} id @returns {Promise<Blob | undefined>} */
+const contentOf = async (id) => (await read('file', id))[0]?.[1] ?? chosen.get(id) ?? contents.get(id);
+
+/** @param {SharedFile} file @returns {import('../api/nodes.js').Answer} */
+const missing = ({ name }) => ({ status: 410, data: { detail: `This browser can’t read ${name} any more. Choose it again.` }, wait: 0, node: '' });
+
+/**
+ * Sends a file in slices, each to whichever node answers. A slice that was stored twice does no harm.
+ *
+ * @param {import('../api/nodes.js').Nodes} nodes @param {SharedFile} file
+ * @param {() => string | undefined} token   empty to stop
+ * @param {(bytes: number) => void} report   how much the cluster has
+ * @returns {Promise<import('../api/nodes.js').Answer | null>} why the cluster refuses it, or null
+ */
+export async function upload(nodes, file, token, report) {
+  const content = await contentOf(file.id);
+  if (!content) return missing(file);
+  for (let sent = 0, tries = 0; sent < content.size;) {
+    const session = token();
+    if (!session) return { status: 401, data: null, wait: 0, node: '' };
+    const slice = await content.slice(sent, sent + SLICE).arrayBuffer().catch(() => null);
+    if (!slice) return missing(file);
+    const place = path`/v1/files/${file.id}` + (sent ? `?offset=${sent}` : `?name=${encodeURIComponent(file.name)}&size=${content.size}`);
+    const node = nodes.after(nodes.current, tries % nodes.all.length);
+    const answer = await nodes.attempt(sent ? 'PATCH' : 'PUT', place,
+      { token: session, node, content: new Blob([slice], { type: file.type }), longest: LONGEST });
+    if (answer.status === 200) {
+      tries = 0;
+      sent = answer.data.received;
+      report(sent);
+    } else if (answer.data?.code === 'storage-full' || !isPassing(answer)) return answer;
+    else await pause(Math.max(answer.wait, paceOf(tries++, nodes.all.length)));
+  }
+  return null;
+}
+
+/** Browsers open six connections to one address, and the others are needed to see whether the node still answers. */
+const MOST_AT_ONCE = 3;
+let reading = 0;
+/** @type {(() => void)[]} */ const queue = [];
+
+/** Waits for a turn. The result ends it. @returns {Promise<() => void>} */
+async function turn() {
+  if (reading === MOST_AT_ONCE) await new Promise((resolve) => queue.push(() => resolve(null)));
+  else reading++;
+  return () => {
+    const next = queue.shift();
+    if (next) next();
+    else reading--;
+  };
+}
+
+/** Reads a file of a message. @param {import('../api/nodes.js').Nodes} nodes @param {SharedFile} file @param {string} [token] @returns {Promise<Blob | null>} */
+export async function download(nodes, file, token) {
+  const known = contents.get(file.id) ?? (await contentOf(file.id));
+  if (known) return known;
+  for (let tries = 0; tries < 3 * nodes.all.length; tries++) {
+    const node = nodes.after(nodes.current, tries % nodes.all.length);
+    const done = await turn();
+    const { signal, end } = nodes.watch(node);
+    try {
+      const answer = await fetch(node + path`/v1/files/${file.id}`, { headers: token ? { Authorization: `Bearer ${token}` } : {}, credentials: 'omit', signal });
+      if (answer.ok) {
+        const content = await answer.blob();
+        remember(file.id, content);
+        return content;
+      }
+      if (!isPassing({ status: answer.status })) return null;
+    } catch {
+      // Another node has it, too.
+    } finally {
+      end();
+      done();
+    }
+    await pause(paceOf(tries, nodes.all.length));
+  }
+  return null;
+}

@@ -1,0 +1,51 @@
+// @ts-check
+/** Reports what the reader has read, so that it isn't unread on other devices. Several markers are sent together. */
+
+import { isPassing } from '../api/nodes.js';
+import { chatPath } from '../api/paths.js';
+
+/** Other devices learn at once that unread messages were read. That others go on being read is less urgent. */
+const SOON = 800;
+const LATER = 15_000;
+
+/** Many people read the same message at the same moment. Nodes commit markers together that arrive together. */
+const SPREAD = 1000;
+
+export class Markers {
+  /** @param {import('../api/nodes.js').Nodes} nodes */
+  constructor(nodes) {
+    this.nodes = nodes;
+    /** The last message that was read, by conversation. @type {Map<string, number>} */
+    this.waiting = new Map();
+    /** Whose markers they are. */
+    this.token = '';
+    /** @type {any} */ this.timer = 0;
+    this.due = Infinity;
+    for (const leaving of ['pagehide', 'blur']) addEventListener(leaving, () => this.send());
+  }
+
+  /** @param {{chat: string, index: number, calm?: boolean}} read @param {string} token */
+  add({ chat, index, calm = false }, token) {
+    if (token !== this.token) this.send();
+    this.token = token;
+    this.waiting.set(chat, Math.max(index, this.waiting.get(chat) ?? 0));
+    const at = Date.now() + (calm ? LATER + SPREAD * Math.random() : SOON);
+    if (at > this.due) return;
+    clearTimeout(this.timer);
+    this.due = at;
+    this.timer = setTimeout(() => this.send(), at - Date.now());
+  }
+
+  /** Sends them now, and waits until a node has them. */
+  async send() {
+    clearTimeout(this.timer);
+    this.due = Infinity;
+    const { token } = this;
+    const markers = [...this.waiting];
+    this.waiting.clear();
+    await Promise.all(markers.map(async ([chat, index]) => {
+      const answer = await this.nodes.ask('PUT', `${chatPath(chat)}/read-marker`, { token, body: { index }, lasting: true });
+      if (isPassing(answer) && token === this.token) this.add({ chat, index, calm: true }, token);
+    }));
+  }
+}

@@ -1,0 +1,58 @@
+// @ts-check
+/** Dialogs about one message. They name its conversation, because another one may be opened meanwhile. */
+
+import { h } from '../preact.js';
+import { Picture, sizeWords } from '../files/attachments.js';
+import { EmojiPicker } from '../emoji/emoji-picker.js';
+import { Remote, field, form } from '../page/forms.js';
+import { shownName } from '../accounts/directory.js';
+import { chatOf, nameOf } from '../state/model.js';
+import { messagePath } from '../api/paths.js';
+import { clean, momentOf } from './text.js';
+
+/** @param {string} text */
+const beginning = (text) => h('blockquote', null, clean(text).slice(0, 200));
+
+/** @type {Record<string, (props: any) => any>} */
+export const MESSAGE_DIALOGS = {
+  'delete-message': ({ actions, chat, line }) =>
+    form({ title: 'Delete this message?', done: 'Delete', submit: () => { actions.remove(chat, line.id); actions.dialog(null); } }, beginning(line.text)),
+
+  picture: ({ actions, file }) => [
+    h(Picture, { file, actions, large: true }),
+    h('p', { class: 'buttons' }, h('button', { autofocus: true, onClick: () => actions.save(file) }, 'Save'), h('button', { onClick: () => actions.dialog(null) }, 'Close'), h('small', null, clean(file.name), ' · ', sizeWords(file.size))),
+  ],
+
+  report: ({ actions, chat, line, ...state }) =>
+    form({ title: 'Report this message', done: 'Send to the moderators', submit: ({ reason }) => actions.report({ room: nameOf(chat), message: line.id, reason }), ...state },
+      beginning(line.text),
+      field('What is wrong with it?', { name: 'reason', required: false, autocomplete: 'off', autofocus: true })),
+
+  react: ({ actions, chat, line }) => h(EmojiPicker, { title: 'React', actions, choose: (emoji) => actions.react(line, emoji, chat) }),
+
+  emoji: ({ actions, choose }) => h(EmojiPicker, { title: 'Emoji', actions, choose }),
+
+  /** Who has reacted. */
+  reactions: ({ actions, model, chat, id }) => {
+    const line = chatOf(model, chat).lines.find((other) => other.id === id);
+    const all = Object.entries(line?.reactions ?? {});
+    return [
+      h('h2', null, 'Reactions'),
+      h('ul', { class: 'rows' }, all.map(([emoji, names]) => h('li', { key: emoji },
+        h('span', null, emoji, ' ', names.map((name) => shownName(model, name)).join(', ')),
+        actions.member() && h('button', { onClick: () => actions.react(line, emoji, chat) }, names.includes(model.me.name) ? 'Remove mine' : 'Me, too')))),
+      all.length === 0 && h('p', { class: 'faint' }, 'None any more.'),
+    ];
+  },
+
+  /** Earlier texts, for the author and moderators. */
+  versions: ({ actions, model, chat, line }) => [
+    h('h2', null, 'Earlier texts'),
+    h(Remote, {
+      model, actions,
+      path: `${messagePath(chat, line.id)}/versions`,
+      show: ({ versions }) => h('ol', { class: 'versions' }, versions.map((/** @type {{text: string, at: string}} */ { text, at }) =>
+        h('li', { key: at }, h('small', null, momentOf(at)), h('blockquote', null, clean(text))))),
+    }),
+  ],
+};

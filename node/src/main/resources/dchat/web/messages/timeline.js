@@ -1,0 +1,237 @@
+// @ts-check
+/** The lines of a conversation. It holds a part of it and reads more where the reader scrolls. */
+
+import { Files, isOnlyNames } from '../files/attachments.js';
+import { content } from './content.js';
+import { DeedBar, deedsFor, isMouse } from './deeds.js';
+import { PEOPLE, shownName } from '../accounts/directory.js';
+import { faceOf, nameTag } from '../accounts/faces.js';
+import { FirstSteps } from '../page/welcome.js';
+import { OutgoingLines } from '../composer/outgoing.js';
+import { Component, h } from '../preact.js';
+import { changed, changesIn } from '../composer/writing.js';
+import { dayOf, dayWords, mentions, momentOf, oneLine, timeOf } from './text.js';
+
+/** One person's lines within this time are shown without repeating the name. */
+const TOGETHER = 5 * 60_000;
+const NEAR = 800;
+const DOUBLE_TAP = 400;
+
+export class Timeline extends Component {
+  constructor() {
+    super();
+    this.state = { active: null };
+    /** Lines don't change, so neither do their elements. */
+    this.drawn = new WeakMap();
+    this.changes = changesIn([]);
+    this.list = null;
+    this.placed = false;
+    this.chosen = false;
+    this.left = false;
+    this.touchedAt = 0;
+  }
+
+  render({ model, actions, chat }, { active }) {
+    const rows = [];
+    let before = null;
+    if (this.outbox !== model.outbox) this.changes = changesIn((this.outbox = model.outbox));
+    // A screen reader reads what is new, not what was read from the history.
+    const live = this.first === chat.lines[0]?.id ? 'polite' : 'off';
+    this.first = chat.lines[0]?.id;
+    let marked = false;
+    for (const line of chat.lines) {
+      const newDay = !before || dayOf(before.at) !== dayOf(line.at);
+      if (newDay) rows.push(h('h2', { key: 'day ' + line.id, class: 'day' }, h('span', null, dayWords(line.at, model.now))));
+      const isNew = !marked && chat.newAfter !== null && line.index > chat.newAfter && line.user !== model.me?.name;
+      marked ||= isNew;
+      if (isNew) rows.push(h('h2', { key: 'new', class: 'day new' }, h('span', null, 'New')));
+      rows.push(this.line(line, newDay || isNew ? null : before, model, line.id === active, actions));
+      before = line;
+    }
+    return h('div', { class: chat.gone || model.me?.ended ? 'timeline gone' : 'timeline' },
+      h('div', {
+        class: 'lines',
+        role: 'log',
+        tabIndex: 0,
+        'aria-label': 'Messages',
+        'aria-live': live,
+        'aria-busy': String(chat.loading),
+        ref: (list) => (this.list = list),
+        onScroll: () => this.scrolled(),
+        // A finger sends this event, too, just before its tap. The bar would appear under it and take the tap.
+        onPointerOver: (event) => isMouse(event) && this.activate(event, false),
+        onClickCapture: (event) => this.guard(event),
+        onClick: (event) => this.activate(event, true),
+        onKeyDown: (event) => this.key(event),
+      },
+        h('div', { class: 'inner', ref: (inner) => (this.inner = inner) },
+          chat.lines.length === 0 && !chat.loading && !chat.older && !chat.gone && h(FirstSteps, { model, actions, chat }),
+          rows,
+          chat.live && h(OutgoingLines, { model, actions, chat }))),
+      !(model.atEnd && chat.live) &&
+        h('button', { class: 'latest', onClick: () => { actions.dispatch({ type: 'latest' }); this.toEnd(); } },
+          chat.unread > 0 ? `${chat.unread} new` : 'Latest', ' ↓'));
+  }
+
+  line(line, before, model, active, actions) {
+    const { me, jump } = model;
+    const people = model.data[PEOPLE];
+    const found = line.id === jump?.id;
+    const changes = this.changes.get(line.id);
+    const zone = new Date(line.at).getTimezoneOffset();
+    const known = this.drawn.get(line);
+    if (known && known.before === before && known.active === active && known.found === found && known.me === me && known.people === people && known.changes === changes && known.zone === zone) return known.row;
+    const row = drawLine(changed(line, changes), before, me, { active, found, pending: Boolean(changes), model }, actions);
+    this.drawn.set(line, { before, active, found, me, people, changes, zone, row });
+    return row;
+  }
+
+  /** Remembers a line on the screen, because others may come and go above it. */
+  getSnapshotBeforeUpdate(old) {
+    const [now, then] = [this.props.chat.lines, old.chat.lines];
+    if (!this.list || this.props.model.atEnd || now[0] === then[0]) return null;
+    const top = this.list.getBoundingClientRect().top;
+    const row = [...this.inner.children].find(
+      (child) => child.dataset.id && child.getBoundingClientRect().bottom > top && now.some((line) => line.id === child.dataset.id));
+    return row ? { id: row.dataset.id, top: row.getBoundingClientRect().top } : null;
+  }
+
+  componentDidMount() {
+    this.place(null);
+  }
+
+  componentDidUpdate(old, state, anchor) {
+    // The toolbar follows the mouse while the reader scrolls, before the browser has said that the end was left.
+    if (old.model === this.props.model) return;
+    this.left = false;
+    this.place(anchor);
+  }
+
+  place(anchor) {
+    if (!this.list) return;
+    const { model, chat } = this.props;
+    const target = model.jump && this.row(model.jump.id);
+    if (target && this.jumped !== model.jump) {
+      this.jumped = model.jump;
+      target.scrollIntoView({ block: 'center' });
+      target.focus({ preventScroll: true });
+      // If it was there already, nothing has moved, and no event says whether this is the end.
+      this.scrolled();
+    } else if (anchor) {
+      const row = this.row(anchor.id);
+      if (row) this.list.scrollTop += row.getBoundingClientRect().top - anchor.top;
+    } else if (model.atEnd && !this.left && chat.live && (!model.jump || this.jumped === model.jump)) {
+      this.toEnd();
+    }
+    if (!this.placed && chat.lines.length) {
+      this.placed = true;
+      this.scrolled();
+    }
+  }
+
+  row(id) {
+    return [...this.inner.children].find((child) => child.dataset.id === id);
+  }
+
+  toEnd() {
+    this.list.scrollTop = this.list.scrollHeight;
+  }
+
+  scrolled() {
+    const { scrollTop, scrollHeight, clientHeight } = this.list;
+    const { chat, actions } = this.props;
+    const below = scrollHeight - scrollTop - clientHeight;
+    // The model that is shown may be older than this.
+    this.left = below >= 30;
+    actions.dispatch({ type: 'scrolled', atEnd: !this.left });
+    if (scrollTop < NEAR && chat.older) actions.dispatch({ type: 'more' });
+    else if (below < NEAR && !chat.live) actions.dispatch({ type: 'more', newer: true });
+  }
+
+  /** Only one line at a time shows its actions. */
+  activate(event, focus) {
+    const row = event.target.closest?.('[data-id]');
+    if (!row || focus && event.target.closest('button, a')) return;
+    if (focus && !getSelection()?.toString()) row.focus({ preventScroll: true });
+    // Its letters are the beginning of a message, until the reader has chosen a message with the keyboard.
+    this.chosen = false;
+    if (row.dataset.id === this.state.active) return;
+    this.touchedAt = isMouse(event) ? 0 : event.timeStamp;
+    this.setState({ active: row.dataset.id });
+  }
+
+  /** The second half of a double tap mustn't press what the first one has shown. */
+  guard(event) {
+    if (event.target.closest('.deeds') && event.timeStamp - this.touchedAt < DOUBLE_TAP) event.stopPropagation();
+  }
+
+  key(event) {
+    const step = { ArrowUp: -1, ArrowDown: 1, k: -1, j: 1 }[event.key];
+    if (event.key === 'Escape') focusInput();
+    if (event.altKey || event.ctrlKey || event.metaKey || event.target.closest('button, a')) return;
+    const rows = [...this.list.querySelectorAll('[data-id]')];
+    const at = rows.indexOf(document.activeElement?.closest('[data-id]'));
+    if (at >= 0 && !this.chosen && event.key.length === 1 && event.key !== ' ') {
+      focusInput();
+      return;
+    }
+    if (!step) {
+      const { model, chat, actions } = this.props;
+      const line = chat.lines.find(({ id }) => id === rows[at]?.dataset.id);
+      const deed = line && deedsFor(line, model.me, actions).find(({ key }) => key === event.key);
+      if (deed) event.preventDefault();
+      deed?.act();
+      return;
+    }
+    const next = at < 0 ? rows.at(-1) : rows[at + step];
+    if (!next) return;
+    event.preventDefault();
+    next.focus();
+    this.chosen = true;
+    this.setState({ active: next.dataset.id });
+  }
+}
+
+const focusInput = () => /** @type {HTMLElement | null} */ (document.querySelector('#line'))?.focus();
+
+function drawLine(line, before, person, { active, found, pending, model }, actions) {
+  const me = person?.name;
+  const follows = before && before.user === line.user && Date.parse(line.at) - Date.parse(before.at) < TOGETHER;
+  const sameMinute = before && timeOf(before.at) === timeOf(line.at);
+  const called = me && line.user !== me && !line.deleted && mentions(line.text, me);
+  const looks = { follows, 'same-minute': sameMinute, called, found, pending };
+  return h('article', { key: line.id, 'data-id': line.id, tabIndex: -1, class: ['line', ...Object.keys(looks).filter((look) => looks[look])].join(' ') },
+    author(line, !follows && person, model, !follows && faceOf(model, line.user, Boolean(line.member), actions), actions),
+    h('div', { class: 'what', dir: 'auto' }, 
+      line.quote && quote(line, model, actions),
+      line.deleted ? h('em', null, 'deleted') : !(line.files && isOnlyNames(line.text, line.files)) && content(line.text, me, line.id, found),
+      line.files && !line.deleted && h(Files, { files: line.files, actions }),
+      line.editedAt && !line.deleted &&
+        h('button', { class: 'edited', title: momentOf(line.editedAt), onClick: () => actions.dialog({ kind: 'versions', line, chat: actions.current() }) }, 'edited'),
+      line.pinned && h('small', { class: 'pin', title: 'Everyone here finds it under Pinned' }, ' pinned'),
+      line.reactions && reactions(line, model, actions)),
+    h('time', { dateTime: line.at, title: momentOf(line.at) }, timeOf(line.at)),
+    active && DeedBar(deedsFor(line, person, actions)));
+}
+
+/** The first words of the message that is answered. */
+const quote = (line, model, actions) =>
+  h('button', { class: 'quote', dir: 'auto', onClick: () => actions.toQuoted(line) },
+    h('b', null, shownName(model, line.quote.user)), ' ', line.quote.text === undefined ? h('em', null, 'deleted') : oneLine(line.quote.text));
+
+const reactions = (line, model, actions) =>
+  h('p', { class: 'reactions' }, Object.entries(line.reactions).map(([emoji, names]) =>
+    h('button', {
+      key: emoji, title: names.map((name) => shownName(model, name)).join(', '), 'aria-pressed': String(names.includes(model.me?.name)),
+      // Without a mouse, there is no other way to see the names.
+      onClick: (event) => (isMouse(event) && actions.member() ? actions.react(line, emoji) : actions.dialog({ kind: 'reactions', chat: actions.current(), id: line.id })),
+    }, emoji, ' ', names.length)));
+
+/** Guests are marked, because anyone may use their names. */
+function author({ user, member }, reader, model, face, actions) {
+  const name = [nameTag(model, user, Boolean(member)), face];
+  const opens = reader?.token && !(member && user === reader.name);
+  return h('span', { class: 'who' },
+    // The Tab key would stop at each message. It gets to the same dialog under People.
+    opens ? h('button', { tabIndex: -1, onClick: () => actions.dialog({ kind: 'person', name: user, member: Boolean(member) }) }, name) : name);
+}

@@ -1,0 +1,82 @@
+// @ts-check
+/** The panel for moderators and owners. */
+
+import { h } from '../preact.js';
+import { shownName } from '../accounts/directory.js';
+import { Remote, choice, field } from '../page/forms.js';
+import { Invitations } from './invitations.js';
+import { isModerator, roleOf } from '../state/model.js';
+import { Restrictions } from '../accounts/people.js';
+import { path } from '../api/paths.js';
+import { erasingWords, isAdmission } from '../rooms/questions.js';
+import { DeletedRooms } from '../rooms/room-dialogs.js';
+import { dayWords, timeOf } from '../messages/text.js';
+
+/** @param {{model: import('../state/model.js').Model, actions: any}} props */
+export function ManagePanel({ model, actions }) {
+  if (!isModerator(model)) return h('div', null, 'Only moderators can use this.');
+  const section = (title, place, show) => [h('h3', null, title), h(Remote, { key: place, model, actions, path: place, show })];
+  const undo = (place, id, words) =>
+    h('button', { onClick: () => actions.change('DELETE', place + path`/${id}`, undefined, place) }, words);
+  return h('div', { class: 'manage' },
+    section('Reported messages', '/v1/reports', ({ reports }) =>
+      rows(reports, 'None.', (report) => [
+        h('span', null, h('b', null, report.author.startsWith('~') ? report.author : shownName(model, report.author)), ` in ${report.room ? `#${report.room}` : 'a private or erased room'}: `, report.text?.slice(0, 200), h('small', null, ` ${report.by}: ${report.reason || 'no reason given'}`)),
+        undo('/v1/reports', report.id, 'Done'),
+      ])),
+    h('h3', null, 'Invitations'),
+    h(Invitations, { model, actions }),
+    section('Bans and mutes', '/v1/restrictions', ({ restrictions }) => restrictions.length
+      ? h(Restrictions, { all: restrictions, model, actions })
+      : h('p', { class: 'faint' }, 'None. To add one, choose someone under People, or the name of a message.')),
+    section('Policy', '/v1/policy', (policy) => h(Policy, { policy, owner: roleOf(model) === 'owner', actions })),
+    h(Remote, { model, actions, path: '/v1/policy/preview', show: ({ erasures }) => erasures.filter((one) => one.messages || one.rooms || one.files).map((erasure) =>
+      h('p', { key: erasure.setting }, erasingWords(erasure), ' ', roleOf(model) === 'owner' && h('button', {
+        onClick: () => actions.change('PATCH', '/v1/policy', { [erasure.setting]: erasure.former }, '/v1/policy', '/v1/policy/preview'),
+      }, 'Undo'))) }),
+    h('h3', null, 'Deleted rooms'),
+    h(DeletedRooms, { model, actions }),
+    section('Audit log', '/v1/audit?limit=100', ({ entries }) =>
+      rows(entries, 'Empty.', (entry) =>
+        h('span', null, h('small', null, `${dayWords(entry.at, model.now)} ${timeOf(entry.at)} `), h('b', null, entry.actor), ` ${entry.action} `, entry.target, entry.reason && h('small', null, ` ${entry.reason}`)),
+      (entry) => entry.index)));
+}
+
+const rows = (all, none, show, key = (one) => one.id) =>
+  all.length
+    ? h('ul', { class: 'rows' }, all.map((one) => h('li', { key: key(one) }, show(one))))
+    : h('p', { class: 'faint' }, none);
+
+/** @type {Record<string, [string, string[][]]>} */
+const CHOICES = {
+  guests: ['Guests', [['allow', 'can read and write'], ['read-only', 'can read'], ['deny', 'have no access']]],
+  registration: ['Registration', [['open', 'open to everyone'], ['invite', 'with an invitation'], ['closed', 'closed']]],
+  sessions: ['Devices per account', [['many', 'several'], ['one', 'one at a time']]],
+  'files.from': ['Files can be sent by', [['members', 'members'], ['moderators', 'moderators'], ['nobody', 'nobody']]],
+  push: ['Notifications while the chat is closed', [['texts', 'with the message'], ['names', 'only who wrote where'], ['off', 'off']]],
+  'rooms.create': ['New rooms can be created by', [['guests', 'everyone'], ['members', 'members'], ['moderators', 'moderators']]],
+};
+
+function Policy({ policy, owner, actions }) {
+  const change = async ({ target }) => {
+    const { name, value, type } = target;
+    if (name === 'retention' || name === 'files.keep' || isAdmission(name)) {
+      // The field shows what applies until the change is made.
+      target.value = policy[name];
+      await (isAdmission(name) ? actions.setAdmission(name, value) : actions.keepFor(name, value));
+      return;
+    }
+    const body = { [name]: type === 'number' ? Number(value) : value };
+    if (!(await actions.change('PATCH', '/v1/policy', body, '/v1/policy'))) target.value = policy[name];
+  };
+  return h('fieldset', { class: 'policy', disabled: !owner, onChange: change },
+    h('legend', { class: 'unseen' }, 'Policy'),
+    Object.entries(CHOICES).map(([name, [label, choices]]) => choice(label, name, choices, policy[name])),
+    field('Number of rooms, at most', { name: 'rooms.max', type: 'number', min: 1, value: policy['rooms.max'] }),
+    field('Rooms per person, at most', { name: 'rooms.max-per-person', type: 'number', min: 1, value: policy['rooms.max-per-person'] }),
+    h('div', { key: policy.retention }, field('Keep messages for (forever, or days such as 30d)', { name: 'retention', value: policy.retention })),
+    field('Largest file in MiB', { name: 'files.max-mib', type: 'number', min: 1, max: 9999, value: policy['files.max-mib'] }),
+    field('Files per person and day in MiB', { name: 'files.mib-per-day', type: 'number', min: 1, value: policy['files.mib-per-day'] }),
+    field('All files together in MiB (or unlimited)', { name: 'files.total-mib', value: policy['files.total-mib'] }),
+    h('div', { key: policy['files.keep'] }, field('Keep files for (forever, or days such as 30d)', { name: 'files.keep', value: policy['files.keep'] })));
+}

@@ -1,0 +1,50 @@
+// @ts-check
+/** Notifications about messages that nobody sees. Phones allow only a service worker to show them. */
+
+import { isRoom } from '../state/model.js';
+import { isSilent } from './push.js';
+
+/** After a laptop has slept, many messages arrive at once. */
+const TOGETHER = 400;
+
+/**
+ * @typedef {{chat: string, user: string, text: string, id: string, index: number}} News
+ * @typedef {(chat: string, line: {id: string, index: number}) => void} Open
+ */
+
+/** Returns a function that notifies of the latest message in a conversation. @param {Open} open */
+export function notifier(open) {
+  /** @type {Map<string, News>} */ const latest = new Map();
+  navigator.serviceWorker?.addEventListener('message', ({ data }) => data.open && open(data.open, data.line));
+  return (/** @type {News} */ news) => {
+    if (isSeen() || !('Notification' in window) || Notification.permission !== 'granted' || isSilent()) return;
+    if (!latest.has(news.chat)) setTimeout(() => show(/** @type {News} */ (latest.get(news.chat))), TOGETHER);
+    latest.set(news.chat, news);
+  };
+
+  /** @param {News} news */
+  async function show(news) {
+    latest.delete(news.chat);
+    const worker = (await navigator.serviceWorker?.getRegistration())?.active;
+    // The worker knows whether another tab is being read, and what this browser has shown already.
+    if (worker) worker.postMessage({ news });
+    else if (!isSeen()) showAlone(news, open);
+  }
+}
+
+/** The page is on the screen, and the reader is using it. Beside an editor, it would be visible all day. */
+export const isSeen = () => !document.hidden && document.hasFocus();
+
+/** @param {News} news @param {Open} open */
+function showAlone({ chat, user, text, id, index }, open) {
+  try {
+    const note = new Notification(isRoom(chat) ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: chat });
+    note.onclick = () => {
+      window.focus();
+      open(chat, { id, index });
+      note.close();
+    };
+  } catch {
+    // Phones allow this only to service workers, which need a trusted certificate.
+  }
+}

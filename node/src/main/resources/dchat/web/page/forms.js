@@ -1,0 +1,128 @@
+// @ts-check
+/** Small forms, as dialogs and panels use them. */
+
+import { Component, h } from '../preact.js';
+
+export const NAME_HINT = 'Letters, digits and _ . - without spaces';
+
+/**
+ * Whether a key belongs to an input method, for example for Japanese. In Safari, only the key code shows that.
+ *
+ * @param {KeyboardEvent} event
+ */
+export const isComposing = (event) => event.isComposing || event.keyCode === 229;
+
+/** Whether this key press is an Enter of its own. @param {KeyboardEvent} event */
+export const isEnter = (event) => event.key === 'Enter' && !isComposing(event);
+
+/** Passes on the fields of a form. @param {(given: any) => void} act */
+export const submitTo = (act) => (/** @type {any} */ event) => {
+  event.preventDefault();
+  act(Object.fromEntries(new FormData(event.target)));
+};
+
+/**
+ * A form in a dialog.
+ *
+ * @param {{title?: string, submit: (given: any) => void, done: string, problem?: string, busy?: boolean, careful?: boolean}} about
+ *     careful: Cancel has the focus, so that a stray Enter changes nothing
+ * @param {...any} fields
+ */
+export const form = ({ title, submit, done, problem, busy, careful }, ...fields) =>
+  h('form', { onSubmit: submitTo(submit) },
+    title && h('h2', null, title), fields,
+    problem && h('p', { class: 'problem', role: 'alert' }, problem),
+    h('p', { class: 'buttons' },
+      h('button', { class: 'main', disabled: busy }, busy ? 'One moment …' : done),
+      h('button', { type: 'button', autofocus: careful, onClick: (/** @type {any} */ event) => event.target.closest('dialog').dispatchEvent(new Event('cancel')) }, 'Cancel')));
+
+/**
+ * The value is only the first one. With "value", each new rendering of the page would replace what the reader has typed.
+ *
+ * @param {string} label @param {any} attributes
+ */
+export const field = (label, { value, ...attributes }) =>
+  h('label', null, label, h('input', { required: true, defaultValue: value, ...attributes }));
+
+/** @param {string} label @param {string} name @param {string[][]} choices value and words @param {string} [first] */
+export const choice = (label, name, choices, first) =>
+  h('label', null, label, h('select', { name }, choices.map(([value, words]) =>
+    h('option', { key: value, value, selected: value === first }, words))));
+
+/** A link that people send to others. @param {string} link */
+export const copyable = (link) =>
+  h('p', { class: 'copyable' },
+    h('input', { readOnly: true, value: link, 'aria-label': 'Link', onFocus: (/** @type {any} */ event) => event.target.select() }),
+    h('button', { type: 'button', class: 'main', onClick: (/** @type {any} */ event) => copy(link, event.target) }, 'Copy'));
+
+/** @param {string} text @param {HTMLButtonElement} button */
+export async function copy(text, button) {
+  const done = await navigator.clipboard?.writeText(text).then(() => true, () => false);
+  button.textContent = done || copyOld(text) ? 'Copied' : 'The browser refuses';
+}
+
+/** Without HTTPS, there is only the old way. @param {string} text */
+function copyOld(text) {
+  const area = document.createElement('textarea');
+  area.value = text;
+  // In front of an open dialog, nothing outside of it can be selected.
+  (document.querySelector('dialog') ?? document.body).append(area);
+  area.select();
+  const done = document.execCommand('copy');
+  area.remove();
+  return done;
+}
+
+/**
+ * Shows the answer to a GET request, which is sent when this appears and again after changes: by the reader, of the session,
+ * or of the revision.
+ *
+ * @extends {Component<{model: import('../state/model.js').Model, path: string, actions: any, show: (found: any) => any, revision?: number}>}
+ */
+export class Remote extends Component {
+  componentDidMount() {
+    this.props.actions.read(this.props.path);
+  }
+
+  /** @param {Remote['props']} old */
+  componentDidUpdate(old) {
+    const { model, revision } = this.props;
+    if (old.revision !== revision || old.model.me?.token !== model.me?.token) this.componentDidMount();
+  }
+
+  render() {
+    const { model, path, show } = this.props;
+    const found = model.data[path];
+    if (!found) return h('p', { class: 'faint' }, 'One moment …');
+    return found.problem ? h('p', { class: 'faint' }, found.problem) : show(found);
+  }
+}
+
+/**
+ * A list that comes in parts, each with a button for the next one.
+ *
+ * @extends {Component<{model: import('../state/model.js').Model, path: string, actions: any, show: (found: any) => any,
+ *     next: (found: any) => string | null, revision?: number}, {more: boolean}>}
+ */
+export class Pages extends Component {
+  constructor() {
+    super();
+    this.state = { more: false };
+  }
+
+  render() {
+    const { show, next, ...same } = this.props;
+    return h(Remote, { ...same, show: (/** @type {any} */ found) => {
+      const rest = next(found);
+      return [
+        show(found),
+        rest && (this.state.more
+          ? h(Pages, { ...this.props, key: rest, path: rest })
+          : h('button', { onClick: () => this.setState({ more: true }) }, 'Show more')),
+      ];
+    } });
+  }
+}
+
+/** What this page has read at some places, whatever the parameters. @param {import('../state/model.js').Model} model @param {...string} places */
+export const readFrom = (model, ...places) => Object.keys(model.data).filter((known) => places.includes(known.split('?')[0]));

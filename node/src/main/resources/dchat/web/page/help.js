@@ -1,0 +1,26 @@
+// @ts-check
+/** The list of keys and commands. */
+
+import { h } from '../preact.js';
+import { COMMANDS, usageOf } from '../composer/slash.js';
+
+const KEYS = [
+  ['Enter, Shift Enter', 'send; start a new line'],
+  ['@ and a few letters', 'mention someone'],
+  [': and a few letters', 'write an emoji, such as :smile:'],
+  ['**bold** *italic* ~~struck~~ `code`', 'format words; lines that begin with - or 1. are lists, and with > quotes'],
+  ['↑ in an empty line', 'edit your last message'],
+  ['Ctrl K', 'go to a room or a person, or search'],
+  ['Alt ↑, Alt ↓', 'the conversation above or below'],
+  ['Shift Tab, then ↑ and ↓', 'choose a message; then R replies, E edits, P pins, D deletes, 1 to 6 and + react'],
+  ['Esc', 'stop answering, editing or choosing'],
+];
+
+/** @param {string} title @param {string[][]} rows */
+const list = (title, rows) => [h('h3', null, title), h('dl', { class: 'keys', tabIndex: 0 }, rows.flatMap(([what, does]) => [h('dt', null, what), h('dd', null, does)]))];
+
+export const Help = () => [
+  h('h2', null, 'Keys and commands'),
+  list('Keys', KEYS),
+  list('Commands', [...COMMANDS.map((command) => [usageOf(command), command.does]), ['//text', 'send a text that begins with a slash']]),
+];

@@ -1,0 +1,72 @@
+// @ts-check
+/** Goes to any room or person with a few keys. */
+
+import { Component, h } from '../preact.js';
+import { accountsLike, isCalled, isName, shownName } from '../accounts/directory.js';
+import { isEnter } from './forms.js';
+import { conversations, nameOf } from '../state/model.js';
+
+export class Switcher extends Component {
+  state = { text: '', at: 0, names: [] };
+
+  choices() {
+    const { model, actions } = this.props;
+    const typed = this.state.text.trim();
+    const text = typed.replace(/^[#@]/, '');
+    const sign = typed.slice(0, typed.length - text.length);
+    const matches = (key) => key.startsWith(sign)
+      && (nameOf(key).toLowerCase().includes(text.toLowerCase()) || (key.startsWith('@') && isCalled(model, nameOf(key), text)));
+    /** A whole name comes before one that begins like it, and that before all others. */
+    const rank = (key) => (nameOf(key).toLowerCase().startsWith(text.toLowerCase()) ? (nameOf(key).length === text.length ? 2 : 1) : 0);
+    const go = (key) => ({ key, label: key.startsWith('@') ? shownName(model, nameOf(key)) : key, act: () => actions.open(key) });
+    const { rooms, directs } = conversations({ ...model, closed: {} });
+    const known = [...rooms, ...directs].map((chat) => chat.key);
+    const people = model.me?.token ? [...model.people.connected, ...accountsLike(model, text), ...this.state.names].map((name) => '@' + name) : [];
+    const places = [...new Set([...known, ...people])].filter((key) => matches(key) && key !== '@' + model.me?.name);
+    const isNew = isName(text) && !model.chats['#' + text];
+    return [
+      ...(text ? places.sort((a, b) => rank(b) - rank(a)) : places).slice(0, 9).map(go),
+      ...(text ? [{ label: `Search for “${text}”`, act: () => { actions.set({ panel: 'search', drawer: false }); actions.dispatch({ type: 'search', text }); } }] : []),
+      ...(isNew && model.me ? [{ label: `Create the room #${text}`, act: () => this.create(text) }] : []),
+    ];
+  }
+
+  /** The dialog shows why a room can't be created. */
+  create(name) {
+    this.props.actions.dialog({ kind: 'new-room', name });
+    this.props.actions.createRoom({ name });
+  }
+
+  async typed(text) {
+    this.setState({ text, at: 0 });
+    const names = await this.props.actions.namesLike(text.replace(/^@/, ''));
+    if (this.state.text === text) this.setState({ names });
+  }
+
+  key(event, choices) {
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (step) this.setState({ at: (this.state.at + step + choices.length) % choices.length });
+    else if (isEnter(event)) this.choose(choices[this.state.at]);
+    else return;
+    event.preventDefault();
+  }
+
+  choose(choice) {
+    if (!choice) return;
+    this.props.actions.dialog(null);
+    choice.act();
+  }
+
+  render(props, { text, at }) {
+    const choices = this.choices();
+    return h('div', { class: 'switcher' },
+      h('input', {
+        autofocus: true, value: text, placeholder: 'A room, a person, or words to search for', autocomplete: 'off',
+        role: 'combobox', 'aria-label': 'Go to', 'aria-expanded': 'true', 'aria-controls': 'choices', 'aria-activedescendant': `choice-${at}`,
+        onInput: (/** @type {any} */ event) => this.typed(event.target.value),
+        onKeyDown: (event) => this.key(event, choices),
+      }),
+      h('ul', { id: 'choices', role: 'listbox', 'aria-label': 'Places' }, choices.map((choice, index) =>
+        h('li', { key: choice.key ?? choice.label, id: `choice-${index}`, role: 'option', 'aria-selected': String(index === at), onClick: () => this.choose(choice) }, choice.label))));
+  }
+}

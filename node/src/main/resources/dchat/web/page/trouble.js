@@ -1,0 +1,44 @@
+// @ts-check
+/** Explains what doesn't work at the moment, and what that means for the reader. */
+
+import { h } from '../preact.js';
+import { copy } from './forms.js';
+import { PROXY_LOGIN } from '../api/nodes.js';
+
+/** An election takes less than a second, so only longer interruptions are explained. */
+export const PATIENCE = 3000;
+
+/** @param {{model: import('../state/model.js').Model, actions: any}} props */
+export function Trouble({ model, actions }) {
+  return h('div', { role: 'status', class: 'troubles' },
+    model.proxyLogin ? h('p', { class: 'trouble' }, PROXY_LOGIN) : h(Outage, { model }),
+    model.hidden.length > 0 && !model.hiddenSeen && model.link.phase !== 'offline' && h('p', { class: 'trouble note' },
+      h('span', null, 'This browser reaches only one of the chat’s servers. If that one fails, you are offline although the chat goes on. ',
+        'Probably the browser doesn’t trust the certificates of the others: ', links(model.hidden), '. Ask the administrator.'),
+      dismiss(() => actions.set({ hiddenSeen: true }))),
+    model.notice && h('p', { class: 'trouble note' }, h('span', null, model.notice), dismiss(() => actions.set({ notice: '' }))));
+}
+
+/** @param {() => void} act */
+const dismiss = (act) => h('button', { class: 'quiet', 'aria-label': 'Dismiss', onClick: act }, '×');
+
+/** @param {string[]} urls */
+const links = (urls) => urls.map((url, at) => [at > 0 && ', ', h('a', { href: url }, new URL(url).host)]);
+
+/** @param {{model: import('../state/model.js').Model}} props */
+function Outage({ model }) {
+  const { phase, since, urls } = model.link;
+  if (model.now - since < PATIENCE || (phase !== 'offline' && phase !== 'electing')) return null;
+  const waiting = model.outbox.filter((line) => !line.kind && line.state !== 'sent' && line.state !== 'rejected');
+  const kept = waiting.some((line) => line.stored === false)
+    ? 'This browser stores nothing, so keep this page open until your messages are sent.'
+    : waiting.length ? 'Your messages are stored in this browser and sent as soon as a node is back.' : 'Keep writing: your messages are sent as soon as a node is back.';
+  if (phase === 'electing') {
+    return h('p', { class: 'trouble' }, `There is no leader, probably because too few nodes are running. You can read. ${kept}`);
+  }
+  const others = urls.filter((url) => url !== location.origin);
+  const text = waiting.map((line) => line.text).join('\n');
+  return h('p', { class: 'trouble' },
+    h('span', null, `No node answers. ${kept}`, others.length > 0 && [' If this lasts, try the chat’s other addresses: ', links(others), '.']),
+    text && h('button', { onClick: (/** @type {any} */ event) => copy(text, event.target) }, 'Copy unsent messages'));
+}

@@ -1,0 +1,38 @@
+// @ts-check
+/** What newcomers see: how to join in, and what to do in an empty conversation. */
+
+import { h } from '../preact.js';
+import { NAME, accountFor, shownName } from '../accounts/directory.js';
+import { NAME_HINT, submitTo } from './forms.js';
+import { isRoom, nameOf, roleOf } from '../state/model.js';
+
+/** @param {{actions: any}} props */
+export const MembersOnly = ({ actions }) =>
+  h('footer', { class: 'composer' }, h('p', null, 'You need an account to use this chat. ',
+    h('button', { onClick: () => actions.dialog({ kind: 'sign-in' }) }, 'Sign in'), ' ',
+    h('button', { onClick: () => actions.dialog({ kind: 'register' }) }, 'Create an account')));
+
+/** Anyone can read at once. To write, people choose a name. @param {{actions: any}} props */
+export const Welcome = ({ actions }) =>
+  h('footer', { class: 'composer' },
+    h('form', { class: 'welcome', onSubmit: submitTo(actions.talkAsGuest) },
+      h('label', { for: 'name' }, 'Join in as'),
+      h('input', { id: 'name', name: 'name', required: true, pattern: NAME, placeholder: 'your name', title: NAME_HINT, autocomplete: 'username', maxLength: 64,
+        // Names of guests are like those of accounts.
+        onChange: (/** @type {any} */ { target }) => (target.value = accountFor(target.value) || target.value) }),
+      h('button', { class: 'main' }, 'Start talking'),
+      h('span', { class: 'or' }, 'or ',
+        h('button', { type: 'button', onClick: () => actions.dialog({ kind: 'sign-in' }) }, 'sign in'))));
+
+/** @param {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat}} props */
+export function FirstSteps({ model, actions, chat }) {
+  const owner = roleOf(model) === 'owner';
+  /** @param {string} label @param {() => void} act */
+  const step = (label, act) => h('li', null, h('button', { onClick: act }, label));
+  return h('div', { class: 'empty' },
+    h('p', null, isRoom(chat.key) ? `Nobody has written in ${chat.key} yet. The first message is yours.` : `You and ${shownName(model, nameOf(chat.key))} haven’t written to each other yet.`),
+    isRoom(chat.key) && model.me?.token && h('ul', null,
+      owner && step('Invite people', () => actions.set({ panel: 'manage' })),
+      step('Create a room', () => actions.dialog({ kind: 'new-room' })),
+      actions.rules() && !chat.topic && step(`Say what ${chat.key} is for`, () => actions.dialog({ kind: 'room', room: nameOf(chat.key) }))));
+}

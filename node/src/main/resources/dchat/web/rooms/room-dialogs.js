@@ -1,0 +1,115 @@
+// @ts-check
+/** Dialogs about rooms. */
+
+import { h } from '../preact.js';
+import { NAME, shownName } from '../accounts/directory.js';
+import { nameWithAccount } from '../accounts/faces.js';
+import { NAME_HINT, Remote, choice, field, form, submitTo } from '../page/forms.js';
+import { listButtons } from '../page/listing.js';
+import { isModerator, roleOf } from '../state/model.js';
+import { path } from '../api/paths.js';
+import { deletingWords, erasingWords, hidingWords, leavingWords, roomOwnerQuestion } from './questions.js';
+import { momentOf } from '../messages/text.js';
+
+const SLOW = [['0', 'no limit'], ['10', 'one in 10 seconds'], ['60', 'one a minute'], ['600', 'one in 10 minutes']];
+
+/** @type {Record<string, (props: any) => any>} */
+export const ROOM_DIALOGS = {
+  'new-room': ({ actions, model, name, ...state }) =>
+    model.me
+      ? form({ title: 'New room', done: 'Create room', submit: actions.createRoom, ...state },
+          field('Name', { name: 'name', value: name, pattern: NAME, title: NAME_HINT, autocomplete: 'off', autofocus: true }),
+          actions.member() && choice('Who can see it?', 'access', [['', 'Everyone'], ['private', 'Only people whom its members add']]),
+          actions.member() && h('details', null, h('summary', null, 'Restore a deleted room'), h(DeletedRooms, { model, actions })))
+      : h('p', null, 'Choose a name first. Then you can create rooms.'),
+
+  room: ({ actions, model, room, wanted, ...state }) => {
+    const { topic, owner, private: closed, slowMode = 0, retention } = model.chats['#' + room] ?? {};
+    const owns = model.me?.token && owner === model.me.name;
+    const mine = owns || isModerator(model);
+    const governs = room !== 'general' && (owns || roleOf(model) === 'owner');
+    return [
+      mine
+        ? form({ title: `#${room}`, done: 'Save', submit: (given) => actions.setRoom({ room, topic, slowMode, ...given }), ...state },
+            field('Topic', { name: 'topic', value: wanted ?? topic, required: false, maxLength: 200, autocomplete: 'off', autofocus: true }),
+            choice('Messages per person', 'slow', SLOW, String(slowMode)))
+        : [h('h2', null, `#${room}`), h('p', null, topic || 'This room has no topic.')],
+      owner && h('p', { class: 'faint' }, `${closed ? 'Private. ' : ''}Owned by ${owner.startsWith('~') ? owner : shownName(model, owner)}.`),
+      retention ? h('p', { class: 'faint' }, keptWords(retention)) : h(Remote, { model, actions, path: '/v1/policy', show: (policy) => h('p', { class: 'faint' }, keptWords(policy.retention)) }),
+      closed && h(Remote, { model, actions, path: path`/v1/rooms/${room}/members`, show: ({ members }) => h(Members, { members, room, mine, model, actions }) }),
+      h('p', { class: 'buttons more' },
+        listButtons('#' + room, model, actions),
+        governs && !closed && h('button', { onClick: () => actions.dialog({ kind: 'hide-room', room }) }, 'Make it private …'),
+        governs && closed && h(Remote, { model, actions, path: path`/v1/rooms/${room}/preview`, show: ({ wasPublic }) =>
+          wasPublic && h('button', { onClick: () => actions.dialog({ kind: 'show-room', room }) }, 'Make it public again …') }),
+        room !== 'general' && (mine || (!model.me?.token && owner === `~${model.me?.name}`)) &&
+          h('button', { class: 'danger', onClick: () => actions.dialog({ kind: 'delete-room', room }) }, 'Delete …')),
+    ];
+  },
+
+  'hide-room': ({ actions, room, ...state }) =>
+    form({ title: `Make #${room} private?`, done: 'Make it private', submit: () => actions.setAccess({ room, hidden: true }), ...state },
+      h(About, { room, actions, ...state, words: hidingWords }),
+      h('p', null, 'You and the owners of the chat can make it public again. What is written meanwhile stays with the members.')),
+
+  /** For a room that the person doesn't see, with its id. */
+  'show-room': ({ actions, room, id, ...state }) =>
+    form({ title: `Make #${room} public?`, done: 'Make it public', careful: true, submit: () => (id ? actions.restoreRoom({ id, name: room }) : actions.setAccess({ room, hidden: false })), ...state },
+      h('p', null, 'From now on, everyone can read what is written there. What was written while it was private stays with its members.')),
+
+  'leave-room': ({ actions, room, ...state }) =>
+    form({ title: `Leave #${room}?`, done: 'Leave', submit: () => actions.leaveRoom({ room }), ...state },
+      h(About, { room, actions, ...state, words: leavingWords })),
+
+  'restore-room': ({ actions, id, name, wanted, ...state }) =>
+    form({ title: `Restore #${name}`, done: 'Restore', submit: ({ as }) => actions.restoreRoom({ id, name, as }), ...state },
+      h('p', null, 'Another room has this name, or had it later. Choose a different one.'),
+      field('Name', { name: 'as', value: wanted, pattern: NAME, title: NAME_HINT, autocomplete: 'off', autofocus: true })),
+
+  /** A shorter retention for the whole chat. */
+  shorten: ({ actions, setting, period, erasure, ...state }) =>
+    form({ title: `Erase older ${setting === 'files.keep' ? 'files' : 'messages'}?`, done: 'Erase them in a day', submit: () => actions.setPeriod({ setting, period }), ...state },
+      h('p', null, erasingWords(erasure), ' Until then, you can undo it under Manage.')),
+
+  'delete-room': ({ actions, room, ...state }) =>
+    form({ title: `Delete #${room}?`, done: 'Delete', submit: () => actions.deleteRoom({ room }), ...state },
+      actions.member()
+        ? h(About, { room, actions, ...state, words: deletingWords })
+        : h('p', null, 'The room and its messages disappear for everyone. For a while, moderators can restore them.')),
+};
+
+/** @param {string} retention */
+const keptWords = (retention) => (retention === 'forever' ? 'Messages are kept for ever.' : `Messages are erased after ${parseInt(retention, 10)} days.`);
+
+/** What a change of a room would do. @param {any} props */
+const About = ({ room, model, actions, words }) =>
+  h(Remote, { model, actions, path: path`/v1/rooms/${room}/preview`, show: (found) => h('p', null, words(found)) });
+
+/** Deleted rooms that the reader can restore. @param {{model: import('../state/model.js').Model, actions: any}} props */
+export const DeletedRooms = ({ model, actions }) =>
+  h(Remote, { model, actions, path: '/v1/deleted-rooms', show: ({ rooms }) =>
+    rooms.length
+      ? h('ul', { class: 'rows' }, rooms.map((/** @type {any} */ room) => h('li', { key: room.id },
+          h('span', null, `#${room.name}`, h('small', null, `${room.private ? ' private,' : ''} ${momentOf(room.deletedAt)}`)),
+          room.private
+            ? h('button', { type: 'button', onClick: () => actions.dialog({ kind: 'show-room', room: room.name, id: room.id }) }, 'Make it public …')
+            : h('button', { type: 'button', onClick: () => actions.restoreRoom(room) }, 'Restore'))))
+      : h('p', { class: 'faint' }, 'None.') });
+
+/** @param {{members: string[], room: string, mine: boolean, model: import('../state/model.js').Model, actions: any}} props */
+function Members({ members, room, mine, model, actions }) {
+  const place = path`/v1/rooms/${room}/members`;
+  /** @param {string} owner */
+  const handOver = (owner) =>
+    actions.dialog({ kind: 'confirm', question: roomOwnerQuestion(owner, room), request: { method: 'PATCH', place: path`/v1/rooms/${room}`, body: { owner } } });
+  return h('div', null, h('h3', null, 'Members'),
+    h('ul', { class: 'rows' }, members.map((name) => h('li', { key: name }, nameWithAccount(model, name),
+      name === model.me?.name
+        ? h('button', { onClick: () => actions.dialog({ kind: 'leave-room', room }) }, 'Leave …')
+        : mine && [
+            h('button', { onClick: () => handOver(name) }, 'Make owner …'),
+            h('button', { onClick: () => actions.change('DELETE', place + path`/${name}`, undefined, place) }, 'Remove'),
+          ]))),
+    h('form', { class: 'add', onSubmit: submitTo(({ member }) => actions.change('PUT', place + path`/${member}`, undefined, place)) },
+      h('input', { name: 'member', required: true, pattern: NAME, title: NAME_HINT, placeholder: 'name', 'aria-label': 'New member', autocomplete: 'off' }), h('button', null, 'Add')));
+}

@@ -1,0 +1,211 @@
+// @ts-check
+/** Does what update.js asks for: everything that touches the network or the browser. */
+
+import { PEOPLE } from '../accounts/directory.js';
+import { whoOf } from './model.js';
+import { isPassing, reasonOf } from '../api/nodes.js';
+import { isSeen, notifier } from '../notifications/notify.js';
+import { newId } from '../composer/outbox.js';
+import { chatPath } from '../api/paths.js';
+import { sessionReader } from '../api/session.js';
+import { keep } from '../storage/storage.js';
+import { mentions } from '../messages/text.js';
+
+const PAGE = 100;
+
+/** How long to look for a node that knows all messages shown here. */
+const MOST_BEHIND = 3000;
+
+/** After some events, the pages of all people read the same, so they spread their requests: milliseconds for each person. */
+const SPREAD = 10;
+const LONGEST_SPREAD = 10_000;
+
+/** An import changes many names. */
+const NAMES_PAUSE = 5000;
+
+/**
+ * @param {{
+ *   nodes: import('../api/nodes.js').Nodes,
+ *   outbox: import('../composer/outbox.js').Outbox,
+ *   reach: import('../api/reach.js').Reach,
+ *   markers: import('../messages/markers.js').Markers,
+ *   model: () => import('./model.js').Model,
+ *   dispatch: (message: import('./update.js').Message) => void,
+ *   restart: () => void,
+ * }} world
+ * @returns {(command: import('./update.js').Command) => void}
+ */
+export function effects({ nodes, outbox, reach, markers, model, dispatch, restart }) {
+  /** @param {object} change */
+  const set = (change) => dispatch({ type: 'set', change });
+  const token = () => model().me?.token;
+  const get = sessionReader({ nodes, model });
+
+  const spread = () => Math.random() * Math.min(LONGEST_SPREAD, SPREAD * (model().data[PEOPLE]?.people?.length ?? 0));
+  /** Requests that wait for their turn. @type {Set<string>} */
+  const waiting = new Set();
+  /** @param {string} what @param {() => void} read */
+  function soon(what, read) {
+    if (waiting.has(what)) return;
+    waiting.add(what);
+    setTimeout(() => {
+      waiting.delete(what);
+      read();
+    }, spread());
+  }
+  /** @type {any} */ let readingNames = 0;
+  let namesAt = 0;
+
+  /** @param {string} chat @param {string} query */
+  async function page(chat, query) {
+    const place = `${chatPath(chat)}/messages?limit=${PAGE}${query}`;
+    // The stream doesn't repeat what a node lacks that is behind.
+    let answer = await get(place, { after: model().cursor, patience: MOST_BEHIND });
+    // Without a majority, some messages may be on dead nodes only.
+    if (answer && isPassing(answer)) answer = await get(place);
+    if (!answer) return null;
+    if (answer.status === 200) return answer.data;
+    dispatch({ type: 'page-failed', chat, gone: answer.status === 404 });
+    // The event stream deals with the end of a session.
+    if (answer.status !== 404 && answer.status !== 401) set({ notice: reasonOf(answer) });
+    return null;
+  }
+
+  /** @param {any[]} messages */
+  const inLines = (messages) => messages
+    .filter((line) => !line.type || line.type === 'chat' || line.type === 'dm')
+    .map((line) => (line.from ? { ...line, user: line.from, member: true } : line));
+
+  /** @type {Record<string, (command: any) => void>} */
+  const commands = {
+    async open({ chat }) {
+      keep('current', { chat, who: whoOf(model().me) });
+      const known = model().chats[chat];
+      if (!known?.lines.length && known?.older !== false && !known?.gone) await commands.load({ chat, latest: true });
+      dispatch({ type: 'visible', visible: isSeen() });
+    },
+
+    async load({ chat, newer = false, latest = false, around }) {
+      const lines = model().chats[chat]?.lines ?? [];
+      dispatch({ type: 'loading', chat });
+      /** @param {string} place @param {any[]} found @param {boolean} more */
+      const report = (place, found, more) =>
+        dispatch({ type: 'page', chat, place, lines: inLines(found), more });
+      if (around !== undefined) {
+        const before = await page(chat, `&before=${around + 1}`);
+        const after = before && (await page(chat, `&after=${around}`));
+        if (!after) return;
+        report('around', before.messages, before.more);
+        report('after', after.messages, after.more);
+      } else if (newer) {
+        const found = await page(chat, `&after=${lines.at(-1)?.index ?? 0}`);
+        if (found) report('after', found.messages, found.more);
+      } else {
+        const first = latest ? undefined : lines[0]?.index;
+        const found = await page(chat, first ? `&before=${first}` : '');
+        if (found) report(first ? 'before' : 'latest', found.messages, found.more);
+      }
+    },
+
+    'mark-read'(read) {
+      const reader = token();
+      if (reader) markers.add(read, reader);
+    },
+
+    async search({ text, before }) {
+      const query = `/v1/search?limit=50&q=${encodeURIComponent(text)}${before ? `&before=${before}` : ''}`;
+      const answer = await get(query);
+      if (!answer) return;
+      const found = answer.status === 200 ? inLines(answer.data.messages) : [];
+      const problem = answer.status === 200 ? '' : reasonOf(answer);
+      dispatch({ type: 'found', text, found, more: answer.data?.prev, append: Boolean(before), problem, missingSince: answer.data?.missingSince });
+    },
+
+    /** Looks above the loaded messages for one that mentions the reader. */
+    async 'find-mentions'({ since }) {
+      const name = model().me?.name ?? '';
+      const answer = await get(`/v1/search?limit=50&q=${encodeURIComponent(name)}`);
+      for (const { room, index, text, user } of answer?.status === 200 ? answer.data.messages : []) {
+        if (room && index > since[`#${room}`] && user !== name && mentions(text, name)) dispatch({ type: 'mentioned', chat: `#${room}` });
+      }
+    },
+
+    rooms: () => soon('rooms', async () => {
+      const answer = await get('/v1/rooms');
+      if (answer?.status === 200) dispatch({ type: 'rooms', rooms: answer.data.rooms });
+    }),
+
+    unread: () => soon('unread', async () => {
+      const answer = token() ? await get('/v1/unread') : null;
+      if (answer?.status === 200) dispatch({ type: 'unread', ...answer.data });
+    }),
+
+    /** Reads what people are called, and how they look. */
+    people() {
+      const known = model().data[PEOPLE];
+      if (readingNames && known) return;
+      clearTimeout(readingNames);
+      const pause = known ? Math.max(spread(), namesAt + NAMES_PAUSE - Date.now()) : 0;
+      readingNames = setTimeout(async () => {
+        readingNames = 0;
+        namesAt = Date.now();
+        const answer = await get(PEOPLE);
+        if (answer?.status === 200) set({ data: { ...model().data, [PEOPLE]: answer.data } });
+      }, pause);
+    },
+
+    deliver: () => outbox.deliver(),
+
+    /** Typing is a good moment to find out whether the node still answers. */
+    check: sometimes(1500, () => nodes.check()),
+
+    /** Sent once, without retries, because others see it only for a moment. */
+    typing: sometimes(3000, ({ chat }) => {
+      if (token()) nodes.attempt('PUT', `${chatPath(chat)}/typing`, { token: token() });
+    }),
+
+    'know-nodes'({ nodes: urls }) {
+      if (nodes.learn(urls)) keep('nodes', urls);
+      reach.learned(urls);
+    },
+    'know-cluster': ({ id }) => id && keep('cluster', id),
+
+    restart,
+    /** After a restore, the log may be shorter than what this page has read. This answer includes all of it. */
+    'check-position': sometimes(5000, async () => {
+      const { status, applied = Infinity } = await nodes.ask('GET', '/v1/rooms?consistency=linearizable', { token: token() });
+      if (status === 200 && applied < model().cursor) restart();
+    }),
+
+    /** The name still belongs to the person at the screen. */
+    'end-session'({ detail }) {
+      const { me } = model();
+      const left = me && detail ? { name: me.name, ended: detail } : null;
+      keep('me', left);
+      dispatch({ type: 'become', me: left, id: newId(Date.now()) });
+      restart();
+    },
+    focus: () => queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('#line'))?.focus()),
+
+    notify: notifier((chat, line) => dispatch({ type: 'open', chat, line })),
+  };
+
+  return (command) => {
+    try {
+      commands[command.do](command);
+    } catch (error) {
+      // One command must not end the stream that has brought it.
+      console.error(error);
+    }
+  };
+}
+
+/** Runs at most once within a time. @param {number} millis @param {(command: any) => void} action */
+function sometimes(millis, action) {
+  let last = 0;
+  return (/** @type {any} */ command) => {
+    if (Date.now() - last < millis) return;
+    last = Date.now();
+    action(command);
+  };
+}

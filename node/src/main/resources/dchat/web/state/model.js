@@ -1,0 +1,206 @@
+// @ts-check
+/**
+ * The state of the page: plain values without clock, network or storage.
+ *
+ * @typedef {object} Line         a committed message
+ * @prop {number} index           its place in the log
+ * @prop {string} id
+ * @prop {string} user
+ * @prop {string} text
+ * @prop {string} at
+ * @prop {string} [room]
+ * @prop {boolean} [member]       the name is registered
+ * @prop {boolean} [deleted]
+ * @prop {string} [replyTo]       id of the message that it answers
+ * @prop {{user: string, text?: string}} [quote]   the beginning of that message
+ * @prop {string} [editedAt]
+ * @prop {Record<string, string[]>} [reactions]    names by emoji
+ * @prop {boolean} [pinned]
+ * @prop {import('../files/files.js').SharedFile[]} [files]
+ *
+ * @typedef {object} Chat         a room or a direct conversation
+ * @prop {string} key             "#general" or "@ann"
+ * @prop {string} topic
+ * @prop {Line[]} lines           an unbroken part of the conversation, oldest first
+ * @prop {boolean} older          there may be more before it
+ * @prop {boolean} live           it reaches up to now
+ * @prop {boolean} loading
+ * @prop {number} unread
+ * @prop {number} countedTo       messages up to this index are part of the unread count
+ * @prop {boolean} mention
+ * @prop {number | null} newAfter the index after which lines were new when the reader came
+ * @prop {string} [gone]          why the reader can't use it any more
+ * @prop {string} [owner]
+ * @prop {boolean} [private]
+ * @prop {number} [slowMode]      seconds between two messages of one person
+ * @prop {string} [retention]     how long its messages are kept, if not as long as the policy says
+ * @prop {Record<string, number>} typing   when each person was last seen typing
+ * @prop {number} lastIndex       for sorting direct conversations
+ * @prop {number} [revision]      grows when a message is edited, deleted, pinned or unpinned
+ * @prop {number} askedAt         the last index when a part of the conversation was requested
+ *
+ * @typedef {object} Draft        what stands in the input of a conversation
+ * @prop {string} text
+ * @prop {About} [about]
+ * @prop {string} [aside]         the text that an edit has put aside
+ * @prop {import('../files/files.js').SharedFile[]} [files]   sent with the next message
+ *
+ * @typedef {object} About        the message that is being answered or edited
+ * @prop {'reply' | 'edit'} act
+ * @prop {{id: string, user: string, text: string}} line
+ *
+ * @typedef {object} Outgoing     what the reader has written or done, and isn't committed yet
+ * @prop {string} id
+ * @prop {'edit' | 'react' | 'unreact' | 'delete'} [kind]   what happens to an earlier message; otherwise it is a new one
+ * @prop {string} [target]        id of the earlier message
+ * @prop {string} [emoji]
+ * @prop {string} chat
+ * @prop {string} who             the person who wrote it, see whoOf
+ * @prop {string} user            the same without a mark for guests
+ * @prop {string | null} cluster  the id of the chat for which it was written
+ * @prop {string} text
+ * @prop {string} at
+ * @prop {string} [replyTo]
+ * @prop {import('../files/files.js').SharedFile[]} [files]
+ * @prop {number} [progress]      the part of the files that the cluster has, from 0 to 1
+ * @prop {'waiting' | 'sending' | 'unknown' | 'sent' | 'rejected'} state
+ * @prop {string} [reason]        why it waits or was rejected
+ * @prop {boolean} [tooLong]      it could be sent as a file
+ * @prop {boolean} [tried]        a node may have it
+ * @prop {boolean} [stored]       whether this browser has it on its disk
+ * @prop {boolean} [foreign]      another tab sends it
+ * @prop {number} [index]         its place in the log, once it was sent
+ *
+ * @typedef {object} Me
+ * @prop {string} name
+ * @prop {string} [token]         guests have none
+ * @prop {string} [ended]         why the session has ended. The name still belongs to the person at the screen
+ *
+ * @typedef {ReturnType<typeof firstModel>} Model
+ */
+
+/** How many lines the open conversation keeps, and how many all others; the rest is read again when needed. */
+export const MOST_LINES = 500;
+export const MOST_LINES_IN_BACKGROUND = 100;
+
+const NO_SEARCH = { text: '', found: null, more: null, busy: false, problem: '' };
+
+/**
+ * @param {{now: number, me: Me | null, current: string, panel: string | null, cluster: string | null, demo: any,
+ *     urls?: string[], outbox?: Outgoing[], drafts?: Record<string, Draft>, marks?: Record<string, number>}} kept
+ */
+export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], outbox = [], drafts = {}, marks = {} }) => ({
+  now,
+  /** @type {Me | null} */ me,
+  /** The id of the chat at this address. @type {string | null} */ cluster,
+  /** The rooms are known. */ started: false,
+  cursor: 0,
+  /** @type {Record<string, Chat>} */ chats: {},
+  current,
+  /** What stands beside the conversation. @type {string | null} */ panel,
+  /** The list of conversations is open on a small screen. */ drawer: false,
+  /** @type {{kind: string, [more: string]: any} | null} */ dialog: null,
+  /** The reader's own, and those of guests who used this browser. */ outbox,
+  /** By conversation. Those of other people are only in the store. */ drafts,
+  /** Up to where each conversation was read in this browser. */ marks,
+  /** Conversations without notifications. @type {Record<string, true>} */ muted: {},
+  /** Conversations that the reader has taken off the list. @type {Record<string, true>} */ closed: {},
+  /** The page is on the screen and has the focus. */ visible: true,
+  /** The newest line is on the screen. */ atEnd: true,
+  /** The line to which a search has led, a new object each time. @type {{id: string} | null} */ jump: null,
+  link: { phase: 'connecting', since: now, node: '', leader: '', term: 0, urls },
+  /** Members that work, but not from this browser. @type {string[]} */ hidden: [],
+  hiddenSeen: false,
+  /** @type {{connected: string[], spoke: {user: string, member?: boolean}[]}} */ people: { connected: [], spoke: [] },
+  /** @type {{text: string, found: any[] | null, more: any, busy: boolean, problem: string, missingSince?: string}} */ search: NO_SEARCH,
+  /** @type {import('../cluster/observe.js').Watch} */ watch: { nodes: [], story: [], led: null, ledAt: 0 },
+  /** @type {{url: string, token: string, nodes: any[]} | null} */ demo,
+  /** What the latest reads of some paths have answered. @type {Record<string, any>} */ data: {},
+  notice: '',
+  /** Guests can't read this chat. */ membersOnly: false,
+  /** A proxy demands HTTP authentication. */ proxyLogin: false,
+});
+
+/** Names a person among all who use this browser. Anyone may use a guest's name. @param {Me | null} me */
+export const whoOf = (me) => (me ? (me.token || me.ended ? me.name : `~${me.name}`) : '');
+
+/** @param {Model} model @returns {string} "member", "bot", "moderator" or "owner"; empty for guests */
+export const roleOf = (model) => (model.me?.token && model.data['/v1/accounts/me']?.role) || '';
+/** @param {Model} model */
+export const isModerator = (model) => /moderator|owner/.test(roleOf(model));
+
+/** What the server says about a room, for its conversation. @param {any} room */
+export const aboutRoom = ({ topic, owner, private: closed, slowMode, retention }) => ({ topic, owner, private: closed, slowMode, retention });
+
+/** @param {string} key @returns {Chat} */
+export const newChat = (key) => ({
+  key,
+  topic: '',
+  lines: [],
+  older: true,
+  live: true,
+  loading: false,
+  unread: 0,
+  countedTo: 0,
+  mention: false,
+  newAfter: null,
+  typing: {},
+  lastIndex: 0,
+  askedAt: 0,
+});
+
+/** Forgets the lines of a conversation unless they reach up to now, so that it opens at its end. @param {Model} model @param {string} key @returns {Model} */
+export function withoutPast(model, key) {
+  const chat = model.chats[key];
+  return !chat || chat.live || chat.gone ? model : withChat(model, key, { lines: [], older: true, live: true });
+}
+
+/** @param {string} key */
+export const isRoom = (key) => key.startsWith('#');
+/** @param {string} key */
+export const nameOf = (key) => key.slice(1);
+
+/** @param {Model} model @param {string} key @returns {Chat} */
+export const chatOf = (model, key) => model.chats[key] ?? newChat(key);
+
+/** @param {Model} model @param {string} key @param {Partial<Chat>} change @returns {Model} */
+export const withChat = (model, key, change) => ({
+  ...model,
+  chats: { ...model.chats, [key]: { ...chatOf(model, key), ...change } },
+});
+
+/** Forgets what only the previous session could see. @param {Model} model @returns {Model} */
+export const withoutSecrets = (model) => ({ ...model, started: false, cursor: 0, chats: {}, data: {}, search: NO_SEARCH });
+
+/** Whether a room mentions the reader, or a direct conversation has unread messages. @param {Chat} chat */
+const isCalling = (chat) => (isRoom(chat.key) ? chat.mention : chat.unread > 0);
+
+/**
+ * Rooms in the order of their creation, then direct conversations, the latest first. Leaves out a closed one until it
+ * needs the reader's attention.
+ *
+ * @param {Model} model
+ */
+export function conversations(model) {
+  const all = Object.values(model.chats).filter((chat) =>
+    !model.closed[chat.key] || chat.gone || chat.key === model.current || isCalling(chat));
+  return {
+    rooms: all.filter((chat) => isRoom(chat.key)),
+    directs: all.filter((chat) => !isRoom(chat.key)).sort((a, b) => b.lastIndex - a.lastIndex),
+  };
+}
+
+/** Whether the reader sees the newest line of a conversation. @param {Model} model @param {string} key */
+export const isWatching = (model, key) =>
+  model.visible && model.current === key && chatOf(model, key).live && model.atEnd;
+
+/** Conversations that may draw attention. @param {Model} model */
+const audible = (model) => Object.values(model.chats).filter((chat) => !model.muted[chat.key]);
+
+/** @param {Model} model @returns {number} rooms that mention the reader, and unread direct messages */
+export const calls = (model) =>
+  audible(model).reduce((sum, chat) => sum + (isRoom(chat.key) ? (chat.mention ? 1 : 0) : chat.unread), 0);
+
+/** @param {Model} model */
+export const unreadInAll = (model) =>
+  audible(model).reduce((sum, chat) => sum + (model.closed[chat.key] ? 0 : chat.unread), 0);
