@@ -22,11 +22,26 @@ class ArchitectureTest {
   private static final List<String> LAYERS =
       List.of(
           "dchat.node",
+          "dchat.node.setup",
+          "dchat.node.restore",
+          "dchat.node.recover",
+          "dchat.node.remove",
+          "dchat.node.inspect",
+          "dchat.node.join",
+          "dchat.node.config",
           "dchat.http",
+          "dchat.webhook",
+          "dchat.push",
+          "dchat.http.web",
           "dchat.http.events",
+          "dchat.http.endpoint.cluster",
+          "dchat.http.endpoint.imports",
+          "dchat.http.endpoint.retention",
+          "dchat.http.endpoint.file",
+          "dchat.http.endpoint.conversation",
+          "dchat.http.endpoint.account",
+          "dchat.http.endpoint.moderation",
           "dchat.http.endpoint",
-          "dchat.http.hook",
-          "dchat.http.push",
           "dchat.http.api",
           "dchat.http.message",
           "dchat.service",
@@ -90,10 +105,16 @@ class ArchitectureTest {
   static final ArchRule the_start_of_a_node_knows_no_endpoint =
       noClasses()
           .that()
-          .resideInAPackage("dchat.node")
+          .resideInAPackage("dchat.node..")
           .should()
           .dependOnClassesThat(
-              resideInAnyPackage("dchat.http.events", "dchat.http.endpoint", "dchat.http.message"));
+              resideInAnyPackage(
+                  "dchat.http.events",
+                  "dchat.http.endpoint..",
+                  "dchat.http.web",
+                  "dchat.http.message",
+                  "dchat.webhook",
+                  "dchat.push"));
 
   @ArchTest
   static final ArchRule storage_knows_no_other_package_and_no_actors =
@@ -129,7 +150,8 @@ class ArchitectureTest {
   static final ArchRule consensus_and_front_ends_leave_sql_to_others =
       noClasses()
           .that()
-          .resideInAnyPackage("dchat.raft..", "dchat.http..", "dchat.service")
+          .resideInAnyPackage(
+              "dchat.raft..", "dchat.http..", "dchat.webhook", "dchat.push", "dchat.service")
           .should()
           .dependOnClassesThat(
               resideInAnyPackage(

@@ -1,5 +1,11 @@
 package dchat.node;
 
+import dchat.node.config.NodeSettings;
+import dchat.node.config.StartException;
+import dchat.node.join.JoinLookup;
+import dchat.node.join.JoinRecord;
+import dchat.node.join.JoinedCluster;
+import dchat.node.restore.RestoreRecord;
 import dchat.raft.RestoredJournal;
 import dchat.raft.StateMachine;
 import dchat.raft.cluster.JoinPosition;

@@ -1,5 +1,7 @@
 package dchat.node;
 
+import dchat.node.config.NodeSettings;
+import dchat.node.config.Peer;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;

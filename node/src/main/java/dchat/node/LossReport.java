@@ -1,6 +1,10 @@
 package dchat.node;
 
-import dchat.node.NodeClient.View;
+import dchat.node.config.NodeSettings;
+import dchat.node.join.Backoff;
+import dchat.node.join.NodeClient;
+import dchat.node.join.NodeClient.View;
+import dchat.node.recover.LostMessages;
 import dchat.storage.StorageException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -16,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param data the node's data folder
  */
-record LossReport(NodeSettings settings, Path data, Path aside) implements Runnable {
+public record LossReport(NodeSettings settings, Path data, Path aside) implements Runnable {
   private static final Logger log = LoggerFactory.getLogger(LossReport.class);
 
   @Override

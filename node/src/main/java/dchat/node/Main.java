@@ -2,6 +2,16 @@ package dchat.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dchat.node.config.CommandRunner;
+import dchat.node.config.NodeConfig;
+import dchat.node.config.NodeSettings;
+import dchat.node.config.StartException;
+import dchat.node.inspect.InspectCommand;
+import dchat.node.join.JoinedCluster;
+import dchat.node.recover.RecoverCommand;
+import dchat.node.remove.RemoveCommand;
+import dchat.node.restore.RestoreCommand;
+import dchat.node.setup.SetupCommand;
 import dchat.storage.DataPlace;
 import dchat.storage.StorageException;
 import java.io.PrintStream;

@@ -3,7 +3,12 @@ package dchat.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dchat.http.api.AdminToken;
-import dchat.node.StartException.InTheWay;
+import dchat.node.config.HostPort;
+import dchat.node.config.NodeSettings;
+import dchat.node.config.StartException;
+import dchat.node.config.StartException.InTheWay;
+import dchat.node.join.JoinLookup;
+import dchat.node.join.JoinedCluster;
 import dchat.raft.cluster.NodeId;
 import dchat.storage.DataPlace;
 import dchat.storage.Identity;
@@ -31,7 +36,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A running node: its data and its actor system, started and stopped in the right order. */
-final class Node {
+public final class Node {
   /** Must be the same on all nodes, because it is part of the addresses between peers. */
   static final String SYSTEM_NAME = "dchat";
 
@@ -65,7 +70,7 @@ final class Node {
    * @throws InTheWay if a port is in use, or the cluster won't admit it
    * @throws StorageException if its data can't be used
    */
-  static Node start(NodeSettings settings) {
+  public static Node start(NodeSettings settings) {
     return start(settings, Optional.empty());
   }
 
@@ -131,7 +136,7 @@ final class Node {
   }
 
   /** Stops the node: first the requests, then the actors, then the databases. */
-  void stop(StopReason reason) {
+  public void stop(StopReason reason) {
     CoordinatedShutdown.get(system).runAll(reason);
   }
 
@@ -141,7 +146,7 @@ final class Node {
    *
    * @return why it stopped
    */
-  StopReason awaitEnd() {
+  public StopReason awaitEnd() {
     CompletableFuture.anyOf(system.getWhenTerminated().toCompletableFuture(), stopped).join();
     data.close();
     StopReason reason = reason();

@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import dchat.http.HttpServer;
 import dchat.http.api.AdminToken;
 import dchat.node.PeerDiscovery.Found;
+import dchat.node.config.NodeSettings;
+import dchat.node.join.JoinRequest;
 import dchat.raft.ContradictionException;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;

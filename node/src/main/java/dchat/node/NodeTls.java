@@ -1,6 +1,8 @@
 package dchat.node;
 
-import dchat.node.StartException.BadSettings;
+import dchat.node.config.NodeSettings;
+import dchat.node.config.StartException.BadSettings;
+import dchat.node.setup.SetupRenewal;
 import dchat.tls.Credentials;
 import dchat.tls.TlsException;
 import dchat.tls.TlsFiles;
@@ -17,13 +19,13 @@ import javax.net.ssl.SSLContext;
  * @param clients for HTTPS; empty for plain HTTP
  * @param renewal of the certificates for peers
  */
-record NodeTls(
+public record NodeTls(
     Optional<Credentials> peers, Optional<Credentials> clients, Optional<SetupRenewal> renewal) {
 
   /**
    * @throws BadSettings if files can't be used; the message is one line that names the file
    */
-  static NodeTls load(NodeSettings settings, InstantSource clock) {
+  public static NodeTls load(NodeSettings settings, InstantSource clock) {
     Optional<SetupRenewal> renewal =
         settings
             .peerTls()
@@ -73,7 +75,7 @@ record NodeTls(
   }
 
   /** Renews certificates and reads changed files again; see {@link Credentials#refresh}. */
-  void refresh() {
+  public void refresh() {
     renewal.ifPresent(SetupRenewal::renewIfDue);
     Stream.concat(peers.stream(), clients.stream()).forEach(Credentials::refresh);
   }

@@ -1,6 +1,7 @@
 package dchat.node;
 
 import com.typesafe.config.Config;
+import dchat.node.config.NodeSettings;
 import dchat.presence.PeerReports;
 import dchat.presence.Presence;
 import dchat.presence.PresenceExchange;

@@ -2,6 +2,7 @@ package dchat.node;
 
 import dchat.chat.search.SearchIndex;
 import dchat.http.HttpServer;
+import dchat.node.join.NodeClient;
 import dchat.raft.RaftActor;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.RaftStatus;

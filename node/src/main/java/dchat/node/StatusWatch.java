@@ -1,5 +1,6 @@
 package dchat.node;
 
+import dchat.node.config.Peer;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.RaftStatus;
 import java.util.List;

@@ -1,9 +1,10 @@
 package dchat.node;
 
+import dchat.node.join.JoinedCluster;
 import org.apache.pekko.actor.CoordinatedShutdown;
 
 /** Why a node stops. */
-sealed interface StopReason extends CoordinatedShutdown.Reason {
+public sealed interface StopReason extends CoordinatedShutdown.Reason {
 
   /** The node was asked to stop, for example by a signal. */
   record Asked(String by) implements StopReason {}

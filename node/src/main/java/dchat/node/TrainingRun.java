@@ -2,6 +2,8 @@ package dchat.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dchat.node.config.NodeConfig;
+import dchat.node.config.NodeSettings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 /**
- * The node's process: reads the command line and settings, and starts and stops all other parts.
+ * The node's process: starts and stops all other parts. Start with {@code Main}, then {@code Node}
+ * and {@code NodeParts}.
  *
- * <p>Start with {@link dchat.node.Main}, then {@link dchat.node.Node} and {@link
- * dchat.node.NodeParts}, which starts the actors in order. {@link dchat.node.JoinLookup}, {@link
- * dchat.node.JoinRequest} and {@link dchat.node.JoinRecord} let a node join a running cluster. No
- * other package uses this one.
+ * <p>Some classes can't leave this package: scripts name {@code Main} and {@code TrainingRun},
+ * configuration files name {@code RepeatedLineFilter} and {@code TicklessScheduler}, and other
+ * nodes receive the class names of {@code PeerDiscovery}'s messages.
  */
 package dchat.node;

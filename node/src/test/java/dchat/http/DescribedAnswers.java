@@ -3,7 +3,7 @@ package dchat.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.http.HttpFixture.Reply;
-import dchat.http.endpoint.OpenApiEndpoint;
+import dchat.http.web.OpenApiEndpoint;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.http.message.ProblemType;
-import dchat.http.push.FakePushService;
 import dchat.manual.ManualPage;
+import dchat.push.FakePushService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

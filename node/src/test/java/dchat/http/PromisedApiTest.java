@@ -3,7 +3,7 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.compat.PromisedInterface;
-import dchat.http.endpoint.OpenApiEndpoint;
+import dchat.http.web.OpenApiEndpoint;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;

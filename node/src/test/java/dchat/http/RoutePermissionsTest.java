@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
-import dchat.http.endpoint.OpenApiEndpoint;
+import dchat.http.web.OpenApiEndpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

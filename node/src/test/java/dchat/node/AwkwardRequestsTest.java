@@ -312,8 +312,7 @@ class AwkwardRequestsTest {
   }
 
   private static Map<String, String> webhookSamples() throws Exception {
-    Path folder =
-        Path.of(AwkwardRequestsTest.class.getResource("/dchat/http/hook/cron.txt").toURI());
+    Path folder = Path.of(AwkwardRequestsTest.class.getResource("/dchat/webhook/cron.txt").toURI());
     Map<String, String> samples = new TreeMap<>();
     try (Stream<Path> files = Files.list(folder.getParent())) {
       for (Path file : files.filter(each -> each.toString().endsWith(".txt")).toList()) {

@@ -3,6 +3,8 @@ package dchat.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dchat.node.config.NodeConfig;
+import dchat.node.config.NodeSettings;
 import dchat.process.Await;
 import dchat.process.FreePorts;
 import java.io.IOException;

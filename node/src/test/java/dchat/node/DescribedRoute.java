@@ -2,7 +2,7 @@ package dchat.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.http.endpoint.OpenApiEndpoint;
+import dchat.http.web.OpenApiEndpoint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import com.typesafe.config.ConfigFactory;
 import dchat.node.Manifests.Manifest;
+import dchat.node.config.NodeConfig;
+import dchat.node.config.NodeSettings;
+import dchat.node.remove.RemoveCommand;
 import dchat.tls.TlsFiles;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.custom.IntOrString;

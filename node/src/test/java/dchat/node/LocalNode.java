@@ -1,18 +1,21 @@
 package dchat.node;
 
 import com.typesafe.config.ConfigFactory;
+import dchat.node.config.NodeConfig;
+import dchat.node.config.NodeSettings;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
 /** The settings of a node that a test starts in its own process. */
-final class LocalNode {
+public final class LocalNode {
   private LocalNode() {}
 
   /**
    * @param others more settings, which may also replace the name {@code node0}
    */
-  static NodeSettings settings(Path data, int httpPort, int raftPort, Map<String, ?> others) {
+  public static NodeSettings settings(
+      Path data, int httpPort, int raftPort, Map<String, ?> others) {
     Map<String, Object> own =
         Map.of(
             "dchat.node.id",

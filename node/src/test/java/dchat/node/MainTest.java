@@ -2,6 +2,8 @@ package dchat.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.node.config.CommandRunner;
+import dchat.node.inspect.InspectCommand;
 import dchat.process.FreePorts;
 import dchat.storage.DataFolder;
 import dchat.storage.Identity;

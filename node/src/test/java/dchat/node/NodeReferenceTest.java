@@ -3,6 +3,10 @@ package dchat.node;
 import static java.util.stream.Collectors.joining;
 
 import dchat.manual.ManualPage;
+import dchat.node.inspect.InspectCommand;
+import dchat.node.recover.RecoverCommand;
+import dchat.node.restore.RestoreCommand;
+import dchat.node.setup.SetupCommand;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;

@@ -2,6 +2,7 @@ package dchat.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.node.config.NodeSettings;
 import dchat.process.Await;
 import dchat.process.FreePorts;
 import dchat.raft.PeerConnections;

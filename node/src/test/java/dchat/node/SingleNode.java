@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.http.api.AdminToken;
+import dchat.node.config.NodeSettings;
 import dchat.process.Await;
 import dchat.process.FreePorts;
 import dchat.storage.ReadOnlyDatabase;
@@ -19,18 +20,18 @@ import java.util.List;
 import java.util.Map;
 
 /** A chat of one node in the test's own process. Every request has to succeed. */
-final class SingleNode implements AutoCloseable {
-  final NodeSettings settings;
+public final class SingleNode implements AutoCloseable {
+  public final NodeSettings settings;
   private final Path data;
   private final Node node;
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-  SingleNode(Path data) {
+  public SingleNode(Path data) {
     this(data, Map.of());
   }
 
-  SingleNode(Path data, Map<String, ?> overrides) {
+  public SingleNode(Path data, Map<String, ?> overrides) {
     this.data = data;
     List<Integer> ports = FreePorts.take(2);
     settings = LocalNode.settings(data, ports.get(0), ports.get(1), overrides);
@@ -51,12 +52,12 @@ final class SingleNode implements AutoCloseable {
         .join();
   }
 
-  URI url() {
+  public URI url() {
     return URI.create(settings.clientUrl());
   }
 
   /** Returns the token of a session. */
-  String register(String name) throws Exception {
+  public String register(String name) throws Exception {
     var credentials =
         BodyPublishers.ofString("{\"name\":\"" + name + "\",\"password\":\"seven blue herons\"}");
     send(request("/v1/accounts").POST(credentials));
@@ -64,15 +65,15 @@ final class SingleNode implements AutoCloseable {
     return new ObjectMapper().readTree(session).path("token").asText();
   }
 
-  void put(String token, String path, String body) throws Exception {
+  public void put(String token, String path, String body) throws Exception {
     send(request(token, path).PUT(BodyPublishers.ofString(body)));
   }
 
-  String get(String token, String path) throws Exception {
+  public String get(String token, String path) throws Exception {
     return send(request(token, path));
   }
 
-  void backUp(Path file) throws Exception {
+  public void backUp(Path file) throws Exception {
     http.send(request(adminToken(), "/v1/cluster/backup").build(), BodyHandlers.ofFile(file));
   }
 

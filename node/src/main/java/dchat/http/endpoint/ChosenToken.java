@@ -9,13 +9,13 @@ import dchat.service.Tokens;
  * have to repeat the request. Otherwise a late copy of the first request could replace the token
  * that the client has.
  */
-final class ChosenToken {
-  static final String FIELD = "token";
+public final class ChosenToken {
+  public static final String FIELD = "token";
 
   private ChosenToken() {}
 
   /** Returns a random token if the client has chosen none. */
-  static String in(JsonFields fields, Tokens tokens) {
+  public static String in(JsonFields fields, Tokens tokens) {
     String token = fields.optional(FIELD).orElseGet(tokens::next);
     if (!token.matches("[A-Za-z0-9_-]{32,128}")) {
       throw ProblemType.WRONG_FIELD_TYPE.exception(

@@ -21,19 +21,19 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** The routes of one resource, and what their handlers work with. */
-abstract class Endpoint {
-  final Api api;
-  final Proposals proposals;
-  final Consistency consistency;
-  final HttpSettings settings;
-  final Services services;
-  final Consensus consensus;
-  final Lookups lookups;
+public abstract class Endpoint {
+  protected final Api api;
+  protected final Proposals proposals;
+  protected final Consistency consistency;
+  protected final HttpSettings settings;
+  protected final Services services;
+  protected final Consensus consensus;
+  protected final Lookups lookups;
 
   /** Runs queries. */
-  final Executor blocking;
+  protected final Executor blocking;
 
-  Endpoint(Context context) {
+  protected Endpoint(Context context) {
     api = context.api();
     proposals = context.proposals();
     consistency = context.consistency();
@@ -51,18 +51,18 @@ abstract class Endpoint {
    *
    * @throws dchat.http.message.ProblemException if the sender has a lower role
    */
-  final void require(Role role, Authority by) {
+  protected final void require(Role role, Authority by) {
     if (!by.role(services.moderation()).includes(role)) {
       throw ProblemType.NOT_ALLOWED.exception(Rejections.onlyFor(role));
     }
   }
 
-  static CompletionStage<HttpResponse> answer(ObjectNode body) {
+  protected static CompletionStage<HttpResponse> answer(ObjectNode body) {
     return CompletableFuture.completedFuture(Json.response(body));
   }
 
   /** Answers with a body that needs the database. */
-  final CompletionStage<HttpResponse> answerFromDatabase(Supplier<ObjectNode> body) {
+  protected final CompletionStage<HttpResponse> answerFromDatabase(Supplier<ObjectNode> body) {
     return CompletableFuture.supplyAsync(() -> Json.response(body.get()), blocking);
   }
 }

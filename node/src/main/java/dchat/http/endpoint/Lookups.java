@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * Finds what a request names, even if it was created on another node a moment ago. Fails with a
  * {@link dchat.http.message.ProblemException} if it doesn't exist.
  */
-final class Lookups {
+public final class Lookups {
   private final Services services;
   private final Executor blocking;
 
@@ -27,14 +27,14 @@ final class Lookups {
     this.blocking = blocking;
   }
 
-  CompletionStage<Account> account(String name) {
+  public CompletionStage<Account> account(String name) {
     Valid.name("name", name);
     return inMemory(
         () -> services.accounts().named(name), () -> Rejections.of(Reason.UNKNOWN_ACCOUNT, name));
   }
 
   /** Returns the account if there is a name. */
-  CompletionStage<Optional<Account>> account(Optional<String> name) {
+  public CompletionStage<Optional<Account>> account(Optional<String> name) {
     return name.map(given -> account(given).thenApply(Optional::of))
         .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
   }
@@ -42,7 +42,7 @@ final class Lookups {
   /**
    * @param reader the account that must be able to see the room; empty for a guest
    */
-  CompletionStage<Room> room(String name, OptionalLong reader) {
+  public CompletionStage<Room> room(String name, OptionalLong reader) {
     Valid.name("room", name);
     return inMemory(
         () -> services.room(name).filter(room -> room.isVisibleTo(reader)),
@@ -50,22 +50,23 @@ final class Lookups {
   }
 
   /** Returns the problem for a room that doesn't exist, or that the reader can't see. */
-  Supplier<Problem> unknownRoom(String name, OptionalLong reader) {
+  public Supplier<Problem> unknownRoom(String name, OptionalLong reader) {
     return () -> Rejections.unknownRoom(name, services.chat().get(), reader);
   }
 
-  <T> CompletionStage<T> inMemory(Supplier<Optional<T>> look, Supplier<Problem> missing) {
+  public <T> CompletionStage<T> inMemory(Supplier<Optional<T>> look, Supplier<Problem> missing) {
     return find(look, Runnable::run, missing);
   }
 
-  <T> CompletionStage<T> inDatabase(Supplier<Optional<T>> look, Supplier<Problem> missing) {
+  public <T> CompletionStage<T> inDatabase(Supplier<Optional<T>> look, Supplier<Problem> missing) {
     return find(look, blocking, missing);
   }
 
   /**
    * @param about the name or id that the request contains
    */
-  <T> CompletionStage<T> inDatabase(Supplier<Optional<T>> look, Reason missing, String about) {
+  public <T> CompletionStage<T> inDatabase(
+      Supplier<Optional<T>> look, Reason missing, String about) {
     return inDatabase(look, () -> Rejections.of(missing, about));
   }
 

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses durations as people write them: {@code 90s}, {@code 10m}, {@code 1h} or {@code 7d}. */
-final class Periods {
+public final class Periods {
   private static final Pattern PERIOD = Pattern.compile("([1-9][0-9]{0,5})([smhd])");
 
   private Periods() {}
@@ -14,7 +14,7 @@ final class Periods {
   /**
    * @throws dchat.http.message.ProblemException if {@code text} isn't a duration
    */
-  static Duration parse(String field, String text) {
+  public static Duration parse(String field, String text) {
     Matcher period = PERIOD.matcher(text);
     if (!period.matches()) {
       throw ProblemType.WRONG_FIELD_TYPE.exception(

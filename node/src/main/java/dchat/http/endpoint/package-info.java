@@ -1,5 +1,5 @@
 /**
- * One class per resource, with its routes and their handlers. {@code dchat.http.Routes} joins them.
- * Read {@code Endpoint} first, then {@code ReportEndpoints} as a short example.
+ * What endpoints share. Below it is a package per feature, with a class per resource. Read {@code
+ * Endpoint} first, then {@code moderation.ReportEndpoints} as a short example.
  */
 package dchat.http.endpoint;

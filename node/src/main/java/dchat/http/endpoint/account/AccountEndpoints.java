@@ -1,0 +1,296 @@
+package dchat.http.endpoint.account;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.post;
+import static org.apache.pekko.http.javadsl.server.Directives.put;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.Account;
+import dchat.chat.Moderation;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatSyntax;
+import dchat.chat.command.MemberCommand;
+import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.RequestIds;
+import dchat.chat.command.Role;
+import dchat.http.api.Authority;
+import dchat.http.api.Context;
+import dchat.http.api.Rejections;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.ProblemType;
+import dchat.http.message.QueryParameters;
+import dchat.http.message.Responses;
+import dchat.http.message.Valid;
+import dchat.service.Authenticator;
+import dchat.service.Caller;
+import dchat.service.Refusal;
+import dchat.service.Services;
+import dchat.service.Tokens;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/**
+ * {@code /v1/accounts}: register, find and list accounts, change the password, delete the account.
+ */
+public final class AccountEndpoints extends Endpoint {
+  private static final int MIN_PREFIX_CHARACTERS = 2;
+  private static final int MAX_NAMES = 100;
+  private static final long DEFAULT_NAMES = 20;
+
+  private final Authenticator authenticator;
+  private final AccountList list;
+  private final Tokens tokens = new Tokens();
+
+  public AccountEndpoints(Context context) {
+    super(context);
+    authenticator = services.authenticator();
+    list = new AccountList(services);
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource(
+            "/v1/accounts",
+            () ->
+                concat(
+                    post(() -> api.anyone(this::register)),
+                    get(() -> api.readerOrAuthority(this::find)))),
+        api.resource(
+            "/v1/accounts/me",
+            () ->
+                concat(
+                    get(() -> api.member(this::me)),
+                    delete(() -> api.member(this::deleteAccount)))),
+        // Some proxies refuse a DELETE with a body.
+        api.resource("/v1/accounts/me/deletion", () -> post(() -> api.member(this::deleteAccount))),
+        api.resource(
+            "/v1/accounts/me/password", () -> put(() -> api.anyone(this::changePassword))));
+  }
+
+  private CompletionStage<HttpResponse> register(Request request) {
+    String id = request.idempotencyKey();
+    return request
+        .fields("name", "password", "invitation", "displayName")
+        .thenCompose(
+            fields -> {
+              String name = Valid.accountName("name", fields.name("name"));
+              String password = fields.required("password");
+              requireStrong(services, "password", password, name);
+              Optional<String> invitation =
+                  fields
+                      .optional("invitation")
+                      .map(code -> Valid.id("invitation", Tokens.typedCode(code)));
+              Optional<String> displayName =
+                  fields
+                      .optional("displayName")
+                      .map(given -> Valid.displayName("displayName", given));
+              return proposals.orRedirect(
+                  request, () -> register(request, id, name, password, invitation, displayName));
+            });
+  }
+
+  private CompletionStage<HttpResponse> register(
+      Request request,
+      String id,
+      String name,
+      String password,
+      Optional<String> invitation,
+      Optional<String> displayName) {
+    authenticator.limits().beforeRegistration(request.addressName());
+    return authenticator
+        .passwords()
+        .hash(password, id, name)
+        .thenCompose(
+            phc ->
+                proposals.submit(
+                    request,
+                    new ModerationCommand.RegisterFrom(
+                        new MemberCommand.Register(id, name, phc),
+                        invitation,
+                        request.addressName(),
+                        displayName),
+                    name,
+                    accepted ->
+                        Responses.of(
+                            StatusCodes.CREATED,
+                            Json.object()
+                                .put("name", name)
+                                .put("index", accepted.index())
+                                .put("role", role(accepted.index()).code()),
+                            accepted)));
+  }
+
+  private Role role(long account) {
+    return services.moderation().role(account);
+  }
+
+  private CompletionStage<HttpResponse> me(Request request, Caller member) {
+    request.parameters();
+    ObjectNode body =
+        Json.object()
+            .put("name", member.name())
+            .put("role", role(member.id()).code())
+            .put("createdAt", Json.time(member.account().createdAtMillis()));
+    member.account().displayName().ifPresent(name -> body.put("displayName", name));
+    return answer(body);
+  }
+
+  /** Refuses a new password that is too short, too long or too common. */
+  static void requireStrong(Services services, String field, String password, String name) {
+    Optional<Refusal> weakness = services.authenticator().passwords().weakness(password, name);
+    if (weakness.isPresent()) {
+      throw Rejections.of(weakness.get()).about(field).asException();
+    }
+  }
+
+  private CompletionStage<HttpResponse> find(Request request, Optional<Authority> reader) {
+    QueryParameters parameters = request.parameters("prefix", "search", "after", "role", "limit");
+    String prefix =
+        parameters
+            .text("prefix")
+            .filter(text -> !text.isEmpty())
+            .map(text -> Valid.name("prefix", text))
+            .orElse("");
+    String search =
+        Valid.text(
+            "search", parameters.text("search").orElse(""), ChatSyntax.MAX_DISPLAY_NAME_CHARACTERS);
+    Stream<Account> found =
+        search.isEmpty()
+            ? services.accounts().beginningWith(prefix)
+            : services.accounts().matching(search);
+    long limit = parameters.number("limit").orElse(DEFAULT_NAMES);
+    Moderation moderation = services.moderation();
+    return answer(
+        reader
+            .filter(by -> list.isShownTo(by.role(moderation)))
+            .map(by -> list.page(by, found, parameters, limit))
+            .orElseGet(() -> names(request, prefix + search, found, parameters, limit)));
+  }
+
+  /** Finds names, without showing who else is here. */
+  private ObjectNode names(
+      Request request,
+      String known,
+      Stream<Account> found,
+      QueryParameters parameters,
+      long limit) {
+    if (parameters.text("after").or(() -> parameters.text("role")).isPresent()) {
+      throw ProblemType.NOT_ALLOWED.exception("Only moderators may list accounts here.");
+    }
+    if (known.length() < MIN_PREFIX_CHARACTERS) {
+      throw QueryParameters.invalid(
+          "prefix",
+          "Give at least the first 2 letters of a name. Only moderators may list all accounts"
+              + " here.");
+    }
+    authenticator.limits().beforeLookup(request.addressName());
+    ObjectNode body = Json.object();
+    ArrayNode names = body.putArray("names");
+    found.limit(Math.min(limit, MAX_NAMES)).forEach(account -> names.add(account.name()));
+    return body;
+  }
+
+  /**
+   * Looks for a repetition before checking the session, because the first request has ended it and
+   * made the old password invalid.
+   */
+  private CompletionStage<HttpResponse> changePassword(Request request) {
+    String id = request.idempotencyKey();
+    return earlierChange(request, id)
+        .thenCompose(
+            earlier ->
+                earlier.isPresent()
+                    ? CompletableFuture.completedFuture(
+                        Responses.ok(new ChatResult.Accepted(earlier.get(), true)))
+                    : authenticator
+                        .member(request.token())
+                        .thenCompose(member -> changePassword(request, id, member)));
+  }
+
+  private CompletionStage<Optional<Long>> earlierChange(Request request, String id) {
+    Optional<Account> owner = request.token().flatMap(authenticator::owner);
+    return owner.isEmpty() || request.header("Idempotency-Key").isEmpty()
+        ? CompletableFuture.completedFuture(Optional.empty())
+        : consensus.find(
+            () -> services.history().findAccepted(RequestIds.passwordChange(owner.get().id(), id)),
+            blocking);
+  }
+
+  private CompletionStage<HttpResponse> changePassword(Request request, String id, Caller member) {
+    return request
+        .fields("old", "new")
+        .thenCompose(
+            fields -> {
+              String old = fields.required("old");
+              String next = fields.required("new");
+              requireStrong(services, "new", next, member.name());
+              return proposals.orRedirect(
+                  request, () -> replacePassword(request, id, member, old, next));
+            });
+  }
+
+  private CompletionStage<HttpResponse> replacePassword(
+      Request request, String id, Caller member, String old, String next) {
+    String token = tokens.next();
+    return authenticator
+        .confirm(request.addressName(), member, old)
+        .thenCompose(
+            account ->
+                authenticator
+                    .passwords()
+                    .hash(next, id, member.name())
+                    .thenApply(
+                        phc ->
+                            new MemberCommand.ChangePassword(
+                                id,
+                                member.session(),
+                                account.passwordIndex(),
+                                phc,
+                                Optional.of(Tokens.hash(token)))))
+        .thenCompose(
+            command ->
+                proposals.submit(
+                    request, command, member.name(), accepted -> passwordChanged(token, accepted)));
+  }
+
+  /** A repeated request starts no session, because the first response contained the token. */
+  private static HttpResponse passwordChanged(String token, ChatResult.Accepted accepted) {
+    var body = Json.object().put("index", accepted.index());
+    return Responses.of(
+        StatusCodes.OK, accepted.replayed() ? body : body.put("token", token), accepted);
+  }
+
+  private CompletionStage<HttpResponse> deleteAccount(Request request, Caller member) {
+    return request
+        .fields("password")
+        .thenCompose(
+            fields -> {
+              String password = fields.required("password");
+              return proposals.orRedirect(request, () -> deleteAccount(request, member, password));
+            });
+  }
+
+  private CompletionStage<HttpResponse> deleteAccount(
+      Request request, Caller member, String password) {
+    return authenticator
+        .confirm(request.addressName(), member, password)
+        .thenCompose(
+            account ->
+                proposals.submit(
+                    request,
+                    new MemberCommand.DeleteAccount(member.session(), account.passwordIndex()),
+                    member.name(),
+                    Responses::ok));
+  }
+}

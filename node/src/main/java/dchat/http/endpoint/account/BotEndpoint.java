@@ -1,0 +1,76 @@
+package dchat.http.endpoint.account;
+
+import static org.apache.pekko.http.javadsl.server.Directives.post;
+
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.ModerationCommand.AddBot;
+import dchat.chat.command.Role;
+import dchat.http.api.Authority;
+import dchat.http.api.Context;
+import dchat.http.api.Rejections;
+import dchat.http.api.Request;
+import dchat.http.endpoint.ChosenToken;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.http.message.Valid;
+import dchat.service.Passwords;
+import dchat.service.Tokens;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** {@code /v1/bots}: accounts for programs, which nobody has to register and sign in. */
+public final class BotEndpoint extends Endpoint {
+  private final Passwords passwords;
+  private final Tokens tokens = new Tokens();
+
+  public BotEndpoint(Context context) {
+    super(context);
+    passwords = services.authenticator().passwords();
+  }
+
+  @Override
+  public Route routes() {
+    return api.resource("/v1/bots", () -> post(() -> api.authority(this::add)));
+  }
+
+  private CompletionStage<HttpResponse> add(Request request, Authority by) {
+    String id = request.idempotencyKey();
+    return request
+        .fields("name", ChosenToken.FIELD)
+        .thenCompose(
+            fields -> {
+              String name = Valid.accountName("name", fields.name("name"));
+              String token = ChosenToken.in(fields, tokens);
+              return proposals.orRedirect(request, () -> add(request, by, id, name, token));
+            });
+  }
+
+  private CompletionStage<HttpResponse> add(
+      Request request, Authority by, String id, String name, String token) {
+    require(Role.OWNER, by);
+    long validMillis = SessionEndpoints.OF_BOTS.toMillis();
+    Function<String, LogCommand> withPassword =
+        phc -> new AddBot(by.origin(), id, name, phc, Tokens.hash(token), validMillis);
+    return proposals.prepareAndSubmit(
+        request,
+        withPassword.apply(""),
+        () -> passwords.hash(token, id, name).thenApply(withPassword),
+        accepted ->
+            Json.response(Json.object().put("name", name).put("token", token))
+                .withStatus(StatusCodes.CREATED),
+        reason -> refusal(reason, name).response());
+  }
+
+  private static Problem refusal(ChatResult.Reason reason, String name) {
+    return reason == ChatResult.Reason.LAST_OWNER
+        ? Problem.of(
+            ProblemType.LAST_OWNER, "Register your own account first: the first one owns the chat.")
+        : Rejections.of(reason, name);
+  }
+}

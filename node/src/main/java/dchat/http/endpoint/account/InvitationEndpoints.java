@@ -1,0 +1,188 @@
+package dchat.http.endpoint.account;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.post;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.ModerationCommand.RevokeInvitation;
+import dchat.chat.command.Role;
+import dchat.chat.history.ModerationHistory;
+import dchat.chat.history.ModerationHistory.Invitation;
+import dchat.chat.history.Page;
+import dchat.http.api.Authority;
+import dchat.http.api.Context;
+import dchat.http.api.Rejections;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.endpoint.Periods;
+import dchat.http.message.Json;
+import dchat.http.message.Numbers;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.http.message.QueryParameters;
+import dchat.http.message.Responses;
+import dchat.http.message.Valid;
+import dchat.service.Tokens;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** {@code /v1/invitations}: codes that allow people to register. */
+public final class InvitationEndpoints extends Endpoint {
+  private static final int MAX_USES = 10_000;
+  private static final int MAX_LISTED = 500;
+
+  private final ModerationHistory history;
+  private final Tokens tokens = new Tokens();
+
+  public InvitationEndpoints(Context context) {
+    super(context);
+    history = new ModerationHistory(services.history());
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource(
+            "/v1/invitations",
+            () ->
+                concat(
+                    get(() -> api.authority(this::list)),
+                    post(() -> api.authority(this::invite)),
+                    delete(() -> api.authority(this::revokeAll)))),
+        api.resource(
+            "/v1/invitations/{code}",
+            code -> delete(() -> api.authority((request, by) -> revoke(request, by, code)))));
+  }
+
+  private CompletionStage<HttpResponse> list(Request request, Authority by) {
+    QueryParameters parameters = request.parameters("before", "limit");
+    int limit = parameters.number("limit", 1, MAX_LISTED, MAX_LISTED);
+    Place before = parameters.text("before").map(Place::of).orElse(Place.START);
+    require(Role.MODERATOR, by);
+    return read(before, limit)
+        .thenApply(
+            page -> {
+              ObjectNode body = Json.object();
+              ArrayNode list = body.putArray("invitations");
+              page.items()
+                  .forEach(
+                      invitation ->
+                          list.addObject()
+                              .put("code", invitation.code())
+                              .put("by", invitation.by())
+                              .put("uses", invitation.usesLeft())
+                              .put("expiresAt", Json.time(invitation.expiresAtMillis())));
+              body.put("prev", page.more() ? Place.of(page.items().getLast()).text() : null);
+              return Json.response(body);
+            });
+  }
+
+  /** A place in the list: before this invitation. */
+  private record Place(long madeAtMillis, String code) {
+    static final Place START = new Place(Long.MAX_VALUE, "");
+
+    static Place of(Invitation last) {
+      return new Place(last.madeAtMillis(), last.code());
+    }
+
+    static Place of(String text) {
+      String[] parts = text.split("-", 2);
+      return Numbers.nonNegative(parts[0])
+          .filter(made -> parts.length == 2)
+          .map(made -> new Place(made, parts[1]))
+          .orElseThrow(
+              () -> QueryParameters.invalid("before", "before must be prev of an earlier page."));
+    }
+
+    String text() {
+      return madeAtMillis + "-" + code;
+    }
+  }
+
+  private CompletionStage<Page<Invitation>> read(Place before, int limit) {
+    return CompletableFuture.supplyAsync(
+        () ->
+            history.invitations(
+                services.clock().millis(), before.madeAtMillis(), before.code(), limit),
+        blocking);
+  }
+
+  private CompletionStage<HttpResponse> invite(Request request, Authority by) {
+    return request
+        .fields("uses", "expires")
+        .thenCompose(
+            fields -> {
+              long uses = fields.has("uses") ? fields.number("uses") : 1;
+              if (uses < 1 || uses > MAX_USES) {
+                throw ProblemType.WRONG_FIELD_TYPE.exception(
+                    "uses", "uses must be 1 to " + MAX_USES + ".");
+              }
+              Duration valid = Periods.parse("expires", fields.optional("expires").orElse("7d"));
+              String code = tokens.shortCode();
+              return proposals.submit(
+                  request,
+                  new ModerationCommand.Invite(by.origin(), code, (int) uses, valid.toMillis()),
+                  accepted ->
+                      Json.response(
+                              Json.object()
+                                  .put("code", code)
+                                  .put("link", proposals.publicUrl(request) + "/#invite=" + code)
+                                  .put("uses", uses)
+                                  .put(
+                                      "expiresAt",
+                                      Json.time(services.clock().millis() + valid.toMillis())))
+                          .withStatus(StatusCodes.CREATED),
+                  reason -> refusal(reason).response());
+            });
+  }
+
+  private static Problem refusal(ChatResult.Reason reason) {
+    return reason == ChatResult.Reason.REGISTRATION_CLOSED
+        ? Problem.of(
+            ProblemType.REGISTRATION_CLOSED,
+            "Registration is closed, so nobody could use the invitation. An owner can allow"
+                + " invitations: dchat policy set registration=invite")
+        : Rejections.of(reason, "");
+  }
+
+  private CompletionStage<HttpResponse> revoke(Request request, Authority by, String code) {
+    return proposals.submit(
+        request,
+        new RevokeInvitation(by.origin(), Valid.id("code", Tokens.typedCode(code))),
+        "",
+        Responses::ok);
+  }
+
+  private CompletionStage<HttpResponse> revokeAll(Request request, Authority by) {
+    request.parameters();
+    require(Role.MODERATOR, by);
+    return request
+        .optionalFields()
+        .thenCompose(none -> consensus.awaitLatest())
+        .thenCompose(latest -> revokeRest(request, by, 0));
+  }
+
+  /** Revokes them in portions, because a leader accepts only so many commands at once. */
+  private CompletionStage<HttpResponse> revokeRest(Request request, Authority by, int revoked) {
+    return read(Place.START, MAX_LISTED)
+        .thenCompose(
+            page ->
+                page.items().isEmpty()
+                    ? answer(Json.object().put("revoked", revoked))
+                    : proposals.submitAsOne(
+                        request,
+                        page.items().stream()
+                            .map(one -> new RevokeInvitation(by.origin(), one.code()))
+                            .toList(),
+                        () -> revokeRest(request, by, revoked + page.items().size())));
+  }
+}

@@ -1,0 +1,306 @@
+package dchat.http.endpoint.account;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.post;
+import static org.apache.pekko.http.javadsl.server.Directives.put;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.Account;
+import dchat.chat.Session;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.Role;
+import dchat.chat.history.ModerationHistory.AuditEntry;
+import dchat.chat.history.PersonHistory;
+import dchat.chat.history.PersonHistory.Detail;
+import dchat.chat.history.PersonHistory.Details;
+import dchat.chat.history.PersonHistory.Person;
+import dchat.chat.history.PersonHistory.Reaction;
+import dchat.chat.history.PersonHistory.Written;
+import dchat.http.api.Authority;
+import dchat.http.api.Context;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.endpoint.moderation.AuditEndpoint;
+import dchat.http.message.Json;
+import dchat.http.message.LongAnswer;
+import dchat.http.message.QueryParameters;
+import dchat.http.message.Responses;
+import dchat.http.message.Valid;
+import dchat.service.Tokens;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/**
+ * What moderators and owners can do with other people's accounts: reset passwords, export and
+ * erase.
+ */
+public final class PersonEndpoints extends Endpoint {
+  private static final Duration RESET_CODE_VALID = Duration.ofHours(24);
+  private static final int AT_A_TIME = 500;
+
+  private final PersonHistory history;
+  private final Tokens tokens = new Tokens();
+
+  public PersonEndpoints(Context context) {
+    super(context);
+    history = new PersonHistory(services.history());
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource(
+            "/v1/accounts/{name}/reset",
+            name -> post(() -> api.authority((request, by) -> allowReset(request, by, name)))),
+        api.resource(
+            "/v1/accounts/{name}/password",
+            name -> put(() -> api.anyone(request -> resetPassword(request, name)))),
+        api.resource(
+            "/v1/accounts/{name}/export",
+            name -> get(() -> api.authority((request, by) -> export(request, by, name)))),
+        api.resource(
+            "/v1/accounts/{name}/erasure",
+            name -> get(() -> api.authority((request, by) -> preview(request, by, name)))),
+        api.resource(
+            "/v1/accounts/{name}",
+            name -> delete(() -> api.authority((request, by) -> erase(request, by, name)))));
+  }
+
+  private CompletionStage<HttpResponse> allowReset(Request request, Authority by, String name) {
+    String code = tokens.shortCode();
+    return find(name)
+        .thenCompose(
+            person ->
+                proposals.submit(
+                    request,
+                    new ModerationCommand.AllowReset(
+                        by.origin(),
+                        person.account(),
+                        Tokens.hash(code),
+                        RESET_CODE_VALID.toMillis()),
+                    name,
+                    accepted -> resetCode(code)));
+  }
+
+  private HttpResponse resetCode(String code) {
+    long expires = services.clock().millis() + RESET_CODE_VALID.toMillis();
+    return Json.response(Json.object().put("code", code).put("expiresAt", Json.time(expires)));
+  }
+
+  /** Answers the same for an unknown name as for a wrong code. Attempts are limited. */
+  private CompletionStage<HttpResponse> resetPassword(Request request, String name) {
+    String id = request.idempotencyKey();
+    Valid.name("name", name);
+    return request
+        .fields("resetCode", "new")
+        .thenCompose(
+            fields -> {
+              String code = Tokens.typedCode(fields.required("resetCode"));
+              String password = fields.required("new");
+              AccountEndpoints.requireStrong(services, "new", password, name);
+              services.authenticator().limits().beforeRegistration(request.addressName());
+              return proposals.orRedirect(
+                  request, () -> resetPassword(request, id, name, code, password));
+            });
+  }
+
+  private CompletionStage<HttpResponse> resetPassword(
+      Request request, String id, String name, String code, String password) {
+    return services
+        .authenticator()
+        .passwords()
+        .hash(password, id, name)
+        .thenApplyAsync(
+            phc ->
+                new ModerationCommand.ResetPassword(
+                    id,
+                    person(name).map(Person::account).orElse(0L),
+                    Tokens.hash(code),
+                    phc,
+                    request.addressName()),
+            blocking)
+        .thenCompose(command -> proposals.submit(request, command, name, Responses::ok));
+  }
+
+  private CompletionStage<HttpResponse> export(Request request, Authority by, String name) {
+    request.parameters();
+    return find(name)
+        .thenCompose(
+            person -> {
+              boolean own = by.member().isPresent() && by.id() == person.account();
+              if (!own) {
+                require(Role.OWNER, by);
+              }
+              if (by.member().isEmpty()) {
+                // Without the name, which an erasure has to remove everywhere.
+                proposals.note(request, "export", "a person's data");
+              }
+              // Owners see no more than elsewhere. Administrators could read a backup anyway.
+              return export(person, own ? OptionalLong.empty() : by.account());
+            });
+  }
+
+  /**
+   * Finds an account, a deleted account whose messages still have its name, or a guest by the name
+   * after a tilde.
+   */
+  private CompletionStage<Person> find(String name) {
+    if (name.startsWith("~")) {
+      return CompletableFuture.completedFuture(Person.guest(Valid.name("name", name.substring(1))));
+    }
+    Valid.name("name", name);
+    return lookups.inDatabase(() -> person(name), Reason.UNKNOWN_ACCOUNT, name);
+  }
+
+  /** Returns a present or deleted account. */
+  private Optional<Person> person(String name) {
+    return services
+        .accounts()
+        .named(name)
+        .map(
+            account ->
+                new Person(
+                    account.id(), account.name(), account.createdAtMillis(), OptionalLong.empty()))
+        .or(() -> history.former(name));
+  }
+
+  private CompletionStage<HttpResponse> export(Person person, OptionalLong reader) {
+    LongAnswer answer =
+        new LongAnswer(blocking)
+            .with(about(person))
+            .<Written>with(
+                "messages",
+                last ->
+                    history.writtenBy(
+                        person, reader, last.map(Written::index).orElse(0L), AT_A_TIME),
+                PersonEndpoints::json)
+            .<Reaction>with(
+                "reactions",
+                last -> history.reactionsOf(person, reader, last, AT_A_TIME),
+                PersonEndpoints::json)
+            .<AuditEntry>with(
+                "audit",
+                last ->
+                    history.auditOf(
+                        person, reader, last.map(AuditEntry::index).orElse(0L), AT_A_TIME),
+                AuditEndpoint::json);
+    for (Details kind : Details.values()) {
+      answer.<Detail>with(
+          kind.field(),
+          last ->
+              history.details(kind, person, reader, last.map(Detail::number).orElse(0L), AT_A_TIME),
+          PersonEndpoints::json);
+    }
+    return answer.response();
+  }
+
+  private ObjectNode about(Person person) {
+    ObjectNode json = Json.object().put("name", (person.account() == 0 ? "~" : "") + person.name());
+    if (person.account() > 0) {
+      json.put("createdAt", Json.time(person.createdAtMillis()));
+    }
+    person.deletedAtMillis().ifPresent(at -> json.put("deletedAt", Json.time(at)));
+    Optional<Account> account = services.accounts().withId(person.account());
+    account.flatMap(Account::displayName).ifPresent(name -> json.put("displayName", name));
+    account.ifPresent(present -> json.put("role", services.moderation().role(present.id()).code()));
+    List<Session> sessions = account.map(Account::sessions).orElse(List.of());
+    return json.putPOJO("sessions", sessions.stream().map(SessionEndpoints::json).toList());
+  }
+
+  private static ObjectNode json(Detail detail) {
+    ObjectNode json = Json.object();
+    for (Map.Entry<String, Object> field : detail.values().entrySet()) {
+      String name = field.getKey();
+      switch (field.getValue()) {
+        case Number at when name.equals("at") || name.endsWith("At") ->
+            json.put(name, Json.time(at.longValue()));
+        case Number number -> json.put(name, number.longValue());
+        case Object text -> json.put(name, text.toString());
+      }
+    }
+    return json;
+  }
+
+  private static ObjectNode json(Written message) {
+    return Json.object()
+        .put("index", message.index())
+        .put("at", Json.time(message.atMillis()))
+        .put("to", message.where())
+        .put("text", message.text());
+  }
+
+  private static ObjectNode json(Reaction reaction) {
+    return Json.object().put("message", reaction.message()).put("emoji", reaction.emoji());
+  }
+
+  private CompletionStage<HttpResponse> erase(Request request, Authority by, String name) {
+    String messages = request.parameters("messages").text("messages").orElse("keep");
+    if (!messages.equals("keep") && !messages.equals("erase")) {
+      throw QueryParameters.invalid("messages", "messages must be keep or erase.");
+    }
+    return find(name)
+        .thenCompose(
+            person -> {
+              if (person.account() == 0 && messages.equals("keep")) {
+                throw QueryParameters.invalid(
+                    "messages",
+                    "Guests have no account. Add messages=erase to erase their messages.");
+              }
+              return proposals.submit(
+                  request,
+                  person.account() == 0
+                      ? new ModerationCommand.EraseGuest(by.origin(), person.name())
+                      : new ModerationCommand.EraseAccount(
+                          by.origin(), person.account(), messages.equals("erase")),
+                  name,
+                  Responses::ok);
+            });
+  }
+
+  /** Tells what an erasure would erase, and what would stay. */
+  private CompletionStage<HttpResponse> preview(Request request, Authority by, String name) {
+    request.parameters();
+    return find(name)
+        .thenApplyAsync(
+            person -> {
+              require(person.account() == 0 ? Role.MODERATOR : Role.OWNER, by);
+              PersonHistory.Extent extent = history.extentOf(person);
+              ObjectNode answer =
+                  Json.object()
+                      .put("messages", extent.messages())
+                      .put("directMessages", extent.directMessages());
+              staying(person, extent).forEach(answer.putArray("stays")::add);
+              return Json.response(answer);
+            },
+            blocking);
+  }
+
+  private static List<String> staying(Person person, PersonHistory.Extent extent) {
+    List<String> stays = new ArrayList<>();
+    if (extent.reported() > 0) {
+      stays.add("messages in open reports, until a moderator closes them: " + extent.reported());
+    }
+    if (extent.guestMessages() > 0) {
+      stays.add(
+          "messages that a guest of the same name wrote, until you erase ~%s: %d"
+              .formatted(person.name(), extent.guestMessages()));
+    }
+    stays.add(
+        person.account() == 0
+            ? "the name in bans and in the audit log"
+            : "entries of the audit log, without the name");
+    stays.add("copies in earlier backups, and in the logs of the nodes until they are shortened");
+    return stays;
+  }
+}

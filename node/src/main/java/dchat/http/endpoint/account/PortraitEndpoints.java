@@ -1,0 +1,165 @@
+package dchat.http.endpoint.account;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.put;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.Account;
+import dchat.chat.Accounts;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.MemberCommand.SetPicture;
+import dchat.chat.command.ModerationCommand.SetDisplayName;
+import dchat.chat.command.SharedFile;
+import dchat.chat.history.FileHistory;
+import dchat.http.api.Authority;
+import dchat.http.api.Context;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.ProblemType;
+import dchat.http.message.Responses;
+import dchat.http.message.Valid;
+import dchat.service.Caller;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/**
+ * {@code /v1/people}: how people look, with their display names and pictures. Clients read that
+ * once instead of getting it with each message. A picture is a file that belongs to an account.
+ */
+public final class PortraitEndpoints extends Endpoint {
+  /** Everybody loads the pictures of everybody. */
+  private static final int MAX_BYTES = 128 * 1024;
+
+  private final FileHistory history;
+
+  public PortraitEndpoints(Context context) {
+    super(context);
+    history = new FileHistory(services.history());
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource("/v1/people", () -> get(() -> api.reader((request, reader) -> list(request)))),
+        api.resource(
+            "/v1/accounts/{name}/picture",
+            name ->
+                concat(
+                    put(() -> api.member((request, member) -> choose(request, member, name))),
+                    delete(() -> api.member((request, member) -> remove(request, member, name))))),
+        api.resource(
+            "/v1/accounts/{name}/display-name",
+            name ->
+                concat(
+                    put(() -> api.authority((request, by) -> rename(request, by, name))),
+                    delete(
+                        () ->
+                            api.authority(
+                                (request, by) ->
+                                    rename(request, by, name, Optional.<String>empty()))))));
+  }
+
+  private CompletionStage<HttpResponse> list(Request request) {
+    request.parameters();
+    return answerFromDatabase(this::people);
+  }
+
+  private ObjectNode people() {
+    Accounts accounts = services.accounts();
+    Set<Long> mistakable = accounts.mistakable(services.clock().millis());
+    Map<String, String> pictures = new HashMap<>();
+    history.portraits().forEach(one -> pictures.put(one.user(), one.file()));
+    ObjectNode body = Json.object();
+    ArrayNode people = body.putArray("people");
+    for (Account account : accounts.beginningWith("").toList()) {
+      Optional<String> picture = Optional.ofNullable(pictures.get(account.name()));
+      if (account.displayName().isPresent() || picture.isPresent()) {
+        ObjectNode person = people.addObject().put("name", account.name());
+        account.displayName().ifPresent(name -> person.put("displayName", name));
+        if (mistakable.contains(account.id())) {
+          person.put("mistakable", true);
+        }
+        picture.ifPresent(file -> person.put("picture", file));
+      }
+    }
+    return body;
+  }
+
+  private CompletionStage<HttpResponse> choose(Request request, Caller member, String name) {
+    if (!name.equals("me") && !Account.key(name).equals(Account.key(member.name()))) {
+      throw ProblemType.NOT_ALLOWED.exception("Nobody may choose somebody else's picture.");
+    }
+    return request
+        .fields("file")
+        .thenApply(fields -> fields.requiredId("file"))
+        .thenCompose(
+            id ->
+                lookups.inDatabase(
+                    () -> history.find(id, OptionalLong.of(member.id())), Reason.UNKNOWN_FILE, id))
+        .thenCompose(
+            found -> {
+              requirePicture(found.file());
+              var command =
+                  new SetPicture(member.session(), member.id(), Optional.of(found.file().id()));
+              return proposals.submit(request, command, "", Responses::ok);
+            });
+  }
+
+  private static void requirePicture(SharedFile file) {
+    if (file.width() == 0 || file.size() > MAX_BYTES) {
+      throw ProblemType.NOT_A_PICTURE.exception(
+          "file",
+          "The picture of a person must be PNG, JPEG, GIF, WebP or AVIF, with at most 128 KiB.");
+    }
+  }
+
+  private CompletionStage<HttpResponse> remove(Request request, Caller member, String name) {
+    return (name.equals("me")
+            ? CompletableFuture.completedFuture(member.account())
+            : lookups.account(name))
+        .thenCompose(
+            account ->
+                proposals.submit(
+                    request,
+                    new SetPicture(member.session(), account.id(), Optional.empty()),
+                    name,
+                    Responses::ok));
+  }
+
+  private CompletionStage<HttpResponse> rename(Request request, Authority by, String name) {
+    return request
+        .fields("displayName")
+        .thenCompose(
+            fields ->
+                rename(
+                    request,
+                    by,
+                    name,
+                    Optional.of(Valid.displayName("displayName", fields.required("displayName")))));
+  }
+
+  private CompletionStage<HttpResponse> rename(
+      Request request, Authority by, String name, Optional<String> displayName) {
+    return (name.equals("me") && by.member().isPresent()
+            ? CompletableFuture.completedFuture(by.id())
+            : lookups.account(name).thenApply(Account::id))
+        .thenCompose(
+            account ->
+                proposals.submit(
+                    request,
+                    new SetDisplayName(by.origin(), account, displayName),
+                    name,
+                    Responses::ok));
+  }
+}

@@ -1,0 +1,188 @@
+package dchat.http.endpoint.account;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.post;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.Session;
+import dchat.chat.command.MemberCommand;
+import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.Origin;
+import dchat.chat.command.Role;
+import dchat.chat.history.ConversationHistory;
+import dchat.http.api.Context;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.Numbers;
+import dchat.http.message.ProblemType;
+import dchat.http.message.Responses;
+import dchat.service.AccountSettings;
+import dchat.service.Authenticator;
+import dchat.service.Authenticator.Verified;
+import dchat.service.Caller;
+import dchat.service.Tokens;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** {@code /v1/session}: sign in and out. {@code /v1/sessions}: the devices of an account. */
+public final class SessionEndpoints extends Endpoint {
+  private static final int MAX_DEVICE_LENGTH = 64;
+  static final Duration OF_BOTS = Duration.ofDays(3_650);
+
+  private final Authenticator authenticator;
+  private final ConversationHistory history;
+  private final Tokens tokens = new Tokens();
+
+  public SessionEndpoints(Context context) {
+    super(context);
+    authenticator = services.authenticator();
+    history = new ConversationHistory(services.history());
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource(
+            "/v1/session",
+            () ->
+                concat(
+                    post(() -> api.anyone(this::signIn)), delete(() -> api.member(this::signOut)))),
+        api.resource("/v1/sessions", () -> get(() -> api.member(this::list))),
+        api.resource(
+            "/v1/sessions/{id}",
+            id -> delete(() -> api.member((request, member) -> end(request, member, id)))));
+  }
+
+  private record Credentials(
+      String id, String name, String password, boolean takeover, String device) {}
+
+  private record Lifetime(Duration idle, Duration total) {}
+
+  /** Nobody is there to sign a script in again. */
+  private Lifetime lifetime(long account) {
+    AccountSettings people = services.accountSettings();
+    return services.moderation().role(account) == Role.BOT
+        ? new Lifetime(OF_BOTS, OF_BOTS)
+        : new Lifetime(people.sessionIdle(), people.sessionTotal());
+  }
+
+  private CompletionStage<HttpResponse> signIn(Request request) {
+    String id = request.idempotencyKey();
+    return request
+        .fields("name", "password", "takeover", "device")
+        .thenCompose(
+            fields -> {
+              var given =
+                  new Credentials(
+                      id,
+                      fields.name("name"),
+                      fields.required("password"),
+                      fields.flag("takeover"),
+                      fields.optionalText("device", MAX_DEVICE_LENGTH));
+              return proposals.orRedirect(request, () -> signIn(request, given));
+            });
+  }
+
+  private CompletionStage<HttpResponse> signIn(Request request, Credentials given) {
+    return authenticator
+        .verify(request.addressName(), given.name(), given.password())
+        .thenCompose(
+            verified ->
+                rehashed(verified, given)
+                    .thenCompose(newPhc -> begin(request, given, verified, newPhc)));
+  }
+
+  private CompletionStage<Optional<String>> rehashed(Verified verified, Credentials given) {
+    return authenticator.passwords().isOutdated(verified.phc())
+        ? authenticator
+            .passwords()
+            .hash(given.password(), given.id(), given.name())
+            .thenApply(Optional::of)
+        : CompletableFuture.completedFuture(Optional.empty());
+  }
+
+  /**
+   * Reads the unread counts before the session begins, so that no session is started if that fails.
+   */
+  private CompletionStage<HttpResponse> begin(
+      Request request, Credentials given, Verified verified, Optional<String> newPhc) {
+    String token = tokens.next();
+    Lifetime lifetime = lifetime(verified.account().id());
+    var command =
+        new MemberCommand.LogIn(
+            given.id(),
+            verified.account().id(),
+            verified.account().passwordIndex(),
+            Tokens.hash(token),
+            given.takeover(),
+            lifetime.idle().toMillis(),
+            lifetime.total().toMillis(),
+            newPhc);
+    return CompletableFuture.supplyAsync(() -> history.unread(verified.account().id()), blocking)
+        .thenCompose(
+            unread ->
+                proposals.submit(
+                    request,
+                    new ModerationCommand.SignIn(command, given.device(), request.addressName()),
+                    given.name(),
+                    accepted ->
+                        Json.response(
+                                Json.object()
+                                    .put("token", token)
+                                    .put("name", verified.account().name())
+                                    .put("index", accepted.index())
+                                    .put("idleSeconds", lifetime.idle().toSeconds())
+                                    .put("totalSeconds", lifetime.total().toSeconds())
+                                    .putPOJO("unread", unread))
+                            .withStatus(StatusCodes.CREATED)));
+  }
+
+  private CompletionStage<HttpResponse> signOut(Request request, Caller member) {
+    return proposals.submit(
+        request, new MemberCommand.LogOut(member.session()), member.name(), Responses::ok);
+  }
+
+  private CompletionStage<HttpResponse> list(Request request, Caller member) {
+    request.parameters();
+    ObjectNode body = Json.object();
+    ArrayNode list = body.putArray("sessions");
+    for (Session session : member.account().sessions()) {
+      if (session.livesAt(services.clock().millis())) {
+        ObjectNode one = list.addObject().put("id", Long.toString(session.index()));
+        one.setAll(json(session));
+        one.put("current", session.index() == member.session().session());
+      }
+    }
+    return answer(body);
+  }
+
+  static ObjectNode json(Session session) {
+    return Json.object()
+        .put("device", session.device().map(Session.Device::name).orElse(""))
+        .put("address", session.device().map(Session.Device::address).orElse(""))
+        .put("createdAt", Json.time(session.createdAtMillis()))
+        .put("lastUsed", Json.time(session.usedAtMillis()));
+  }
+
+  private CompletionStage<HttpResponse> end(Request request, Caller member, String id) {
+    long session =
+        Numbers.nonNegative(id)
+            .orElseThrow(
+                () -> ProblemType.INVALID_ID.exception("id", "A session's id is a number."));
+    return proposals.submit(
+        request,
+        new ModerationCommand.EndSession(
+            Origin.member(member.session(), request.addressName()), session),
+        id,
+        Responses::ok);
+  }
+}

@@ -1,0 +1,2 @@
+/** Routes of accounts, sessions, invitations, bots and profiles. */
+package dchat.http.endpoint.account;

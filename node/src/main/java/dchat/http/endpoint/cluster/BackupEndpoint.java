@@ -1,0 +1,94 @@
+package dchat.http.endpoint.cluster;
+
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+
+import dchat.http.api.Consistency;
+import dchat.http.api.Context;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.http.message.QueryParameters;
+import dchat.verification.Verdict;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/**
+ * {@code GET /v1/cluster/backup}: the whole chat at one moment, including password hashes and
+ * direct messages, read while it is being sent. Any node can answer. With {@code
+ * consistency=linearizable}, the backup contains everything acknowledged before the request. The
+ * node first compares its tables with those of the others.
+ */
+public final class BackupEndpoint extends Endpoint {
+  private static final String VERIFIED = "DChat-Verified";
+
+  private final BackupStream stream;
+
+  public BackupEndpoint(Context context) {
+    super(context);
+    stream = new BackupStream(services.backup());
+  }
+
+  @Override
+  public Route routes() {
+    return api.resource("/v1/cluster/backup", () -> get(() -> api.administrator(this::backup)));
+  }
+
+  private CompletionStage<HttpResponse> backup(Request request) {
+    QueryParameters parameters = request.parameters(Consistency.PARAMETER);
+    boolean local = !Consistency.isLinearizable(parameters);
+    return consistency
+        .await(request, parameters)
+        .thenCompose(
+            fresh -> respond(request, services.verify().get().toCompletableFuture(), local));
+  }
+
+  /** Clients and proxies don't wait for minutes, so a large chat is answered before its verdict. */
+  private CompletionStage<HttpResponse> respond(
+      Request request, CompletableFuture<Verdict> verdict, boolean local) {
+    CompletableFuture<Optional<Problem>> refusal =
+        verdict.thenApply(found -> refusal(found, local));
+    Duration wait = settings.proposeTimeout().plus(settings.readTimeout());
+    return verdict
+        .thenApply(Optional::of)
+        .completeOnTimeout(Optional.empty(), wait.toMillis(), TimeUnit.MILLISECONDS)
+        .thenApply(
+            known -> {
+              Optional<Problem> problem = known.flatMap(found -> refusal(found, local));
+              if (problem.isPresent()) {
+                return problem.get().response();
+              }
+              proposals.note(request, "backup", consensus.status().self().value());
+              String verified =
+                  known.map(found -> Boolean.toString(found == Verdict.VERIFIED)).orElse("pending");
+              return stream.response(refusal).addHeader(RawHeader.create(VERIFIED, verified));
+            });
+  }
+
+  /** While the nodes differ, an administrator needs a local backup of each before repairing any. */
+  private static Optional<Problem> refusal(Verdict verdict, boolean local) {
+    return switch (verdict) {
+      case VERIFIED, UNVERIFIED -> Optional.empty();
+      case DISPUTED ->
+          local
+              ? Optional.empty()
+              : Optional.of(
+                  Problem.of(
+                      ProblemType.NO_QUORUM,
+                      "The nodes' tables differ, and no majority shows which are right. See dchat"
+                          + " cluster status. To back up this node as it is, use --local."));
+      case OUTVOTED ->
+          Optional.of(
+              Problem.of(
+                      ProblemType.NOT_READY,
+                      "This node's tables differ from the majority's. Ask another node.")
+                  .with("Retry-After", "5"));
+    };
+  }
+}

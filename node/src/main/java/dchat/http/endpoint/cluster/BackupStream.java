@@ -1,0 +1,78 @@
+package dchat.http.endpoint.cluster;
+
+import dchat.chat.Backup;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemException;
+import dchat.http.message.ProblemType;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * Sends backups. Only one at a time, because each keeps a database connection open and old pages
+ * from being reused.
+ */
+final class BackupStream {
+  private static final Duration KEEP_ALIVE = Duration.ofSeconds(5);
+
+  private final Supplier<Backup> backup;
+  private final AtomicBoolean underWay = new AtomicBoolean();
+
+  BackupStream(Supplier<Backup> backup) {
+    this.backup = backup;
+  }
+
+  /**
+   * @param refusal no row is sent before it completes; a problem breaks the connection
+   */
+  HttpResponse response(CompletableFuture<Optional<Problem>> refusal) {
+    if (underWay.get()) {
+      throw another();
+    }
+    Source<ByteString, NotUsed> bytes =
+        Source.unfoldResource(
+            () -> new HeldBackup(open(), refusal, KEEP_ALIVE),
+            HeldBackup::next,
+            held -> close(held.backup()));
+    return HttpResponse.create()
+        .withEntity(HttpEntities.create(ContentTypes.APPLICATION_OCTET_STREAM, bytes));
+  }
+
+  /**
+   * Marks the backup as in progress only when its first bytes are read, because a response may
+   * never be sent. If two requests arrive together, the connection of the second one is closed.
+   */
+  private Backup open() {
+    if (!underWay.compareAndSet(false, true)) {
+      throw another();
+    }
+    try {
+      return backup.get();
+    } catch (RuntimeException e) {
+      underWay.set(false);
+      throw e;
+    }
+  }
+
+  private void close(Backup ended) {
+    try {
+      ended.close();
+    } finally {
+      underWay.set(false);
+    }
+  }
+
+  private static ProblemException another() {
+    return Problem.of(ProblemType.OVERLOADED, "This node is already sending another backup.")
+        .with("Retry-After", "5")
+        .asException();
+  }
+}

@@ -1,0 +1,182 @@
+package dchat.http.endpoint.cluster;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.post;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.ModerationCommand;
+import dchat.http.api.Consistency;
+import dchat.http.api.Context;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.QueryParameters;
+import dchat.raft.RaftActor.ClusterView;
+import dchat.raft.RaftActor.PeerProgress;
+import dchat.raft.cluster.Member;
+import dchat.raft.cluster.NodeId;
+import dchat.raft.cluster.RaftStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** The state of this node and its cluster, for clients, scripts and operators. */
+public final class ClusterEndpoints extends Endpoint {
+  /** Shorter than the usual timeouts of monitoring, which matters most when consensus is stuck. */
+  static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
+
+  private static final long REACHABLE_WITHIN_MILLIS = 1_000;
+
+  public ClusterEndpoints(Context context) {
+    super(context);
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource("/leader", () -> get(() -> api.readerOrAdministrator(this::leader))),
+        api.resource("/instances", () -> get(() -> api.readerOrAdministrator(this::instances))),
+        api.resource("/v1/cluster", () -> get(() -> api.readerOrAdministrator(this::cluster))),
+        api.resource(
+            "/v1/cluster/verification", () -> post(() -> api.administrator(this::verify))));
+  }
+
+  /** Answers at once, because hashing may take minutes. {@code /v1/cluster} shows the result. */
+  private CompletionStage<HttpResponse> verify(Request request) {
+    request.parameters();
+    return request
+        .optionalFields()
+        .thenCompose(
+            none ->
+                proposals.submit(
+                    request,
+                    new ModerationCommand.Verify(true, true),
+                    "the verification",
+                    accepted ->
+                        Json.response(
+                            Json.object().put("status", "ok").put("index", accepted.index()))));
+  }
+
+  private CompletionStage<HttpResponse> leader(Request request) {
+    request.parameters();
+    return answer(Json.object().put("leader", leaderId(consensus.status())));
+  }
+
+  private CompletionStage<HttpResponse> instances(Request request) {
+    request.parameters();
+    RaftStatus status = consensus.status();
+    return answer(Json.object().putPOJO("nodes", members(status)));
+  }
+
+  /**
+   * Returns the members and their progress. With linearizable consistency, a majority has confirmed
+   * them.
+   */
+  private CompletionStage<HttpResponse> cluster(Request request) {
+    QueryParameters parameters = request.parameters(Consistency.PARAMETER);
+    return consistency
+        .await(request, parameters)
+        .thenCompose(fresh -> consensus.clusterView(VIEW_TIMEOUT))
+        .thenApply(
+            view -> Json.response(view.map(this::describe).orElseGet(this::describeSilence)));
+  }
+
+  /**
+   * Describes the node even if consensus doesn't respond, because people need this page when there
+   * are problems.
+   */
+  private ObjectNode describeSilence() {
+    RaftStatus status = consensus.status();
+    ObjectNode body = describe(new ClusterView(status, List.of()));
+    if (services.trouble(status).isEmpty()) {
+      body.put("trouble", "consensus didn't answer for " + VIEW_TIMEOUT.toMillis() + " ms");
+    }
+    return body;
+  }
+
+  private ObjectNode describe(ClusterView view) {
+    RaftStatus status = view.status();
+    var body = Json.object();
+    body.put("cluster", services.clusterName());
+    services.chat().get().clusterId().ifPresent(id -> body.put("clusterId", id));
+    body.put("node", status.self().value());
+    body.put("role", lowerCase(status.role()).replace('_', '-'));
+    body.put("leader", leaderId(status));
+    body.put("term", status.term());
+    body.put("commitIndex", status.commitIndex());
+    body.put("appliedIndex", status.appliedIndex());
+    body.put("lastLogIndex", status.lastLogIndex());
+    body.put("trouble", services.trouble(status).orElse(null));
+    services.warnings(view).forEach(body.putArray("warnings")::add);
+    VerificationJson.put(body, services.verification().get());
+    ArrayNode members = body.putArray("members");
+    for (Member member : status.membership().members()) {
+      ObjectNode described = member(member, status);
+      putProgress(described, member, view);
+      described.put(
+          "presence",
+          services.presence().stateOf(member.id()).map(ClusterEndpoints::lowerCase).orElse(null));
+      members.add(described);
+    }
+    return body;
+  }
+
+  private static String lowerCase(Enum<?> value) {
+    return value.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Describes the members without their progress. */
+  static List<ObjectNode> members(RaftStatus status) {
+    return status.membership().members().stream().map(member -> member(member, status)).toList();
+  }
+
+  private static ObjectNode member(Member member, RaftStatus status) {
+    return Json.object()
+        .put("id", member.id().value())
+        .put("suffrage", lowerCase(member.suffrage()))
+        .put("raft", member.raftAddress())
+        .put("http", member.clientUrl().orElse(null))
+        .put("leader", status.leader().map(Member::id).equals(Optional.of(member.id())));
+  }
+
+  /** Only a leader knows the progress of the other members. */
+  private static void putProgress(ObjectNode body, Member member, ClusterView view) {
+    RaftStatus status = view.status();
+    Optional<PeerProgress> peer = progress(view, member.id());
+    if (status.isLeader() && member.id().equals(status.self())) {
+      put(body, status.lastLogIndex(), 0L, Optional.of(0L), true);
+    } else if (status.isLeader() && peer.isPresent()) {
+      Optional<Long> contact = peer.get().lastContactMillis();
+      put(
+          body,
+          peer.get().matchIndex(),
+          Math.max(0, status.lastLogIndex() - peer.get().matchIndex()),
+          contact,
+          contact.filter(millis -> millis <= REACHABLE_WITHIN_MILLIS).isPresent());
+    } else {
+      put(body, null, null, Optional.empty(), null);
+    }
+  }
+
+  private static Optional<PeerProgress> progress(ClusterView view, NodeId id) {
+    return view.peers().stream().filter(peer -> peer.id().equals(id)).findFirst();
+  }
+
+  private static void put(
+      ObjectNode body, Long matchIndex, Long lag, Optional<Long> contactMillis, Boolean reachable) {
+    body.put("matchIndex", matchIndex);
+    body.put("lag", lag);
+    body.put("lastContactMs", contactMillis.orElse(null));
+    body.put("reachable", reachable);
+  }
+
+  private static String leaderId(RaftStatus status) {
+    return status.leader().map(leader -> leader.id().value()).orElse(null);
+  }
+}

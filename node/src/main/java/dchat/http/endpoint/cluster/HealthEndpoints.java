@@ -1,0 +1,166 @@
+package dchat.http.endpoint.cluster;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.http.api.Context;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.raft.cluster.Member;
+import dchat.raft.cluster.RaftStatus;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/**
+ * Answers health probes of supervisors and load balancers, with a reason: has the node started,
+ * should it get requests, does it still work?
+ */
+public final class HealthEndpoints extends Endpoint {
+  private final BooleanSupplier stopping;
+
+  /**
+   * Whether the journal has been read once. Stays true, because reading it again after a failure
+   * isn't a new start.
+   */
+  private volatile boolean started;
+
+  /**
+   * @param stopping whether the node was asked to stop
+   */
+  public HealthEndpoints(Context context, BooleanSupplier stopping) {
+    super(context);
+    this.stopping = stopping;
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        probe("/health", this::health),
+        probe("/started", this::started),
+        probe("/ready", this::ready),
+        probe("/live", this::live));
+  }
+
+  private Route probe(String path, Function<RaftStatus, CompletionStage<HttpResponse>> probe) {
+    return api.resource(path, () -> get(() -> api.anyone(request -> answer(request, probe))));
+  }
+
+  private CompletionStage<HttpResponse> answer(
+      Request request, Function<RaftStatus, CompletionStage<HttpResponse>> probe) {
+    request.parameters();
+    return probe.apply(consensus.status());
+  }
+
+  /** Shows only that the process responds. */
+  private CompletionStage<HttpResponse> health(RaftStatus status) {
+    return done(
+        HttpResponse.create()
+            .withEntity(ContentTypes.TEXT_PLAIN_UTF8, "OK".getBytes(StandardCharsets.US_ASCII)));
+  }
+
+  /** Answers whether the journal has been read since the start. */
+  private CompletionStage<HttpResponse> started(RaftStatus status) {
+    if (status.role() != RaftStatus.Role.RECOVERING) {
+      started = true;
+    }
+    return done(
+        started
+            ? yes("started", "The journal has been read.")
+            : no(status.trouble().orElse("The node is reading its journal.")));
+  }
+
+  /** Answers whether the node should get requests. */
+  private CompletionStage<HttpResponse> ready(RaftStatus status) {
+    Optional<String> reason = unreadiness(status);
+    if (reason.isPresent()) {
+      return done(no(reason.get()));
+    }
+    return CompletableFuture.supplyAsync(services.diskFailure(), blocking)
+        .thenApply(
+            trouble ->
+                trouble.map(HealthEndpoints::no).orElseGet(() -> yes("ready", describe(status))));
+  }
+
+  /** Returns why the node shouldn't get requests, or empty if it should. Doesn't check the disk. */
+  public Optional<String> unreadiness(RaftStatus status) {
+    if (stopping.getAsBoolean()) {
+      return Optional.of("The node is stopping.");
+    }
+    Optional<String> trouble = services.trouble(status);
+    if (trouble.isPresent()) {
+      return trouble;
+    }
+    if (status.role() == RaftStatus.Role.RECOVERING) {
+      return Optional.of("The node is reading its journal.");
+    }
+    if (status.leader().isEmpty()) {
+      return Optional.of("No leader is known.");
+    }
+    if (lag(status) > settings.readyMaxLag()) {
+      return Optional.of(
+          "%d committed entries aren't applied yet; the limit is %d."
+              .formatted(lag(status), settings.readyMaxLag()));
+    }
+    return status
+        .membership()
+        .find(status.self())
+        .filter(self -> self.suffrage() == Member.Suffrage.LEARNER)
+        .map(self -> "The node is a learner until it has caught up with the cluster.")
+        // Whoever waits for this node may stop another one next, and then its vote is needed.
+        .or(
+            () ->
+                status.admitted()
+                    ? Optional.empty()
+                    : Optional.of("The cluster hasn't recorded this node's disk yet."));
+  }
+
+  private static long lag(RaftStatus status) {
+    return status.heardCommitIndex() - status.appliedIndex();
+  }
+
+  private static String describe(RaftStatus status) {
+    return "%s leads. This node has %d committed entries left to apply."
+        .formatted(
+            status.leader().map(leader -> leader.id().value()).orElse("nobody"), lag(status));
+  }
+
+  /**
+   * Answers whether consensus still handles messages. A missing leader or majority is no reason to
+   * restart: that wouldn't help, and the cluster would lose another member.
+   */
+  private CompletionStage<HttpResponse> live(RaftStatus status) {
+    return consensus
+        .clusterView(settings.liveWithin())
+        .thenApply(
+            view ->
+                view.isPresent()
+                    ? yes("live", "Consensus responds.")
+                    : no(
+                        "Consensus hasn't responded for %d ms."
+                            .formatted(settings.liveWithin().toMillis())));
+  }
+
+  private static HttpResponse yes(String status, String detail) {
+    ObjectNode body = Json.object().put("status", status).put("detail", detail);
+    return Json.response(body);
+  }
+
+  private static HttpResponse no(String reason) {
+    return Problem.of(ProblemType.NOT_READY, reason).with("Retry-After", "1").response();
+  }
+
+  private static CompletionStage<HttpResponse> done(HttpResponse response) {
+    return CompletableFuture.completedFuture(response);
+  }
+}

@@ -1,0 +1,68 @@
+package dchat.http.endpoint.cluster;
+
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+
+import dchat.http.api.Context;
+import dchat.http.api.HttpMeter;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.raft.RaftActor.ClusterView;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntSupplier;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/**
+ * {@code GET /metrics} for Prometheus. Reads values that change with every message only on request,
+ * so that monitoring costs almost nothing.
+ */
+public final class MetricsEndpoint extends Endpoint {
+
+  private static final ContentType PROMETHEUS_TEXT =
+      ContentTypes.parse("text/plain; version=0.0.4; charset=utf-8");
+
+  private final HttpMeter meter;
+  private final HealthEndpoints health;
+  private final IntSupplier eventStreams;
+
+  /**
+   * @param eventStreams returns the number of open streams
+   */
+  public MetricsEndpoint(
+      Context context, HttpMeter meter, HealthEndpoints health, IntSupplier eventStreams) {
+    super(context);
+    this.meter = meter;
+    this.health = health;
+    this.eventStreams = eventStreams;
+  }
+
+  @Override
+  public Route routes() {
+    return api.resource("/metrics", () -> get(() -> api.anyone(this::metrics)));
+  }
+
+  private CompletionStage<HttpResponse> metrics(Request request) {
+    request.parameters();
+    return consensus
+        .clusterView(ClusterEndpoints.VIEW_TIMEOUT)
+        .thenApply(
+            view -> page(view.orElseGet(() -> new ClusterView(consensus.status(), List.of()))));
+  }
+
+  private HttpResponse page(ClusterView view) {
+    var moment =
+        new HttpMeter.Moment(
+            view,
+            health.unreadiness(view.status()).isEmpty(),
+            eventStreams.getAsInt(),
+            services.verification().get(),
+            services.files().health(),
+            services.warnings(view).size());
+    return HttpResponse.create()
+        .withEntity(PROMETHEUS_TEXT, meter.page(moment).getBytes(StandardCharsets.UTF_8));
+  }
+}

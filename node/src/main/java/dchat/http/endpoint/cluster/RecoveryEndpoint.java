@@ -1,0 +1,183 @@
+package dchat.http.endpoint.cluster;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.put;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.Origin;
+import dchat.chat.command.RequestIds;
+import dchat.http.api.Context;
+import dchat.http.api.Rejections;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.http.message.Valid;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.server.Directives;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/**
+ * {@code /v1/cluster/messages/{id}}: brings back a message that only the data of a single node
+ * still contains. {@code /v1/cluster/message-lookup}: finds out which are missing. Used by {@code
+ * dchat recover}.
+ */
+public final class RecoveryEndpoint extends Endpoint {
+  private static final int MAX_READERS = 10_000;
+
+  public RecoveryEndpoint(Context context) {
+    super(context);
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource(
+            "/v1/cluster/messages/{id}",
+            id -> put(() -> api.administrator(request -> recover(request, id)))),
+        api.resource(
+            "/v1/cluster/message-lookup",
+            () -> Directives.post(() -> api.administrator(this::lookUp))));
+  }
+
+  /** Tells which of many messages the chat has. The size of a request limits their number. */
+  private CompletionStage<HttpResponse> lookUp(Request request) {
+    request.parameters();
+    return request
+        .fields("messages")
+        .thenCompose(fields -> answerFromDatabase(() -> known(fields)));
+  }
+
+  private ObjectNode known(JsonFields fields) {
+    ObjectNode answer = Json.object();
+    ArrayNode known = answer.putArray("known");
+    for (JsonFields message : fields.objects("messages", "id", "from")) {
+      known.add(isKnown(message.requiredId("id"), message.optionalName("from")));
+    }
+    return answer;
+  }
+
+  private CompletionStage<HttpResponse> recover(Request request, String id) {
+    Valid.id("id", id);
+    return request
+        .fields(
+            "user", "member", "room", "private", "to", "text", "at", "replyTo", "readers",
+            "preview")
+        .thenCompose(
+            fields -> {
+              boolean isPreview = fields.flag("preview");
+              // The chat may have a message that is longer than new ones may be.
+              int maxLength = isPreview ? Integer.MAX_VALUE : settings.maxTextLength();
+              var message =
+                  new ModerationCommand.Recover(
+                      Origin.administrator(request.addressName()),
+                      id,
+                      fields.name("user"),
+                      fields.flag("member"),
+                      fields.optionalName("room"),
+                      fields.flag("private"),
+                      fields.optionalName("to"),
+                      fields.text("text", maxLength),
+                      fields.number("at"),
+                      fields.id("replyTo"),
+                      fields.ids("readers", MAX_READERS));
+              requireConversation(message);
+              return isPreview ? preview(message) : postWithRoom(request, message);
+            });
+  }
+
+  private static void requireConversation(ModerationCommand.Recover message) {
+    if (message.room().isPresent() == message.recipient().isPresent()) {
+      throw JsonFields.missing("room");
+    }
+  }
+
+  /** Tells whether the chat has the message, without posting it. */
+  private CompletionStage<HttpResponse> preview(ModerationCommand.Recover message) {
+    Optional<String> from = message.recipient().map(to -> message.user());
+    return answerFromDatabase(() -> Json.object().put("known", isKnown(message.id(), from)));
+  }
+
+  /**
+   * @param from the sender of a direct message; empty for a message in a room
+   */
+  private boolean isKnown(String id, Optional<String> from) {
+    if (from.isEmpty()) {
+      return services.history().findAccepted(id).isPresent();
+    }
+    return services
+        .accounts()
+        .named(from.get())
+        .flatMap(sender -> services.history().findAccepted(RequestIds.direct(sender.id(), id)))
+        .isPresent();
+  }
+
+  /** A missing room needs a command of its own, because a log entry has at most one event. */
+  private CompletionStage<HttpResponse> postWithRoom(
+      Request request, ModerationCommand.Recover message) {
+    Optional<String> missing = message.room().filter(room -> services.room(room).isEmpty());
+    if (missing.isEmpty() || message.hidden()) {
+      return post(request, message);
+    }
+    return proposals
+        .submit(
+            request,
+            new ModerationCommand.RecoverRoom(message.origin(), missing.get()),
+            accepted -> Json.response(Json.object()),
+            reason -> rejected(reason, message))
+        .thenCompose(
+            created ->
+                created.status().equals(StatusCodes.OK)
+                    ? post(request, message)
+                    : CompletableFuture.completedFuture(created));
+  }
+
+  private CompletionStage<HttpResponse> post(Request request, ModerationCommand.Recover message) {
+    return proposals.submit(
+        request,
+        message,
+        accepted ->
+            Json.response(
+                Json.object().put("known", accepted.replayed()).put("index", accepted.index())),
+        reason -> rejected(reason, message));
+  }
+
+  private HttpResponse rejected(ChatResult.Reason reason, ModerationCommand.Recover message) {
+    String where = message.room().or(message::recipient).orElse("");
+    Problem problem =
+        switch (reason) {
+          case UNKNOWN_ROOM -> unknownRoom(where, message);
+          case UNKNOWN_ACCOUNT ->
+              unknownAccount(
+                  services.accounts().named(message.user()).isEmpty() ? message.user() : where);
+          default -> Rejections.of(reason, where);
+        };
+    return problem.response();
+  }
+
+  private static Problem unknownRoom(String room, ModerationCommand.Recover message) {
+    String detail =
+        message.hidden()
+            ? "There is no private room %s with only its former members (%s). One of them has to create it."
+                .formatted(room, String.join(", ", message.readers()))
+            : "The room %s was deleted or is private. Restore it, create it or make it public."
+                .formatted(room);
+    return Problem.ofField(ProblemType.UNKNOWN_ROOM, "room", detail);
+  }
+
+  private static Problem unknownAccount(String name) {
+    return Problem.ofField(
+        ProblemType.UNKNOWN_ACCOUNT,
+        "user",
+        "There is no account " + name + ". The same person has to register this name.");
+  }
+}

@@ -1,0 +1,2 @@
+/** Routes for operators: members, health, metrics, backup and recovery. */
+package dchat.http.endpoint.cluster;

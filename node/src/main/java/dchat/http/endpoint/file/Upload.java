@@ -1,0 +1,255 @@
+package dchat.http.endpoint.file;
+
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.MemberCommand.AddFile;
+import dchat.chat.command.MemberCommand.AddFilePart;
+import dchat.chat.command.SharedFile;
+import dchat.chat.files.CheckedFiles;
+import dchat.chat.history.FileHistory;
+import dchat.chat.history.FileHistory.Found;
+import dchat.http.api.Proposals;
+import dchat.http.api.Rejections;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.service.Caller;
+import dchat.service.Consensus;
+import dchat.service.Outcome;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.japi.Pair;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
+
+/**
+ * Stores the body of one request as parts of a file. Each part is a command in the log. After each,
+ * the upload rests, so that most messages of others meet no part, however slow or busy the nodes
+ * are. Parts can be repeated, so this proposes them again while the cluster elects a leader.
+ */
+final class Upload {
+  /** An election takes less than a second. */
+  private static final long GIVE_UP_AFTER_NANOS = Duration.ofSeconds(30).toNanos();
+
+  private static final long AGAIN_AFTER_NANOS = Duration.ofMillis(100).toNanos();
+
+  /** A part that has waited for an election says nothing about the load. */
+  private static final long LONGEST_REST_NANOS = Duration.ofMillis(500).toNanos();
+
+  private final Consensus consensus;
+  private final FileHistory history;
+  private final CheckedFiles files;
+  private final Executor blocking;
+  private final Caller member;
+
+  /** Set by the first part, before the others arrive. */
+  private CompletionStage<Found> announced = CompletableFuture.failedFuture(new AssertionError());
+
+  private volatile boolean hasAddedPart;
+
+  Upload(
+      Consensus consensus,
+      FileHistory history,
+      CheckedFiles files,
+      Executor blocking,
+      Caller member) {
+    this.consensus = consensus;
+    this.history = history;
+    this.files = files;
+    this.blocking = blocking;
+    this.member = member;
+  }
+
+  /**
+   * Begins a file, or repeats it.
+   *
+   * @param described returns the file that begins with these bytes
+   */
+  Flow<ByteString, Found, NotUsed> begin(Function<byte[], SharedFile> described) {
+    return store(0, beginning -> announce(described.apply(beginning)));
+  }
+
+  /** Continues a file. */
+  Flow<ByteString, Found, NotUsed> proceed(Found file, long firstPart) {
+    return store(firstPart, bytes -> CompletableFuture.completedFuture(file));
+  }
+
+  /**
+   * Stores the dimensions of a JPEG picture whose first part didn't contain them, if this upload
+   * has completed it. Blocks on the disk.
+   */
+  CompletionStage<Found> addDimensions(Found found) {
+    SharedFile file = found.file();
+    if (!hasAddedPart
+        || !Picture.JPEG.equals(file.type())
+        || file.width() > 0
+        || history.received(found) < file.size()) {
+      return CompletableFuture.completedFuture(found);
+    }
+    int size = (int) Math.min(file.size(), Integer.MAX_VALUE);
+    Picture picture =
+        FileEndpoints.unlessDamaged(() -> Picture.ofJpeg(size, new StoredBytes(found)));
+    SharedFile measured = file.withDimensions(picture.width(), picture.height());
+    // The file is stored even if this fails, as it does while a node of 0.3.0 is a member.
+    return propose(new AddFile(member.session(), measured)).handle((done, failure) -> found);
+  }
+
+  /** Reads single bytes of a file, with one part in memory. */
+  private final class StoredBytes implements IntUnaryOperator {
+    private final Found file;
+    private int number = -1;
+    private byte[] part = {};
+
+    StoredBytes(Found file) {
+      this.file = file;
+    }
+
+    @Override
+    public int applyAsInt(int at) {
+      if (at / SharedFile.PART_BYTES != number) {
+        number = at / SharedFile.PART_BYTES;
+        part = files.read(file.part(number)).orElseThrow(FileEndpoints::unknown);
+      }
+      return part[at % SharedFile.PART_BYTES];
+    }
+  }
+
+  private CompletionStage<Found> announce(SharedFile file) {
+    return propose(new AddFile(member.session(), file))
+        .thenCompose(
+            done ->
+                consensus.find(
+                    () -> history.find(file.id(), OptionalLong.of(member.id())), blocking))
+        .thenApply(found -> found.orElseThrow(FileEndpoints::unknown));
+  }
+
+  /**
+   * Stores the bytes, and returns the file for each part.
+   *
+   * @param announce returns the file, which the first part of a new one describes
+   */
+  private Flow<ByteString, Found, NotUsed> store(
+      long firstPart, Function<byte[], CompletionStage<Found>> announce) {
+    return parts()
+        .zipWithIndex()
+        .mapAsync(
+            1,
+            part -> {
+              byte[] bytes = part.first().toArrayUnsafe();
+              long index = (long) part.second();
+              if (index == 0) {
+                announced = announce.apply(bytes);
+              }
+              long began = System.nanoTime();
+              return announced
+                  .thenCompose(file -> store(file, firstPart + index, bytes))
+                  .thenCompose(file -> rest(System.nanoTime() - began, file));
+            });
+  }
+
+  /**
+   * Waits twice as long as a part took, so that nothing is under way for two thirds of the time.
+   */
+  private static CompletionStage<Found> rest(long tookNanos, Found file) {
+    return after(Math.min(2 * tookNanos, LONGEST_REST_NANOS), file);
+  }
+
+  private static <T> CompletionStage<T> after(long nanos, T result) {
+    return CompletableFuture.supplyAsync(
+        () -> result, CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS));
+  }
+
+  /** Cuts a stream into parts of equal size. Only the last one may be smaller. */
+  private static Flow<ByteString, ByteString, NotUsed> parts() {
+    return Flow.of(ByteString.class)
+        .statefulMap(
+            ByteString::emptyByteString,
+            (rest, next) -> {
+              ByteString all = rest.concat(next);
+              int whole = all.size() - all.size() % SharedFile.PART_BYTES;
+              return Pair.create(all.drop(whole), all.take(whole));
+            },
+            Optional::of)
+        .filter(bytes -> !bytes.isEmpty())
+        .mapConcat(Upload::cut);
+  }
+
+  private static List<ByteString> cut(ByteString bytes) {
+    List<ByteString> parts = new ArrayList<>();
+    for (ByteString rest = bytes; !rest.isEmpty(); rest = rest.drop(SharedFile.PART_BYTES)) {
+      parts.add(rest.take(SharedFile.PART_BYTES));
+    }
+    return parts;
+  }
+
+  private CompletionStage<Found> store(Found file, long number, byte[] bytes) {
+    long expected = file.file().bytesIn(number);
+    if (bytes.length != expected || expected == 0) {
+      // The client has sent a part incompletely, and continues with the whole part.
+      return CompletableFuture.completedFuture(file);
+    }
+    return CompletableFuture.supplyAsync(() -> isThere(file, number, bytes), blocking)
+        .thenCompose(
+            there ->
+                there
+                    ? CompletableFuture.completedFuture(file)
+                    : propose(new AddFilePart(member.session(), file.file().id(), number, bytes))
+                        .thenApply(
+                            stored -> {
+                              hasAddedPart = true;
+                              return file;
+                            }));
+  }
+
+  /** Repetitions needn't go through the log again. */
+  private boolean isThere(Found file, long number, byte[] bytes) {
+    Optional<byte[]> stored =
+        file.parts() == 0
+            ? Optional.empty()
+            : FileEndpoints.unlessDamaged(() -> files.read(file.part(number)));
+    if (stored.isPresent() && !Arrays.equals(stored.get(), bytes)) {
+      throw Rejections.of(ChatResult.Reason.ID_REUSED, "").asException();
+    }
+    return stored.isPresent();
+  }
+
+  private CompletionStage<ChatResult.Accepted> propose(LogCommand command) {
+    return propose(command, System.nanoTime() + GIVE_UP_AFTER_NANOS);
+  }
+
+  private CompletionStage<ChatResult.Accepted> propose(LogCommand command, long deadlineNanos) {
+    return consensus
+        .submitAnywhere(command)
+        .thenCompose(
+            outcome ->
+                switch (outcome) {
+                  case Outcome.Applied(ChatResult.Accepted done) ->
+                      CompletableFuture.completedFuture(done);
+                  case Outcome.Applied(ChatResult.Rejected(ChatResult.Reason reason)) ->
+                      throw Rejections.of(reason, "").asException();
+                  case Outcome.UpgradeUnderWay(String reason) ->
+                      throw Proposals.upgradeUnderWay(reason).asException();
+                  default -> {
+                    if (deadlineNanos - System.nanoTime() <= 0) {
+                      throw Problem.of(
+                              ProblemType.NO_QUORUM,
+                              "No majority could store the file. Continue it later.")
+                          .with("Retry-After", "1")
+                          .asException();
+                    }
+                    yield after(AGAIN_AFTER_NANOS, command)
+                        .thenCompose(again -> propose(again, deadlineNanos));
+                  }
+                });
+  }
+}

@@ -1,0 +1,2 @@
+/** Routes that upload and download files. */
+package dchat.http.endpoint.file;

@@ -1,0 +1,2 @@
+/** Routes of {@code dchat import}. */
+package dchat.http.endpoint.imports;

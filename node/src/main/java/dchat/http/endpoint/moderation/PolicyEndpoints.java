@@ -1,0 +1,125 @@
+package dchat.http.endpoint.moderation;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.patch;
+import static org.apache.pekko.http.javadsl.server.Directives.put;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.Policy;
+import dchat.chat.command.Role;
+import dchat.http.api.Authority;
+import dchat.http.api.Context;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
+import dchat.http.message.ProblemType;
+import dchat.http.message.Responses;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** {@code /v1/policy} and the roles of accounts. */
+public final class PolicyEndpoints extends Endpoint {
+
+  public PolicyEndpoints(Context context) {
+    super(context);
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource(
+            "/v1/policy",
+            () ->
+                concat(
+                    get(() -> api.readerOrAdministrator(this::policy)),
+                    patch(() -> api.authority(this::change)))),
+        api.resource(
+            "/v1/accounts/{name}/role",
+            name -> put(() -> api.authority((request, by) -> setRole(request, by, name)))));
+  }
+
+  private CompletionStage<HttpResponse> policy(Request request) {
+    request.parameters();
+    return answer(json(services.policy()));
+  }
+
+  private static ObjectNode json(Policy policy) {
+    ObjectNode json = Json.object();
+    policy
+        .values()
+        .forEach(
+            (name, value) -> {
+              if (value.chars().allMatch(Character::isDigit)) {
+                json.put(name, Integer.parseInt(value));
+              } else {
+                json.put(name, value);
+              }
+            });
+    return json;
+  }
+
+  private CompletionStage<HttpResponse> change(Request request, Authority by) {
+    return request
+        .body()
+        .thenCompose(
+            body -> {
+              Map<String, String> changes = changes(body);
+              return proposals.submit(
+                  request,
+                  new ModerationCommand.ChangePolicy(by.origin(), changes),
+                  "",
+                  accepted -> Json.response(json(services.policy().with(changes))));
+            });
+  }
+
+  private static Map<String, String> changes(byte[] body) {
+    Map<String, String> changes = new LinkedHashMap<>();
+    Json.readObject(body)
+        .properties()
+        .forEach(field -> changes.put(field.getKey(), field.getValue().asText()));
+    changed(Policy.DEFAULT, changes);
+    return changes;
+  }
+
+  /**
+   * @throws dchat.http.message.ProblemException if a setting or a value is unknown
+   */
+  public static Policy changed(Policy policy, Map<String, String> changes) {
+    try {
+      return policy.with(changes);
+    } catch (IllegalArgumentException e) {
+      throw ProblemType.INVALID_POLICY.exception(e.getMessage());
+    }
+  }
+
+  private CompletionStage<HttpResponse> setRole(Request request, Authority by, String name) {
+    return request
+        .fields("role")
+        .thenApply(PolicyEndpoints::role)
+        .thenCompose(
+            role ->
+                lookups
+                    .account(name)
+                    .thenCompose(
+                        account ->
+                            proposals.submit(
+                                request,
+                                new ModerationCommand.SetRole(by.origin(), account.id(), role),
+                                name,
+                                Responses::ok)));
+  }
+
+  private static Role role(JsonFields fields) {
+    return Role.ofCode(fields.required("role"))
+        .orElseThrow(
+            () ->
+                ProblemType.WRONG_FIELD_TYPE.exception(
+                    "role", "role must be member, bot, moderator or owner."));
+  }
+}

@@ -1,0 +1,111 @@
+package dchat.http.endpoint.moderation;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.put;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.ChatView;
+import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.Origin;
+import dchat.chat.command.Role;
+import dchat.chat.history.ReportHistory;
+import dchat.http.api.Authority;
+import dchat.http.api.Context;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.Responses;
+import dchat.http.message.Valid;
+import dchat.service.Caller;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** {@code /v1/reports}: messages that people have reported to the moderators. */
+public final class ReportEndpoints extends Endpoint {
+  private static final int MAX_REASON_LENGTH = 256;
+
+  private final ReportHistory history;
+
+  public ReportEndpoints(Context context) {
+    super(context);
+    history = new ReportHistory(services.history());
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource("/v1/reports", () -> get(() -> api.authority(this::list))),
+        api.resource(
+            "/v1/reports/{id}",
+            id ->
+                concat(
+                    put(() -> api.member((request, member) -> report(request, member, id))),
+                    delete(() -> api.authority((request, by) -> close(request, by, id))))));
+  }
+
+  private CompletionStage<HttpResponse> list(Request request, Authority by) {
+    request.parameters();
+    return answerFromDatabase(() -> Json.object().putPOJO("reports", shownTo(by)));
+  }
+
+  private List<ObjectNode> shownTo(Authority by) {
+    List<ReportHistory.Report> reports = history.reports(by.id());
+    ChatView chat = services.chat().get();
+    return reports.stream()
+        .filter(report -> mayRead(by, report, chat))
+        .map(ReportEndpoints::json)
+        .toList();
+  }
+
+  private static boolean mayRead(Authority by, ReportHistory.Report report, ChatView chat) {
+    return by.role(chat.moderation()).includes(Role.MODERATOR)
+        || chat.rooms().values().stream()
+            .anyMatch(
+                room ->
+                    room.createdIndex() == report.room() && by.moderates(room, chat.moderation()));
+  }
+
+  private static ObjectNode json(ReportHistory.Report report) {
+    return Json.object()
+        .put("id", report.id())
+        .put("at", Json.time(report.atMillis()))
+        .put("by", report.by())
+        .put("room", report.roomName())
+        .put("message", report.message())
+        .put("author", report.author())
+        .put("text", report.text())
+        .put("reason", report.reason());
+  }
+
+  private CompletionStage<HttpResponse> report(Request request, Caller member, String id) {
+    Valid.id("id", id);
+    return request
+        .fields("room", "message", "reason")
+        .thenCompose(
+            fields -> {
+              String room = fields.name("room");
+              return proposals.submit(
+                  request,
+                  new ModerationCommand.Report(
+                      Origin.member(member.session(), request.addressName()),
+                      id,
+                      room,
+                      fields.requiredId("message"),
+                      fields.optionalText("reason", MAX_REASON_LENGTH)),
+                  room,
+                  Responses::createdOrReplayed);
+            });
+  }
+
+  private CompletionStage<HttpResponse> close(Request request, Authority by, String id) {
+    return proposals.submit(
+        request,
+        new ModerationCommand.CloseReport(by.origin(), Valid.id("id", id)),
+        id,
+        Responses::ok);
+  }
+}

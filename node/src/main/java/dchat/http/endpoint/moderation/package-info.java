@@ -1,0 +1,2 @@
+/** Routes of the policy, roles, bans, mutes, reports and the audit log. */
+package dchat.http.endpoint.moderation;

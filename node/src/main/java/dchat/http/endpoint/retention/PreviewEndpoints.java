@@ -1,0 +1,105 @@
+package dchat.http.endpoint.retention;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.Retention;
+import dchat.chat.Room;
+import dchat.chat.command.Policy;
+import dchat.chat.command.Role;
+import dchat.chat.history.Forecast;
+import dchat.http.api.Authority;
+import dchat.http.api.Context;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.endpoint.conversation.RoomSettingEndpoints;
+import dchat.http.endpoint.moderation.PolicyEndpoints;
+import dchat.http.message.Json;
+import dchat.http.message.QueryParameters;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** What a change would erase or hide, for clients that ask before they send it. */
+public final class PreviewEndpoints extends Endpoint {
+  private final Forecast forecast;
+
+  public PreviewEndpoints(Context context) {
+    super(context);
+    forecast = new Forecast(services.history());
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource("/v1/policy/preview", () -> get(() -> api.authority(this::policy))),
+        api.resource(
+            "/v1/rooms/{room}/preview",
+            room -> get(() -> api.authority((request, by) -> room(request, by, room)))));
+  }
+
+  private CompletionStage<HttpResponse> policy(Request request, Authority by) {
+    String[] settings = {Retention.MESSAGES, Retention.DELETED_ROOMS, Retention.FILES};
+    QueryParameters parameters = request.parameters(settings);
+    Map<String, String> changes = new HashMap<>();
+    for (String setting : settings) {
+      parameters.text(setting).ifPresent(value -> changes.put(setting, value));
+    }
+    require(Role.MODERATOR, by);
+    Policy present = services.policy();
+    Policy next = PolicyEndpoints.changed(present, changes);
+    return answerFromDatabase(
+        () -> add(Json.object(), forecast.of(present, next, services.clock().millis())));
+  }
+
+  private static ObjectNode add(ObjectNode body, Stream<Forecast.Erasure> erasures) {
+    return body.putPOJO("erasures", erasures.map(PreviewEndpoints::json).toList());
+  }
+
+  private static ObjectNode json(Forecast.Erasure erasure) {
+    ObjectNode json =
+        Json.object()
+            .put("setting", erasure.setting())
+            .put("former", erasure.former())
+            .put("begins", Json.time(erasure.beginsAtMillis()));
+    return switch (erasure.setting()) {
+      case Retention.DELETED_ROOMS -> json.put("rooms", erasure.count());
+      case Retention.FILES -> json.put("files", erasure.count()).put("people", erasure.people());
+      default -> json.put("messages", erasure.count()).put("people", erasure.people());
+    };
+  }
+
+  private CompletionStage<HttpResponse> room(Request request, Authority by, String name) {
+    Optional<String> retention =
+        request.parameters("retention").text("retention").map(RoomSettingEndpoints::retention);
+    return lookups
+        .room(name, by.account())
+        .thenApplyAsync(room -> preview(room, by, retention), blocking);
+  }
+
+  private HttpResponse preview(Room room, Authority by, Optional<String> retention) {
+    Room next =
+        retention
+            .map(value -> room.keeping(retention.filter(own -> !own.equals("policy"))))
+            .orElse(room);
+    ObjectNode body = Json.object();
+    Forecast.Messages written = forecast.in(room);
+    body.put("messages", written.count());
+    body.put("people", written.people());
+    Forecast.Access access = forecast.access(room, by.id());
+    body.put("members", access.members());
+    if (room.isPrivate()) {
+      body.put("wasPublic", access.wasPublic());
+    } else {
+      body.put("others", access.others());
+    }
+    body.put("keepDeleted", services.policy().keepDeletedDays() + "d");
+    add(body, forecast.of(room, next, services.policy(), services.clock().millis()).stream());
+    return Json.response(body);
+  }
+}

@@ -1,0 +1,207 @@
+package dchat.http.web;
+
+import dchat.http.api.Context;
+import dchat.http.api.HttpSettings;
+import dchat.http.api.Sites;
+import dchat.http.api.StrictTransport;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.http.web.WebFiles.WebFile;
+import dchat.raft.cluster.Member;
+import dchat.raft.cluster.RaftStatus;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpMethods;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.japi.function.Function;
+
+/**
+ * Serves the browser client at {@code /}. A page from one node may send requests to all nodes, so
+ * that it keeps working when its own node fails. Pages from other websites may not.
+ */
+public final class WebEndpoint {
+  private static final String ALLOWED_HEADERS =
+      "Authorization, Content-Type, Prefer, Idempotency-Key, Last-Event-ID, X-DChat-Min-Index";
+
+  private static final String READABLE_HEADERS =
+      "Retry-After, Idempotency-Replayed, X-DChat-Node, X-DChat-Leader, X-DChat-Term,"
+          + " X-DChat-Applied-Index, X-DChat-Cluster";
+
+  private final HttpSettings settings;
+  private final Supplier<RaftStatus> status;
+  private final Sites sites;
+  private final boolean encrypted;
+  private final Executor blocking;
+
+  /** Loaded when the first browser connects, to keep the node's start short. */
+  private final AtomicReference<CompletableFuture<WebFiles>> files = new AtomicReference<>();
+
+  /**
+   * @param encrypted whether clients use HTTPS
+   */
+  public WebEndpoint(Context context, Sites sites, boolean encrypted) {
+    settings = context.settings();
+    status = context.services().consensus()::status;
+    blocking = context.blocking();
+    this.sites = sites;
+    this.encrypted = encrypted;
+  }
+
+  /**
+   * Answers requests for the page, and allows pages from this cluster to read the responses of
+   * {@code api}.
+   */
+  public Function<HttpRequest, CompletionStage<HttpResponse>> before(
+      Function<HttpRequest, CompletionStage<HttpResponse>> api) {
+    return request -> {
+      if (isForPage(request)) {
+        return files().thenApply(loaded -> page(request, loaded));
+      }
+      Optional<String> origin =
+          request
+              .getHeader("Origin")
+              .map(HttpHeader::value)
+              .filter(from -> sites.isOwn(from, request));
+      if (origin.isEmpty()) {
+        return api.apply(request);
+      }
+      CompletionStage<HttpResponse> answer =
+          request.method().equals(HttpMethods.OPTIONS)
+              ? CompletableFuture.completedFuture(permission())
+              : api.apply(request);
+      return answer.thenApply(response -> response.addHeaders(readableBy(origin.get())));
+    };
+  }
+
+  private static boolean isForPage(HttpRequest request) {
+    String path = request.getUri().path();
+    return (request.method().equals(HttpMethods.GET) || request.method().equals(HttpMethods.HEAD))
+        && (path.equals("/") || path.equals("/worker.js") || path.startsWith("/web/"));
+  }
+
+  /**
+   * The answer to a browser's preflight request, which it sends before a request to another node.
+   */
+  private static HttpResponse permission() {
+    return HttpResponse.create()
+        .withStatus(StatusCodes.NO_CONTENT)
+        .addHeaders(
+            List.of(
+                RawHeader.create(
+                    "Access-Control-Allow-Methods", "GET, POST, PUT, PATCH, DELETE, HEAD"),
+                RawHeader.create("Access-Control-Allow-Headers", ALLOWED_HEADERS),
+                RawHeader.create("Access-Control-Max-Age", "7200")));
+  }
+
+  private static List<HttpHeader> readableBy(String origin) {
+    return List.of(
+        RawHeader.create("Access-Control-Allow-Origin", origin),
+        RawHeader.create("Access-Control-Expose-Headers", READABLE_HEADERS),
+        RawHeader.create("Vary", "Origin"));
+  }
+
+  private CompletionStage<WebFiles> files() {
+    if (files.get() == null) {
+      var loading = new CompletableFuture<WebFiles>();
+      if (files.compareAndSet(null, loading)) {
+        loading.completeAsync(WebFiles::load, blocking);
+      }
+    }
+    return files.get();
+  }
+
+  private HttpResponse page(HttpRequest request, WebFiles loaded) {
+    String path = request.getUri().path();
+    Optional<String> canonical = path.equals("/") ? numericAddress(request) : Optional.empty();
+    if (canonical.isPresent()) {
+      return HttpResponse.create()
+          .withStatus(StatusCodes.FOUND)
+          .addHeader(RawHeader.create("Location", canonical.get() + "/"));
+    }
+    return loaded
+        .find(path)
+        .map(file -> answer(request, file, loaded))
+        .orElseGet(
+            () -> Problem.of(ProblemType.NOT_FOUND, "There is nothing at this path.").response());
+  }
+
+  private HttpResponse answer(HttpRequest request, WebFile file, WebFiles loaded) {
+    String tag = '"' + loaded.version() + '"';
+    var headers = new ArrayList<HttpHeader>();
+    headers.add(RawHeader.create("ETag", tag));
+    headers.add(
+        RawHeader.create(
+            "Cache-Control", file.lasting() ? "public, max-age=31536000, immutable" : "no-cache"));
+    headers.add(RawHeader.create("Vary", "Accept-Encoding"));
+    headers.add(RawHeader.create("Content-Security-Policy", policy(loaded)));
+    headers.add(RawHeader.create("X-Content-Type-Options", "nosniff"));
+    headers.add(RawHeader.create("Referrer-Policy", "no-referrer"));
+    headers.add(RawHeader.create("Cross-Origin-Opener-Policy", "same-origin"));
+    headers.add(RawHeader.create("Cross-Origin-Resource-Policy", "same-origin"));
+    StrictTransport.header(encrypted, status.get()).ifPresent(headers::add);
+    HttpResponse response = HttpResponse.create().addHeaders(headers);
+    // Never answer 304 for the page itself, because its headers depend on the members.
+    if (file.lasting() && has(request, "If-None-Match", tag)) {
+      return response.withStatus(StatusCodes.NOT_MODIFIED);
+    }
+    return has(request, "Accept-Encoding", "gzip")
+        ? response
+            .addHeader(RawHeader.create("Content-Encoding", "gzip"))
+            .withEntity(file.type(), file.compressed())
+        : response.withEntity(file.type(), file.plain());
+  }
+
+  private static boolean has(HttpRequest request, String header, String value) {
+    return request.getHeader(header).filter(found -> found.value().contains(value)).isPresent();
+  }
+
+  /**
+   * Allows the page to send requests only to members of this cluster. With a public address,
+   * browsers can't reach the members directly, and trying would make them ask the user for
+   * permission.
+   */
+  private String policy(WebFiles loaded) {
+    String reachable =
+        Stream.concat(
+                status.get().membership().members().stream()
+                    .filter(member -> settings.publicHost().isEmpty())
+                    .flatMap(member -> member.clientUrl().stream()),
+                settings.pageConnectsTo().stream())
+            .map(url -> " " + url)
+            .collect(Collectors.joining());
+    return "default-src 'none'; script-src 'self'; style-src 'sha256-"
+        + loaded.styleHash()
+        + "'; img-src 'self' blob:; manifest-src 'self'; worker-src 'self'; connect-src 'self'"
+        + reachable
+        + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
+        + "; require-trusted-types-for 'script'; trusted-types dchat";
+  }
+
+  /**
+   * Returns where to redirect a browser that opened {@code localhost}. Browsers treat that as a
+   * different site from {@code 127.0.0.1}, so the page couldn't use the other nodes on this
+   * machine.
+   */
+  private Optional<String> numericAddress(HttpRequest request) {
+    String host = request.getHeader("Host").map(HttpHeader::value).orElse("");
+    RaftStatus now = status.get();
+    return now.membership()
+        .find(now.self())
+        .flatMap(Member::clientUrl)
+        .filter(url -> host.equals("localhost:" + URI.create(url).getPort()))
+        .filter(url -> URI.create(url).getHost().equals("127.0.0.1"));
+  }
+}

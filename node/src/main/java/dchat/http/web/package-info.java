@@ -1,0 +1,2 @@
+/** Serves the browser client and the description of the API. */
+package dchat.http.web;

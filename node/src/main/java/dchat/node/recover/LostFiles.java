@@ -1,0 +1,101 @@
+package dchat.node.recover;
+
+import dchat.chat.StoredPart;
+import dchat.node.recover.LostMessages.Message;
+import dchat.storage.ReadOnlyDatabase;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** Copies the files of lost messages out of the database. Only their authors can post them. */
+final class LostFiles {
+  private static final int MAX_NAME_CHARACTERS = 200;
+
+  private static final String WITH_FILES =
+      "SELECT DISTINCT message FROM chat_file WHERE message > ? ORDER BY message LIMIT 10000";
+  private static final String OF_MESSAGE =
+      "SELECT log_index, name FROM chat_file WHERE message = ? ORDER BY place";
+
+  private LostFiles() {}
+
+  /**
+   * Saves the files, if there are any, in a new private folder inside the data folder.
+   *
+   * @param saved gets each file with its message
+   */
+  static void save(MissingMessages missing, BiConsumer<Message, Path> saved) throws IOException {
+    try (ReadOnlyDatabase chat = ReadOnlyDatabase.open(missing.folder(), "chat.db")) {
+      long[] messages = withFiles(chat, missing);
+      if (messages.length == 0) {
+        return;
+      }
+      Path folder = Files.createTempDirectory(missing.folder(), "files-");
+      for (long message : messages) {
+        for (Map<String, Object> file : chat.rows(OF_MESSAGE, message)) {
+          long index = (Long) file.get("log_index");
+          Path path = folder.resolve(index + "-" + portable((String) file.get("name")));
+          if (!copy(chat, index, path)) {
+            path = Files.move(path, path.resolveSibling("damaged-" + path.getFileName()));
+          }
+          saved.accept(LostMessages.at(chat, message).getFirst(), path);
+        }
+      }
+    }
+  }
+
+  /** Returns the log indexes of the missing messages that have files. */
+  private static long[] withFiles(ReadOnlyDatabase chat, MissingMessages missing) {
+    // Folders of earlier versions have no table for files.
+    if (!hasTable(chat, "chat_file")) {
+      return new long[0];
+    }
+    return Stream.iterate(
+            chat.rows(WITH_FILES, 0L),
+            page -> !page.isEmpty(),
+            page -> chat.rows(WITH_FILES, page.getLast().get("message")))
+        .flatMap(List::stream)
+        .mapToLong(row -> (Long) row.get("message"))
+        .filter(missing::contains)
+        .toArray();
+  }
+
+  private static boolean hasTable(ReadOnlyDatabase chat, String name) {
+    return !chat.rows("SELECT 1 FROM sqlite_master WHERE name = ?", name).isEmpty();
+  }
+
+  /** Returns a name that every file system and locale takes, with the same extension. */
+  private static String portable(String name) {
+    String plain = name.replaceAll("[^A-Za-z0-9._-]", "_");
+    return plain.substring(Math.max(0, plain.length() - MAX_NAME_CHARACTERS));
+  }
+
+  /**
+   * Reads one part at a time, because a file may be larger than the memory.
+   *
+   * @return whether the parts match all checksums that the folder has for them
+   */
+  private static boolean copy(ReadOnlyDatabase chat, long file, Path path) throws IOException {
+    String numbers = "SELECT number FROM chat_file_part WHERE file = ? ORDER BY number";
+    String bytes = "SELECT bytes FROM chat_file_part WHERE file = ? AND number = ?";
+    Map<Object, Long> found = new HashMap<>();
+    try (OutputStream out = Files.newOutputStream(path)) {
+      for (Map<String, Object> part : chat.rows(numbers, file)) {
+        byte[] content =
+            (byte[]) chat.rows(bytes, file, part.get("number")).getFirst().get("bytes");
+        found.put(part.get("number"), StoredPart.checksumOf(content));
+        out.write(content);
+      }
+    }
+    return !hasTable(chat, "chat_file_checksum")
+        || chat
+            .rows("SELECT number, checksum FROM chat_file_checksum WHERE file = ?", file)
+            .stream()
+            .allMatch(row -> row.get("checksum").equals(found.get(row.get("number"))));
+  }
+}

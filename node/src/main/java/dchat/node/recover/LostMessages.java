@@ -1,0 +1,163 @@
+package dchat.node.recover;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.RequestIds;
+import dchat.raft.cluster.NodeId;
+import dchat.storage.ReadOnlyDatabase;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * Reads the messages in a data folder that no node uses any more, oldest first. Reads a page at a
+ * time, because they may not fit into memory.
+ */
+public final class LostMessages {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** The ids of a page fit into one request. */
+  static final int PAGE = 400;
+
+  /** CROSS JOIN makes SQLite follow the log's order, so that it needn't sort for each page. */
+  private static final String IN_ROOMS =
+      "SELECT e.log_index, e.id, e.author AS user, e.account IS NOT NULL AS member, e.room, e.text,"
+          + " e.at, EXISTS (SELECT 1 FROM chat_hidden h WHERE h.name = e.room"
+          + " AND h.room = r.created_index AND h.for_members = 1"
+          + " AND e.log_index BETWEEN h.first_index AND h.last_index) AS private,"
+          + " (SELECT group_concat(a.name) FROM chat_room_member m JOIN chat_account a"
+          + " ON a.id = m.account WHERE m.room = r.created_index) AS readers,"
+          + " (SELECT q.id FROM chat_reference f JOIN chat_event q ON q.log_index = f.message"
+          + " WHERE f.log_index = e.log_index) AS reply_to"
+          + " FROM chat_event e CROSS JOIN chat_room r ON r.name = e.room AND e.log_index >"
+          + " r.created_index WHERE e.type = 'chat' AND e.text IS NOT NULL";
+
+  private static final String DIRECT =
+      "SELECT d.log_index, d.id, s.name AS user, 1 AS member, t.name AS \"to\", d.text, d.at,"
+          + " (SELECT q.id FROM chat_reference f JOIN chat_dm q ON q.log_index = f.message"
+          + " WHERE f.log_index = d.log_index) AS reply_to"
+          + " FROM chat_dm d CROSS JOIN chat_account s ON s.id = d.sender CROSS JOIN chat_account t"
+          + " ON t.id = d.recipient WHERE d.type = 'dm' AND d.text <> ''";
+
+  private LostMessages() {}
+
+  /**
+   * @param index its log index in this folder
+   * @param where the room, or {@code @} and the recipient's name
+   * @param fields what the server needs to post it
+   */
+  record Message(
+      long index,
+      String id,
+      String user,
+      String where,
+      String text,
+      long atMillis,
+      ObjectNode fields) {
+    boolean isDirect() {
+      return where.startsWith("@");
+    }
+
+    /** Returns a short value that is the same for a copy of this message in another folder. */
+    UUID fingerprint() {
+      return UUID.nameUUIDFromBytes(String.join(" ", user, where, id).getBytes(UTF_8));
+    }
+  }
+
+  /** Returns all messages in pages. */
+  static Iterable<List<Message>> pagesIn(ReadOnlyDatabase chat) {
+    return () ->
+        Stream.iterate(
+                pageAfter(chat, 0),
+                page -> !page.isEmpty(),
+                page -> pageAfter(chat, page.getLast().index()))
+            .iterator();
+  }
+
+  private static List<Message> pageAfter(ReadOnlyDatabase chat, long index) {
+    return where(chat, "> " + index);
+  }
+
+  /** Returns the messages with these log indexes, of which there may be a {@link #PAGE}. */
+  static List<Message> at(ReadOnlyDatabase chat, long... indexes) {
+    return where(
+        chat, LongStream.of(indexes).mapToObj(Long::toString).collect(joining(",", "IN (", ")")));
+  }
+
+  /** Returns the first page of the messages whose log index meets a condition. */
+  private static List<Message> where(ReadOnlyDatabase chat, String condition) {
+    String page = " AND %1$s.log_index %2$s ORDER BY %1$s.log_index LIMIT " + PAGE;
+    return Stream.concat(
+            chat.rows(IN_ROOMS + page.formatted("e", condition)).stream()
+                .map(row -> message(row, "room")),
+            chat.rows(DIRECT + page.formatted("d", condition)).stream()
+                .map(row -> message(row, "to")))
+        .sorted(Comparator.comparingLong(Message::index))
+        .limit(PAGE)
+        .toList();
+  }
+
+  /** Counts the messages in {@code folder} that the chat in {@code present} never accepted. */
+  public static long countLacking(Path folder, Path present) {
+    try (ReadOnlyDatabase chat = ReadOnlyDatabase.open(folder, "chat.db")) {
+      chat.attach(present.resolve("chat.db"), "present");
+      // The database counts, because a node has no memory to spare for all messages.
+      String count =
+          """
+          SELECT (SELECT count(*) FROM (%s) lost WHERE NOT EXISTS
+                   (SELECT 1 FROM present.chat_accepted a WHERE a.id = lost.id))
+               + (SELECT count(*) FROM (%s) lost WHERE NOT EXISTS
+                   (SELECT 1 FROM present.chat_account s JOIN present.chat_accepted a
+                     ON a.id = %s
+                     WHERE lower(s.name) = lower(lost.user) AND s.deleted_at IS NULL)) AS lacking
+          """;
+      String directId = RequestIds.directInSql("s.id", "lost.id");
+      return (Long)
+          chat.rows(count.formatted(IN_ROOMS, DIRECT, directId)).getFirst().get("lacking");
+    }
+  }
+
+  /** Returns the node to which the folder belongs. A restored backup belongs to none. */
+  static Optional<NodeId> ownerOf(Path folder) {
+    try (ReadOnlyDatabase chat = ReadOnlyDatabase.open(folder, "chat.db")) {
+      return chat.rows("SELECT node_id FROM node_identity WHERE node_id <> ''").stream()
+          .map(row -> new NodeId((String) row.get("node_id")))
+          .findFirst();
+    }
+  }
+
+  private static Message message(Map<String, Object> row, String receiver) {
+    ObjectNode fields = JSON.createObjectNode();
+    String user = (String) row.get("user");
+    String where = (String) row.get(receiver);
+    String text = (String) row.get("text");
+    long at = (Long) row.get("at");
+    fields.put("user", user);
+    fields.put("member", isTrue(row.get("member")));
+    fields.put("private", isTrue(row.get("private")));
+    fields.put(receiver, where);
+    fields.put("text", text);
+    fields.put("at", at);
+    if (row.get("reply_to") instanceof String answered) {
+      fields.put("replyTo", answered);
+    }
+    if (isTrue(row.get("private")) && row.get("readers") instanceof String readers) {
+      Stream.of(readers.split(",")).forEach(fields.putArray("readers")::add);
+    }
+    String shownReceiver = receiver.equals("to") ? "@" + where : "#" + where;
+    return new Message(
+        (Long) row.get("log_index"), (String) row.get("id"), user, shownReceiver, text, at, fields);
+  }
+
+  private static boolean isTrue(Object cell) {
+    return cell instanceof Long number && number != 0;
+  }
+}

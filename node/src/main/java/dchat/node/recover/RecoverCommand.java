@@ -1,0 +1,367 @@
+package dchat.node.recover;
+
+import dchat.http.api.AdminToken;
+import dchat.node.config.StartException.BadSettings;
+import dchat.node.config.StartException.InTheWay;
+import dchat.node.inspect.InspectCommand;
+import dchat.node.join.Backoff;
+import dchat.node.join.JoinedCluster;
+import dchat.node.join.NodeClient;
+import dchat.node.join.NodeClient.Answer;
+import dchat.node.join.NodeClient.View;
+import dchat.node.recover.LostMessages.Message;
+import dchat.node.recover.RecoveryClient.Recovery;
+import dchat.raft.cluster.Member;
+import dchat.raft.cluster.NodeId;
+import dchat.storage.DataFolder;
+import dchat.storage.ReadOnlyDatabase;
+import dchat.storage.SetAside;
+import dchat.storage.StorageException;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.random.RandomGenerator;
+import java.util.stream.LongStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+
+/**
+ * Brings back messages that only one node still had: after disks were set back, or after a node was
+ * started alone. Messages have ids, so none appears twice.
+ */
+@Command(
+    name = "dchat recover",
+    description = {
+      "Show the messages in a data folder that the chat lacks, and post them there with their"
+          + " authors",
+      "and times. Safe to repeat."
+    },
+    sortOptions = false,
+    footer = {
+      "",
+      "If the folder is that of a stopped node, its databases are then kept in a folder inside it,"
+          + " and",
+      "the node joins the chat without them at its next start.",
+      "",
+      "Missing public rooms are created. Files aren't posted, but saved in the data folder.",
+      "",
+      "Exit codes: 0 the chat has all messages, 1 some are missing or unknown, 2 wrong options."
+    })
+public final class RecoverCommand implements Callable<Integer> {
+  /** Beyond that, the list only hides the question below it. */
+  private static final int MAX_SHOWN = 50;
+
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help.")
+  private boolean help;
+
+  @Option(
+      names = "--data",
+      required = true,
+      paramLabel = "DIR",
+      description = "The data folder, with all that its node has set aside there, or one of those.")
+  private Path data;
+
+  @Option(
+      names = "--node",
+      paramLabel = "URL",
+      defaultValue = "http://127.0.0.1:9000",
+      description = "A node of the chat. Default: ${DEFAULT-VALUE}.")
+  private URI node;
+
+  @Option(
+      names = "--ca",
+      paramLabel = "FILE",
+      description = "CA certificates (PEM) of https nodes. Default: $DCHAT_CA, or Java's own CAs.")
+  private Optional<Path> ca = Optional.empty();
+
+  @Option(
+      names = "--admin-token-file",
+      paramLabel = "FILE",
+      description =
+          "File with the cluster's admin token. Default: the token in $DCHAT_ADMIN_TOKEN, or the"
+              + " file in $DCHAT_ADMIN_TOKEN_FILE.")
+  private Optional<Path> adminTokenFile = Optional.empty();
+
+  @Option(names = "--yes", description = "Don't ask before posting.")
+  private boolean yes;
+
+  @Option(
+      names = "--join-anyway",
+      description = "Let the node join even if some messages aren't posted. Its data is kept.")
+  private boolean joinAnyway;
+
+  private final PrintStream out;
+
+  public RecoverCommand(PrintStream out) {
+    this.out = out;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Optional<AdminToken> token = adminTokenFile.map(RecoverCommand::readToken);
+    SetAside.finishIfInterrupted(data);
+    List<Path> asides = SetAside.foldersIn(data);
+    boolean readsOwn = asides.isEmpty() || hasUnusedDatabases();
+    Optional<NodeId> owner = Optional.empty();
+    if (readsOwn && SetAside.isNodesFolder(data)) {
+      SetAside.requireStopped(data);
+      owner = LostMessages.ownerOf(data);
+    }
+    try (NodeClient client = NodeClient.ofOperator(ca, token)) {
+      List<MissingMessages> missing = new ArrayList<>();
+      boolean isAllRead = true;
+      for (Path aside : asides) {
+        try {
+          missing.add(findMissing(client, aside, missing));
+        } catch (StorageException e) {
+          // A node also sets damaged databases aside. They must not block the other folders.
+          out.println("Skipped, so its messages are unknown: " + e.getMessage());
+          isAllRead = false;
+        }
+      }
+      if (readsOwn) {
+        missing.add(findMissing(client, data, missing));
+      }
+      if (missing.stream().anyMatch(one -> one.count() > 0) && !isConfirmed()) {
+        return ExitCode.SOFTWARE;
+      }
+      // First, because a repetition doesn't look at messages that were posted.
+      missing.forEach(this::saveFiles);
+      List<Path> unfinished = new ArrayList<>();
+      for (MissingMessages one : missing) {
+        if (!post(client, one)) {
+          unfinished.add(one.folder());
+        }
+      }
+      if (owner.isPresent() && (unfinished.isEmpty() || joinAnyway)) {
+        admit(client, owner.get());
+        Path kept = setAside();
+        unfinished.replaceAll(folder -> folder.equals(data) ? kept : folder);
+      } else if (owner.isPresent()) {
+        out.println("To let the node join now and post the rest later, add --join-anyway.");
+      }
+      for (Path folder : unfinished) {
+        out.printf("To post the rest: dchat recover --data %s --node %s%n", folder, node);
+      }
+      out.flush();
+      return isAllRead && unfinished.isEmpty() ? ExitCode.OK : ExitCode.SOFTWARE;
+    }
+  }
+
+  private static AdminToken readToken(Path file) {
+    try {
+      return AdminToken.of(Files.readString(file).strip());
+    } catch (IOException e) {
+      throw new BadSettings("can't read the admin token from " + file, e);
+    } catch (IllegalArgumentException e) {
+      throw new BadSettings(file + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns whether the folder itself has databases, and no node is using them. */
+  private boolean hasUnusedDatabases() {
+    try {
+      if (SetAside.isNodesFolder(data)) {
+        SetAside.requireStopped(data);
+      }
+      return !DataFolder.isNew(data);
+    } catch (StorageException e) {
+      out.println("Only the folders that were set aside are read: " + e.getMessage());
+      return false;
+    }
+  }
+
+  /**
+   * @param above the missing messages of the folders before. They aren't listed again
+   */
+  private MissingMessages findMissing(NodeClient client, Path folder, List<MissingMessages> above)
+      throws InterruptedException {
+    Set<UUID> listed = new HashSet<>();
+    for (MissingMessages earlier : above) {
+      earlier.pages().forEach(page -> page.forEach(message -> listed.add(message.fingerprint())));
+    }
+    LongStream.Builder indexes = LongStream.builder();
+    long all = 0;
+    long repeated = 0;
+    try (ReadOnlyDatabase chat = ReadOnlyDatabase.open(folder, "chat.db")) {
+      for (List<Message> page : LostMessages.pagesIn(chat)) {
+        all += page.size();
+        for (Message message : unknown(client, page)) {
+          if (listed.contains(message.fingerprint())) {
+            repeated++;
+          } else {
+            indexes.add(message.index());
+          }
+        }
+      }
+    }
+    var missing = new MissingMessages(folder, indexes.build().toArray());
+    out.printf(
+        "%s: %d messages, %d of which the chat lacks%s%n",
+        folder,
+        all,
+        missing.count() + repeated,
+        repeated == 0 ? "" : " (" + repeated + " are in a folder above, too)");
+    show(missing);
+    return missing;
+  }
+
+  /**
+   * Returns the messages that the chat lacks. If the node doesn't answer for all at once, as 0.3.0
+   * can't, asks for each.
+   */
+  private List<Message> unknown(NodeClient client, List<Message> page) throws InterruptedException {
+    Optional<List<Message>> answered = new RecoveryClient(client).lacking(node, page).join();
+    if (answered.isPresent()) {
+      return answered.get();
+    }
+    List<Message> unknown = new ArrayList<>();
+    for (Message message : page) {
+      if (!(send(client, message, true) instanceof Recovery.Known)) {
+        unknown.add(message);
+      }
+    }
+    return unknown;
+  }
+
+  private Path setAside() {
+    // Somebody may have started the node while the command was asking.
+    SetAside.requireStopped(data);
+    Path aside = SetAside.databases(data, Instant.now());
+    out.println("The node's databases are now in " + aside + ".");
+    out.println("Start the node again. It joins the chat and gets everything from the others.");
+    return aside;
+  }
+
+  private void saveFiles(MissingMessages missing) {
+    List<String> lines = new ArrayList<>();
+    try {
+      LostFiles.save(
+          missing,
+          (message, path) ->
+              lines.add("  " + message.where() + "  " + message.user() + ": " + path));
+    } catch (IOException e) {
+      throw new InTheWay(
+          "can't save the messages' files in " + missing.folder() + ", so nothing was posted: " + e,
+          e);
+    }
+    if (!lines.isEmpty()) {
+      out.println("These files aren't posted. Give them to their authors, then delete them here:");
+    }
+    lines.forEach(out::println);
+  }
+
+  /** A node that was started alone may not be a member of this chat yet. */
+  private void admit(NodeClient client, NodeId owner) {
+    Optional<Member> self = InspectCommand.journalIn(data).membership().find(owner);
+    boolean isStranger =
+        client.look(node).join() instanceof View.Cluster(String name, JoinedCluster cluster)
+            && cluster.members().stream().noneMatch(member -> member.id().equals(owner));
+    if (self.isEmpty() || !isStranger) {
+      return;
+    }
+    Answer answer = NodeClient.askLeader(node, asked -> client.ask(asked, self.get(), true));
+    if (answer instanceof Answer.Done) {
+      out.println(owner + " is a member of the chat now.");
+    } else {
+      out.printf(
+          "%s isn't a member of the chat yet. To add it: dchat cluster add %s --raft %s%n",
+          owner, owner, self.get().raftAddress());
+    }
+  }
+
+  private void show(MissingMessages missing) {
+    for (Message message : missing.first(MAX_SHOWN)) {
+      out.printf(
+          "  %s  %s  %s: %s%n",
+          Instant.ofEpochMilli(message.atMillis()).truncatedTo(ChronoUnit.SECONDS),
+          message.where(),
+          message.user(),
+          InspectCommand.shown(message.text()));
+    }
+    if (missing.count() > MAX_SHOWN) {
+      out.printf("  and %d more%n", missing.count() - MAX_SHOWN);
+    }
+    out.flush();
+  }
+
+  private boolean isConfirmed() throws IOException {
+    if (yes) {
+      return true;
+    }
+    out.print("Post them to the chat at " + node + "? [y/N] ");
+    out.flush();
+    String answer =
+        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
+    boolean confirmed = answer != null && answer.strip().toLowerCase(Locale.ROOT).startsWith("y");
+    if (!confirmed) {
+      out.println("Nothing was posted.");
+    }
+    return confirmed;
+  }
+
+  /** Returns whether the chat took all messages. */
+  private boolean post(NodeClient client, MissingMessages missing) throws InterruptedException {
+    int posted = 0;
+    Map<String, Integer> refusals = new LinkedHashMap<>();
+    for (List<Message> page : missing.pages()) {
+      for (Message message : page) {
+        if (send(client, message, false) instanceof Recovery.Refused(String reason)) {
+          refusals.merge(message.where() + ". The chat " + reason, 1, Integer::sum);
+        } else {
+          posted++;
+        }
+      }
+    }
+    if (missing.count() > 0) {
+      out.printf("Posted: %d%n", posted);
+    }
+    refusals.forEach((refusal, count) -> out.printf("Not posted: %d to %s%n", count, refusal));
+    return refusals.isEmpty();
+  }
+
+  /** Repeats the request while the chat has no leader, or asks to slow down. */
+  private Recovery send(NodeClient client, Message message, boolean preview)
+      throws InterruptedException {
+    Backoff pace =
+        new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2), RandomGenerator.getDefault());
+    long deadline = System.nanoTime() + PATIENCE.toNanos();
+    while (true) {
+      Recovery outcome = new RecoveryClient(client).recover(node, message, preview).join();
+      if (outcome instanceof Recovery.NotAllowed(String why)) {
+        throw new InTheWay(node + " " + why);
+      }
+      if (!(outcome instanceof Recovery.NotNow(String reason))) {
+        return outcome;
+      }
+      if (System.nanoTime() - deadline >= 0) {
+        throw new InTheWay(node + " " + reason + "; run this again, nothing is posted twice");
+      }
+      Thread.sleep(pace.next());
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package dchat.node.recover;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.node.join.NodeClient;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/** Asks a node which messages the chat lacks, and posts them. Returns failures as answers. */
+record RecoveryClient(NodeClient client) {
+
+  /** The outcome of bringing a message back. */
+  sealed interface Recovery {
+
+    /** The chat has the message. */
+    record Known() implements Recovery {}
+
+    /** The chat lacks the message. Only a preview returns this. */
+    record Missing() implements Recovery {}
+
+    /** Not possible at the moment. It is safe to try again. */
+    record NotNow(String reason) implements Recovery {}
+
+    /** The chat doesn't take this message. */
+    record Refused(String reason) implements Recovery {}
+
+    /** The token or the address is wrong, so no other message would fare better. */
+    record NotAllowed(String reason) implements Recovery {}
+  }
+
+  /**
+   * Posts a message that only one node's data contained.
+   *
+   * @param preview whether only to find out if the chat lacks it
+   */
+  CompletableFuture<Recovery> recover(URI node, LostMessages.Message message, boolean preview) {
+    ObjectNode body = message.fields().deepCopy();
+    body.put("preview", preview);
+    String id = URLEncoder.encode(message.id(), StandardCharsets.UTF_8).replace("+", "%20");
+    return client
+        .send(NodeClient.put(node, "/v1/cluster/messages/" + id, body))
+        .handle(
+            (reply, failure) ->
+                failure == null
+                    ? recovery(reply, preview)
+                    : new Recovery.NotNow(NodeClient.reason(failure)));
+  }
+
+  /** Returns those of the messages that the chat lacks, or empty if the node doesn't tell. */
+  CompletableFuture<Optional<List<LostMessages.Message>>> lacking(
+      URI node, List<LostMessages.Message> messages) {
+    ObjectNode body = JsonNodeFactory.instance.objectNode();
+    for (LostMessages.Message message : messages) {
+      ObjectNode one = body.withArrayProperty("messages").addObject().put("id", message.id());
+      if (message.isDirect()) {
+        one.put("from", message.user());
+      }
+    }
+    return client
+        .send(
+            HttpRequest.newBuilder(node.resolve("/v1/cluster/message-lookup"))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.toString())))
+        .thenApply(reply -> NodeClient.json(reply.body()).map(answer -> answer.path("known")))
+        .exceptionally(failure -> Optional.empty())
+        .thenApply(
+            answer ->
+                answer
+                    .filter(known -> known.isArray() && known.size() == messages.size())
+                    .map(
+                        known ->
+                            IntStream.range(0, messages.size())
+                                .filter(i -> !known.get(i).asBoolean())
+                                .mapToObj(messages::get)
+                                .toList()));
+  }
+
+  private static Recovery recovery(HttpResponse<String> reply, boolean preview) {
+    Optional<JsonNode> body = NodeClient.json(reply.body());
+    boolean isKnown = body.map(answer -> answer.path("known").asBoolean()).orElse(false);
+    // An id that stands for another text was edited, or has files.
+    boolean isReused =
+        body.filter(answer -> answer.path("code").asText().equals("id-reused")).isPresent();
+    return switch (reply.statusCode()) {
+      case 200 -> isKnown || !preview ? new Recovery.Known() : new Recovery.Missing();
+      case 422 ->
+          isReused ? new Recovery.Known() : new Recovery.Refused(NodeClient.describe(reply, body));
+      case 400, 409, 413 -> new Recovery.Refused(NodeClient.describe(reply, body));
+      case 401, 403, 405 -> new Recovery.NotAllowed(NodeClient.describe(reply, body));
+      // A preview needs no room and no account, so the route itself is missing.
+      case 404 ->
+          preview
+              ? new Recovery.NotAllowed(NodeClient.describe(reply, body))
+              : new Recovery.Refused(NodeClient.describe(reply, body));
+      default -> new Recovery.NotNow(NodeClient.describe(reply, body));
+    };
+  }
+}

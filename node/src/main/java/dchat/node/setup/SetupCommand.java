@@ -1,0 +1,360 @@
+package dchat.node.setup;
+
+import dchat.node.config.HostPort;
+import dchat.node.config.NodeSettings;
+import dchat.node.config.StartException.BadSettings;
+import dchat.node.config.StartException.InTheWay;
+import dchat.node.setup.SetupPeer.Peer;
+import dchat.raft.cluster.NodeId;
+import dchat.tls.CertificateAuthority;
+import java.io.Console;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Makes this machine the first of a new cluster, or adds it to a running one. Checks everything
+ * first, then writes the whole configuration, then starts the service.
+ */
+@Command(
+    name = "dchat setup",
+    description = {
+      "Make this machine the first of a new cluster, and print the command for the next machine.",
+      "Connections are encrypted, and only people with an account can use the chat."
+    },
+    sortOptions = false,
+    footer = {
+      "",
+      "Examples:",
+      "  sudo dchat setup --address 10.0.0.10",
+      "  sudo dchat setup --join CODE",
+      "  sudo dchat setup --join CODE --replace node1",
+      "  sudo dchat setup --name chat.example.org --certificate fullchain.pem --key privkey.pem",
+      "",
+      "Keep the join code secret: anyone who has it can become a member and read everything.",
+      "Exit codes: 0 success, 1 failed and nothing was changed, 2 wrong options."
+    })
+public final class SetupCommand implements Callable<Integer> {
+  private final PrintStream out;
+  private final InstantSource clock;
+
+  @Option(
+      names = {"-h", "--help"},
+      usageHelp = true,
+      description = "Show this help.")
+  private boolean help;
+
+  @Option(
+      names = "--join",
+      paramLabel = "CODE",
+      description = "Join the cluster of the machine that printed this code.")
+  private Optional<String> code = Optional.empty();
+
+  @Option(
+      names = "--replace",
+      paramLabel = "ID",
+      description = "With --join: take the place of a member whose machine is lost.")
+  private Optional<String> replaced = Optional.empty();
+
+  @Option(
+      names = "--address",
+      paramLabel = "HOST",
+      description = "The address at which other machines and clients reach this one.")
+  private Optional<String> address = Optional.empty();
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = {
+        "The name that people use for the chat, such as chat.example.org. It leads to all"
+            + " machines.",
+        "On a machine that is set up already, this only sets the name."
+      })
+  private Optional<String> name = Optional.empty();
+
+  @Option(
+      names = "--certificate",
+      paramLabel = "FILE",
+      description = "A certificate for that name, with intermediate ones, which browsers trust.")
+  private Optional<Path> certificate = Optional.empty();
+
+  @Option(names = "--key", paramLabel = "FILE", description = "The key of that certificate.")
+  private Optional<Path> key = Optional.empty();
+
+  @Option(names = "--cluster-name", paramLabel = "NAME", description = "Default: chat.")
+  private Optional<String> clusterName = Optional.empty();
+
+  @Option(names = "--open", description = "Let people without an account read and write, too.")
+  private boolean open;
+
+  @Option(names = "--id", paramLabel = "ID", description = "Default: this machine's name.")
+  private Optional<String> id = Optional.empty();
+
+  @Option(
+      names = "--http-port",
+      paramLabel = "PORT",
+      defaultValue = "9000",
+      description = "Port for clients. Default: ${DEFAULT-VALUE}.")
+  private int httpPort;
+
+  @Option(
+      names = "--raft-port",
+      paramLabel = "PORT",
+      defaultValue = "10000",
+      description = "Port for the other machines. Default: ${DEFAULT-VALUE}.")
+  private int raftPort;
+
+  @Option(
+      names = "--nat",
+      description = "The address is translated (NAT), so this machine doesn't have it.")
+  private boolean nat;
+
+  @Option(
+      names = "--config",
+      paramLabel = "DIR",
+      defaultValue = "/etc/dchat",
+      description = "Folder to write the configuration to. Default: ${DEFAULT-VALUE}.")
+  private Path folder;
+
+  @Option(
+      names = "--data",
+      paramLabel = "DIR",
+      defaultValue = "/var/lib/dchat",
+      description = "Folder for the databases. Default: ${DEFAULT-VALUE}.")
+  private Path data;
+
+  @Option(names = "--no-start", description = "Don't start the service.")
+  private boolean noStart;
+
+  @Option(
+      names = "--renew",
+      description = {
+        "Only renew the certificates that this command made, if they end soon.",
+        "The package does this every day."
+      })
+  private boolean renew;
+
+  @Parameters(hidden = true, description = "The rest of a code that was wrapped.")
+  private List<String> rest = new ArrayList<>();
+
+  public SetupCommand(PrintStream out, InstantSource clock) {
+    this.out = out;
+    this.clock = clock;
+  }
+
+  @Override
+  public Integer call() throws GeneralSecurityException {
+    if (renew) {
+      SetupRenewal.renew(folder, clock.instant()).forEach(file -> out.println("Renewed " + file));
+      return ExitCode.OK;
+    }
+    Optional<JoinCode> joined = code.map(first -> JoinCode.parse(first + String.join("", rest)));
+    if (joined.isEmpty() && !rest.isEmpty()) {
+      throw new BadSettings("'%s' isn't an option.".formatted(rest.getFirst()));
+    }
+    if (replaced.isPresent() && joined.isEmpty()) {
+      throw new BadSettings("--replace needs --join with the code of a member that works.");
+    }
+    if (name.isEmpty() && (certificate.isPresent() || key.isPresent())) {
+      throw new BadSettings("--certificate and --key need --name.");
+    }
+    Optional<SetupName> chosen = name.map(given -> SetupName.of(given, certificate, key, clock));
+    folder = folder.toAbsolutePath().normalize();
+    data = data.toAbsolutePath().normalize();
+    if (chosen.isPresent() && joined.isEmpty() && Files.exists(folder.resolve(SetupPlan.CONFIG))) {
+      rename(chosen.get());
+      return ExitCode.OK;
+    }
+    SetupPlan plan = plan(joined, chosen);
+    JoinCode own =
+        new JoinCode(
+            plan.cluster(),
+            joined.map(JoinCode::secret).orElseGet(CertificateAuthority::newSecret),
+            plan.address() + ":" + plan.httpPort(),
+            plan.open());
+    try (SetupPeer peers = new SetupPeer(own)) {
+      SetupPlan complete = joined.map(code -> joining(plan, code, peers)).orElse(plan);
+      SetupFiles.write(folder, complete.files(own));
+      try {
+        replaced.ifPresent(lost -> peers.remove(complete.members(), new NodeId(lost)));
+        start(complete, peers);
+      } catch (RuntimeException e) {
+        SetupFiles.delete(Optional.of(folder));
+        SetupFiles.delete(Optional.of(data.resolve(plan.id())));
+        throw e;
+      }
+    }
+    explain(plan.command(own));
+    if (joined.isEmpty() && !open) {
+      out.println();
+      out.println("For the first account, which owns the chat, run: sudo dchat invite");
+    }
+    out.flush();
+    return ExitCode.OK;
+  }
+
+  /** Gives a node that is set up already a name, or renews the certificate for it. */
+  private void rename(SetupName chosen) {
+    boolean changed = chosen.applyTo(folder);
+    NodeSettings settings = SetupName.settings(folder.resolve(SetupPlan.CONFIG));
+    if (!changed) {
+      out.println("The node uses this certificate, within ten seconds if it is new.");
+      return;
+    }
+    if (startsService()) {
+      SetupService.restart();
+    }
+    out.println(
+        "%s is configured for %s.%s Run the same command on the other machines."
+            .formatted(
+                settings.id(),
+                chosen.url(settings.http().port()),
+                startsService() ? "" : " Restart it now."));
+  }
+
+  /** Checks this machine and returns what to configure. */
+  private SetupPlan plan(Optional<JoinCode> joined, Optional<SetupName> chosen) {
+    if (Files.exists(folder)) {
+      throw new InTheWay(
+          "This machine is set up already, see %s. To start over, stop the node and remove that folder and %s."
+              .formatted(folder, data));
+    }
+    String cluster =
+        joined
+            .map(JoinCode::cluster)
+            .or(() -> clusterName)
+            .orElseGet(() -> ask("Name of the cluster", "chat"));
+    String host = address.orElseGet(this::askForAddress);
+    String node = id.or(() -> replaced).orElseGet(SetupCommand::machineName);
+    SetupPlan plan;
+    try {
+      plan =
+          new SetupPlan(
+              new NodeId(node).value(),
+              new NodeId(cluster).value(),
+              new HostPort(host, httpPort).host(),
+              httpPort,
+              new HostPort(host, raftPort).port(),
+              joined.map(JoinCode::open).orElse(open),
+              List.of(),
+              chosen,
+              folder,
+              data);
+    } catch (IllegalArgumentException e) {
+      throw new BadSettings(e.getMessage(), e);
+    }
+    if (!nat) {
+      SetupChecks.requireOwnAddress(host);
+    }
+    SetupChecks.requireFreePort(httpPort, "--http-port");
+    SetupChecks.requireFreePort(raftPort, "--raft-port");
+    // dchat.presence.port, by default.
+    SetupChecks.requireFreePort(raftPort + 1000, "--raft-port");
+    if (!data.startsWith(SetupService.DATA) && startsService()) {
+      throw new InTheWay(
+          "The service can write to %s only. To use another disk, mount it there, and leave out --data."
+              .formatted(SetupService.DATA));
+    }
+    if (Files.exists(data.resolve(node))) {
+      throw new InTheWay(
+          "%s has the data of an earlier node. Remove that folder to start over."
+              .formatted(data.resolve(node)));
+    }
+    SetupChecks.requireSpace(data);
+    return plan;
+  }
+
+  /** Checks the running cluster and adds its members to the plan. */
+  private SetupPlan joining(SetupPlan plan, JoinCode code, SetupPeer peers) {
+    URI node = URI.create("https://" + code.address());
+    List<Peer> members = peers.members(node, clock.instant());
+    boolean taken = members.stream().anyMatch(member -> member.id().equals(plan.id()));
+    if (taken && !replaced.equals(Optional.of(plan.id()))) {
+      throw new InTheWay(
+          "%s is already a member. If this machine takes its place, add --replace %s. Otherwise choose another name with --id."
+              .formatted(plan.id(), plan.id()));
+    }
+    List<URI> urls =
+        members.stream()
+            .filter(member -> !replaced.equals(Optional.of(member.id())))
+            .flatMap(member -> member.url().stream())
+            .toList();
+    return plan.joining(urls.isEmpty() ? List.of(node) : urls);
+  }
+
+  private boolean startsService() {
+    return !noStart && SetupService.isInstalled();
+  }
+
+  private void start(SetupPlan plan, SetupPeer peers) {
+    if (!startsService()) {
+      out.println("Configured. Start the node with this command:");
+      out.println();
+      out.println("  dchat node --config " + SetupFiles.quoted(folder.resolve(SetupPlan.CONFIG)));
+      out.println();
+      return;
+    }
+    out.println("Starting " + plan.id() + " ...");
+    out.println(
+        SetupService.start(() -> peers.isReady(plan.url()))
+            ? plan.id() + " is ready at " + plan.url()
+            : plan.id() + " isn't ready yet. 'journalctl -u dchat' shows what it does.");
+  }
+
+  private void explain(String next) {
+    out.println("To add another machine, install DChat there and run:");
+    out.println();
+    out.println("  " + next);
+    out.println();
+    out.println(
+        "Keep this command secret. Root finds it in "
+            + folder.resolve(SetupPlan.JOIN_COMMAND)
+            + ".");
+  }
+
+  private String askForAddress() {
+    List<String> own = SetupChecks.ownAddresses();
+    if (own.isEmpty()) {
+      throw new BadSettings("This machine has no address that others can reach. Give --address.");
+    }
+    if (own.size() > 1 && System.console() == null) {
+      throw new BadSettings(
+          "This machine has several addresses. Choose one with --address: "
+              + String.join(", ", own));
+    }
+    return ask("Address of this machine for the others and for clients", own.getFirst());
+  }
+
+  /** Asks on a terminal. Without a terminal, returns the default. */
+  private static String ask(String question, String usual) {
+    Console console = System.console();
+    return Optional.ofNullable(console)
+        .map(terminal -> terminal.readLine("%s [%s]: ", question, usual))
+        .map(String::strip)
+        .filter(answer -> !answer.isEmpty())
+        .orElse(usual);
+  }
+
+  /** Returns the first part of the machine's name. It needn't be in DNS. */
+  private static String machineName() {
+    try {
+      return Files.readString(Path.of("/proc/sys/kernel/hostname"))
+          .strip()
+          .replaceFirst("\\..*", "");
+    } catch (IOException e) {
+      throw new BadSettings("This machine has no name. Choose one for its node with --id.", e);
+    }
+  }
+}

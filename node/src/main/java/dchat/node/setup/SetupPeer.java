@@ -1,0 +1,156 @@
+package dchat.node.setup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.http.api.AdminToken;
+import dchat.node.config.StartException.InTheWay;
+import dchat.node.join.NodeClient;
+import dchat.node.remove.RemoveCommand;
+import dchat.raft.cluster.NodeId;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.security.GeneralSecurityException;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import javax.net.ssl.SSLException;
+
+/** Talks to a member of the cluster before this machine joins it. */
+final class SetupPeer implements AutoCloseable {
+  /** Longer than a node's, because a failed attempt ends the setup. */
+  private static final Duration CONNECT = Duration.ofSeconds(8);
+
+  /**
+   * The largest accepted difference between clocks. Messages show the leader's time, so clocks
+   * should agree.
+   */
+  private static final Duration CLOCK_TOLERANCE = Duration.ofMinutes(1);
+
+  /** Removing a member may have to wait for an election. */
+  private static final Duration REMOVAL = Duration.ofSeconds(30);
+
+  private final NodeClient client;
+
+  /**
+   * @param code a join code from any member
+   */
+  SetupPeer(JoinCode code) throws GeneralSecurityException {
+    AdminToken token = AdminToken.of(code.authority().derive(SetupPlan.ADMIN_TOKEN));
+    client =
+        new NodeClient(Optional.of(code.authority().clientContext()), Optional.of(token), CONNECT);
+  }
+
+  /**
+   * A member of the cluster.
+   *
+   * @param url for clients
+   */
+  record Peer(String id, Optional<URI> url) {}
+
+  /**
+   * Returns the members that {@code node} knows.
+   *
+   * @throws InTheWay if this machine can't join through it, with what to do
+   */
+  List<Peer> members(URI node, Instant now) {
+    HttpResponse<String> answer = get(node);
+    requireSameTime(node, answer, now);
+    try {
+      JsonNode members = new ObjectMapper().readTree(answer.body()).path("members");
+      if (answer.statusCode() == 200 && members.isArray()) {
+        List<Peer> peers = new ArrayList<>();
+        members.forEach(
+            m ->
+                peers.add(
+                    new Peer(
+                        m.path("id").asText(),
+                        Optional.of(m.path("http").asText(""))
+                            .filter(url -> !url.isEmpty())
+                            .map(URI::create))));
+        return peers;
+      }
+    } catch (IOException | IllegalArgumentException e) {
+      // Reported below.
+    }
+    throw new InTheWay(
+        "%s answered %d, which no member of this cluster would. Create the join code again there."
+            .formatted(node, answer.statusCode()));
+  }
+
+  /** Removes a lost member, so that another machine can take its place. */
+  void remove(List<URI> members, NodeId lost) {
+    try {
+      RemoveCommand.remove(client, members, lost, REMOVAL);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InTheWay("interrupted", e);
+    }
+  }
+
+  /** Returns whether the node can be used. */
+  boolean isReady(URI node) {
+    return client
+        .get(node, "/ready")
+        .handle((answer, failure) -> failure == null && answer.statusCode() == 200)
+        .join();
+  }
+
+  private static boolean isAboutTime(Throwable failure) {
+    return failure instanceof CertificateExpiredException
+        || failure instanceof CertificateNotYetValidException
+        || failure.getCause() != null && isAboutTime(failure.getCause());
+  }
+
+  private HttpResponse<String> get(URI node) {
+    try {
+      return client.get(node, "/v1/cluster").join();
+    } catch (CompletionException e) {
+      throw new InTheWay(advice(e.getCause()).formatted(node), e);
+    }
+  }
+
+  private static String advice(Throwable failure) {
+    if (!(failure instanceof SSLException)) {
+      return "%s doesn't answer. Check that DChat runs there and that this machine may connect to"
+          + " its port.";
+    }
+    return isAboutTime(failure)
+        ? "The certificate of %s isn't valid at present. Compare the clocks of both machines."
+        : "%s belongs to another cluster than the join code. Run 'dchat setup --join' with the"
+            + " code of a machine that works.";
+  }
+
+  private static void requireSameTime(URI node, HttpResponse<?> answer, Instant now) {
+    Optional<Instant> there =
+        answer
+            .headers()
+            .firstValue("Date")
+            .map(date -> ZonedDateTime.parse(date, DateTimeFormatter.RFC_1123_DATE_TIME))
+            .map(ZonedDateTime::toInstant);
+    if (there.isEmpty()) {
+      return;
+    }
+    Duration ahead = Duration.between(there.get(), now);
+    if (ahead.abs().compareTo(CLOCK_TOLERANCE) > 0) {
+      throw new InTheWay(
+          "This machine's clock is %d minutes %s that of %s. Set it (timedatectl set-ntp true), then run this again."
+              .formatted(
+                  Math.max(1, ahead.abs().toMinutes()),
+                  ahead.isNegative() ? "behind" : "ahead of",
+                  node.getHost()));
+    }
+  }
+
+  @Override
+  public void close() {
+    client.close();
+  }
+}

@@ -1,0 +1,141 @@
+package dchat.node.setup;
+
+import dchat.node.setup.SetupFiles.Content;
+import dchat.node.setup.SetupFiles.Reader;
+import dchat.tls.CertificateAuthority;
+import java.net.URI;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The configuration of one machine.
+ *
+ * @param address where peers and clients reach it
+ * @param members URLs of the members to join; empty for the first machine
+ * @param name that people use instead of the address
+ * @param folder of the configuration
+ */
+record SetupPlan(
+    String id,
+    String cluster,
+    String address,
+    int httpPort,
+    int raftPort,
+    boolean open,
+    List<URI> members,
+    Optional<SetupName> name,
+    Path folder,
+    Path data) {
+
+  static final String CONFIG = "dchat.conf";
+  static final String AUTHORITY = "ca.pem";
+  static final String CERTIFICATE = "node.pem";
+  static final String ADMIN_TOKEN = "admin-token";
+  static final String JOIN_COMMAND = "join-command";
+
+  /** Returns the plan for joining these members. */
+  SetupPlan joining(List<URI> urls) {
+    return new SetupPlan(id, cluster, address, httpPort, raftPort, open, urls, name, folder, data);
+  }
+
+  URI url() {
+    return URI.create("https://" + address + ":" + httpPort);
+  }
+
+  Map<String, Content> files(JoinCode code) throws GeneralSecurityException {
+    CertificateAuthority authority = code.authority();
+    CertificateAuthority.Issued keys = authority.issue(id, hosts());
+    Map<String, Content> files = new LinkedHashMap<>();
+    files.put(
+        CONFIG,
+        new Content(Reader.EVERYBODY, name.isPresent() ? SetupName.included(config()) : config()));
+    files.put(AUTHORITY, new Content(Reader.EVERYBODY, authority.certificate()));
+    files.put(CERTIFICATE, new Content(Reader.EVERYBODY, keys.certificate()));
+    files.put("node-key.pem", new Content(Reader.THE_SERVICE, keys.key()));
+    files.put(ADMIN_TOKEN, new Content(Reader.THE_SERVICE, authority.derive(ADMIN_TOKEN) + "\n"));
+    files.put("client.env", new Content(Reader.EVERYBODY, clientEnvironment()));
+    files.put(JOIN_COMMAND, new Content(Reader.THE_OWNER, command(code) + "\n"));
+    name.ifPresent(chosen -> files.putAll(chosen.contents(folder, httpPort)));
+    return files;
+  }
+
+  /** Returns the command that makes another machine a member. */
+  String command(JoinCode code) {
+    return code.command() + name.map(chosen -> chosen.options(httpPort)).orElse("");
+  }
+
+  private List<String> hosts() {
+    return Stream.concat(
+            name.filter(chosen -> chosen.files().isEmpty()).map(SetupName::host).stream(),
+            Stream.of(address, "localhost", "127.0.0.1"))
+        .distinct()
+        .toList();
+  }
+
+  private String config() {
+    String join = members.stream().map(url -> "\"" + url + "\"").collect(Collectors.joining(", "));
+    return """
+    # This machine's node, written by 'dchat setup'. Restart the service after a change.
+    # All settings with their defaults: reference.conf, in /usr/share/doc/dchat or in the archive.
+    dchat {
+      node {
+        id = "%s"
+        cluster-name = "%s"
+        data = "%s"
+        # Used at the first start only.
+        join = [%s]
+      }
+      raft {
+        host = "%s"
+        port = %d
+        bind-host = 0.0.0.0
+        tls {
+          enabled = true
+          certificate = "%s"
+          key = "%s"
+          ca = "%s"
+        }
+      }
+      http {
+        host = 0.0.0.0
+        port = %d
+        tls = ${dchat.raft.tls}
+        admin-token-file = "%s"
+      }
+      # The policy of a new chat. Afterwards its owners change it.
+      accounts {
+        guests = %s
+        registration = %s
+      }
+    }
+    """
+        .formatted(
+            id,
+            cluster,
+            data.resolve(id),
+            join,
+            address,
+            raftPort,
+            folder.resolve(CERTIFICATE),
+            folder.resolve("node-key.pem"),
+            folder.resolve(AUTHORITY),
+            httpPort,
+            folder.resolve(ADMIN_TOKEN),
+            open ? "allow" : "deny",
+            open ? "open" : "invite");
+  }
+
+  /**
+   * Returns environment variables for the launcher, so that {@code dchat chat} on this machine
+   * needs no options.
+   */
+  private String clientEnvironment() {
+    return "DCHAT_NODES=%s%nDCHAT_CA=%s%n".formatted(url(), folder.resolve(AUTHORITY));
+  }
+}

@@ -1,0 +1,121 @@
+package dchat.push;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.SecureRandom;
+import java.security.interfaces.ECPublicKey;
+import java.util.Arrays;
+import java.util.HexFormat;
+import javax.crypto.Cipher;
+import javax.crypto.KeyAgreement;
+import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
+
+/**
+ * Encrypts a notification so that only the browser can read it, and not its push service (RFC 8291,
+ * with the content coding {@code aes128gcm} of RFC 8188).
+ */
+public final class Encryption {
+  private static final int SALT_BYTES = 16;
+  private static final int KEY_BYTES = 16;
+  private static final int NONCE_BYTES = 12;
+  private static final int RECORD_SIZE = 4_096;
+  private static final byte LAST_RECORD = 2;
+
+  private static final int MAX_SECRET_BYTES = 64;
+
+  /** A topic has at most 32 characters (RFC 8030, section 5.4). */
+  private static final int TOPIC_BYTES = 16;
+
+  private Encryption() {}
+
+  /** Returns whether a browser's key and secret, in Base64 for URLs, are valid. */
+  public static boolean isUsable(String key, String secret) {
+    try {
+      byte[] secretBytes = Curve.bytes(secret);
+      encrypt(new byte[1], Curve.bytes(key), secretBytes);
+      return secretBytes.length <= MAX_SECRET_BYTES;
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      return false;
+    }
+  }
+
+  /**
+   * @param key the browser's public key, and {@code secret} its secret
+   * @throws GeneralSecurityException if the key isn't one
+   */
+  static byte[] encrypt(byte[] plain, byte[] key, byte[] secret) throws GeneralSecurityException {
+    byte[] salt = new byte[SALT_BYTES];
+    new SecureRandom().nextBytes(salt);
+    return encrypt(plain, key, secret, Curve.newKeys(), salt);
+  }
+
+  /**
+   * @param own keys for this message only
+   */
+  static byte[] encrypt(byte[] plain, byte[] key, byte[] secret, KeyPair own, byte[] salt)
+      throws GeneralSecurityException {
+    byte[] ownKey = Curve.encoded((ECPublicKey) own.getPublic());
+    KeyAgreement agreement = KeyAgreement.getInstance("ECDH");
+    agreement.init(own.getPrivate());
+    agreement.doPhase(Curve.publicKey(key), true);
+    Derived derived = derive(agreement.generateSecret(), secret, key, ownKey, salt);
+    Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+    cipher.init(
+        Cipher.ENCRYPT_MODE,
+        new SecretKeySpec(derived.key(), "AES"),
+        new GCMParameterSpec(128, derived.nonce()));
+    byte[] header =
+        ByteBuffer.allocate(SALT_BYTES + Integer.BYTES + 1)
+            .put(salt)
+            .putInt(RECORD_SIZE)
+            .put((byte) ownKey.length)
+            .array();
+    return joined(header, ownKey, cipher.doFinal(joined(plain, new byte[] {LAST_RECORD})));
+  }
+
+  /**
+   * Returns the header {@code Topic} for a conversation. The push service doesn't know the
+   * browser's secret, so it can neither guess the conversation nor recognise it on other devices.
+   */
+  static String topic(String conversation, byte[] secret) throws GeneralSecurityException {
+    byte[] hash = hmac(secret, ("topic " + conversation).getBytes(StandardCharsets.UTF_8));
+    return HexFormat.of().formatHex(hash, 0, TOPIC_BYTES);
+  }
+
+  /** What both sides derive from the agreed secret. */
+  record Derived(byte[] key, byte[] nonce) {}
+
+  static Derived derive(byte[] agreed, byte[] secret, byte[] browser, byte[] sender, byte[] salt)
+      throws GeneralSecurityException {
+    byte[] shared = derived(secret, agreed, joined(text("WebPush: info\0"), browser, sender));
+    return new Derived(
+        Arrays.copyOf(derived(salt, shared, text("Content-Encoding: aes128gcm\0")), KEY_BYTES),
+        Arrays.copyOf(derived(salt, shared, text("Content-Encoding: nonce\0")), NONCE_BYTES));
+  }
+
+  /** HKDF with SHA-256 (RFC 5869) for results of at most one hash. */
+  private static byte[] derived(byte[] salt, byte[] input, byte[] info)
+      throws GeneralSecurityException {
+    return hmac(hmac(salt, input), joined(info, new byte[] {1}));
+  }
+
+  private static byte[] hmac(byte[] key, byte[] input) throws GeneralSecurityException {
+    Mac mac = Mac.getInstance("HmacSHA256");
+    mac.init(new SecretKeySpec(key, "HmacSHA256"));
+    return mac.doFinal(input);
+  }
+
+  private static byte[] text(String ascii) {
+    return ascii.getBytes(StandardCharsets.US_ASCII);
+  }
+
+  private static byte[] joined(byte[]... parts) {
+    ByteBuffer all = ByteBuffer.allocate(Arrays.stream(parts).mapToInt(part -> part.length).sum());
+    Arrays.stream(parts).forEach(all::put);
+    return all.array();
+  }
+}

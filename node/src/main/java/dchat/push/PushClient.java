@@ -1,0 +1,173 @@
+package dchat.push;
+
+import dchat.chat.history.PushHistory.Device;
+import dchat.http.api.AllowedTargets;
+import dchat.http.api.TargetClient;
+import dchat.storage.RootCause;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executors;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.ContentTypes;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
+import org.apache.pekko.http.javadsl.model.HttpRequest;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.util.ByteString;
+
+/** Passes encrypted notifications to push services. */
+final class PushClient {
+  private static final Duration ANSWER_WITHIN = Duration.ofSeconds(10);
+
+  /** How long a service keeps a notification for a device that is switched off. */
+  private static final Duration KEPT = Duration.ofDays(1);
+
+  /** The reason for a refusal is in the body, which may be large or never end. */
+  private static final int MAX_REASON_BYTES = 2_048;
+
+  private static final int MAX_REASON_CHARACTERS = 300;
+  private static final Duration REASON_WITHIN = Duration.ofSeconds(2);
+
+  /** What became of a notification. */
+  sealed interface Result {
+    /** The service has taken it. */
+    record Taken() implements Result {}
+
+    /** The device no longer exists, or its owner has forbidden notifications. */
+    record Ended() implements Result {}
+
+    /** The service can't take it now. */
+    record Later(String why, Optional<Duration> wanted) implements Result {}
+
+    /** Another attempt would fail, too. */
+    record Refused(String why) implements Result {}
+  }
+
+  private final ActorSystem<?> system;
+  private final TargetClient client;
+  private final SenderTokens tokens = new SenderTokens();
+
+  PushClient(ActorSystem<?> system, AllowedTargets allowed) {
+    this.system = system;
+    // A name server that hangs must not occupy the threads that run queries.
+    var lookups = Thread.ofPlatform().name("dchat-push-lookup").daemon().factory();
+    client = new TargetClient(system, allowed, Executors.newCachedThreadPool(lookups));
+  }
+
+  /**
+   * Returns the domain and port of a device's push service. Some services have many hosts, which
+   * are likely to fail together.
+   */
+  static String serviceOf(Device device) {
+    URI url = URI.create(device.address());
+    String host = url.getHost().toLowerCase(Locale.ROOT);
+    return host.replaceFirst("^.*\\.([^.]+\\.[a-z][^.]*)$", "$1") + ":" + AllowedTargets.port(url);
+  }
+
+  /**
+   * Sends a notification. Never fails.
+   *
+   * @param conversation a later notification of the same conversation replaces this one
+   * @param contact see {@link SenderKeys#authorization}
+   */
+  CompletionStage<Result> send(
+      Device device,
+      byte[] content,
+      String conversation,
+      SenderKeys keys,
+      String contact,
+      long now) {
+    HttpRequest request;
+    URI url;
+    try {
+      url = URI.create(device.address());
+      byte[] secret = Curve.bytes(device.secret());
+      String authorization = tokens.authorization(keys, url, contact, now);
+      request =
+          HttpRequest.POST(TargetClient.path(url))
+              .withEntity(
+                  ContentTypes.APPLICATION_OCTET_STREAM,
+                  Encryption.encrypt(content, Curve.bytes(device.key()), secret))
+              .addHeader(RawHeader.create("Content-Encoding", "aes128gcm"))
+              .addHeader(RawHeader.create("TTL", Long.toString(KEPT.toSeconds())))
+              .addHeader(RawHeader.create("Urgency", "high"))
+              .addHeader(RawHeader.create("Topic", Encryption.topic(conversation, secret)))
+              .addHeader(RawHeader.create("Authorization", authorization));
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      return CompletableFuture.completedFuture(new Result.Refused(RootCause.describe(e)));
+    }
+    return client
+        .send(url, request, ANSWER_WITHIN, response -> result(url, response))
+        .exceptionally(this::failure);
+  }
+
+  private CompletionStage<Result> result(URI url, HttpResponse response) {
+    int status = response.status().intValue();
+    boolean isTemporary = status == 408 || status == 429 || status >= 500;
+    return switch (status) {
+      case 200, 201, 202, 204 -> withoutBody(response, new Result.Taken());
+      case 404, 410 -> withoutBody(response, new Result.Ended());
+      default ->
+          beginning(response)
+              .thenApply(body -> "HTTP " + status + reason(url, body))
+              .thenApply(
+                  why ->
+                      isTemporary
+                          ? new Result.Later(why, retryAfter(response))
+                          : new Result.Refused(why));
+    };
+  }
+
+  private CompletionStage<Result> withoutBody(HttpResponse response, Result result) {
+    response.discardEntityBytes(system);
+    return CompletableFuture.completedFuture(result);
+  }
+
+  private CompletionStage<String> beginning(HttpResponse response) {
+    return response
+        .entity()
+        .getDataBytes()
+        .takeWithin(REASON_WITHIN)
+        .scan(ByteString.emptyByteString(), ByteString::concat)
+        .takeWhile(body -> body.size() < MAX_REASON_BYTES, true)
+        .runWith(Sink.last(), system)
+        .thenApply(body -> body.take(MAX_REASON_BYTES).utf8String())
+        .exceptionally(broken -> "");
+  }
+
+  /** Returns a body as one short line for the log, without the device's secret address. */
+  private static String reason(URI url, String body) {
+    String secret = TargetClient.path(url);
+    String line =
+        (secret.length() > 1 ? body.replace(secret, "...") : body)
+            .replaceAll("<[^<>]*>|[\\p{C}\\p{Z}]", " ")
+            .replaceAll(" +", " ")
+            .strip();
+    if (line.codePointCount(0, line.length()) > MAX_REASON_CHARACTERS) {
+      return ": " + line.substring(0, line.offsetByCodePoints(0, MAX_REASON_CHARACTERS)) + "...";
+    }
+    return line.isEmpty() ? "" : ": " + line;
+  }
+
+  /** Ignores dates, because the clocks may differ. */
+  private static Optional<Duration> retryAfter(HttpResponse response) {
+    return response
+        .getHeader("Retry-After")
+        .map(HttpHeader::value)
+        .filter(value -> value.matches("[0-9]{1,6}"))
+        .map(value -> Duration.ofSeconds(Long.parseLong(value)));
+  }
+
+  private Result failure(Throwable failure) {
+    String why = RootCause.describe(failure);
+    return RootCause.of(failure) instanceof TargetClient.RefusedException
+        ? new Result.Refused(why)
+        : new Result.Later(why, Optional.empty());
+  }
+}

@@ -1,0 +1,105 @@
+package dchat.push;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.put;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.MemberCommand.SetPush;
+import dchat.chat.history.PushHistory;
+import dchat.http.api.Context;
+import dchat.http.api.Rejections;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
+import dchat.http.message.ProblemType;
+import dchat.http.message.Responses;
+import dchat.service.Caller;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** {@code /v1/session/push}: notifications for this device while the chat is closed there. */
+public final class PushEndpoint extends Endpoint {
+
+  private final PushHistory history;
+
+  public PushEndpoint(Context context) {
+    super(context);
+    history = new PushHistory(services.history());
+  }
+
+  @Override
+  public Route routes() {
+    return api.resource(
+        "/v1/session/push",
+        () ->
+            concat(
+                get(() -> api.member(this::state)),
+                put(() -> api.member(this::begin)),
+                delete(() -> api.member(this::end))));
+  }
+
+  /** Nobody needs the chat's keys before the first device asks for them. */
+  private CompletionStage<HttpResponse> state(Request request, Caller member) {
+    request.parameters();
+    if (!services.policy().sendsPush()) {
+      return answer(Json.object().put("on", false));
+    }
+    return CompletableFuture.supplyAsync(() -> state(member), blocking)
+        .thenCompose(
+            state ->
+                state.isPresent()
+                    ? answer(state.get())
+                    : proposals.submitAsOne(
+                        request,
+                        List.of(SenderKeys.create()),
+                        () -> answerFromDatabase(() -> state(member).orElseThrow())));
+  }
+
+  private Optional<ObjectNode> state(Caller member) {
+    boolean on =
+        history.devicesOf(member.account().id()).stream()
+            .anyMatch(device -> device.session() == member.session().session());
+    return history.sender().map(keys -> Json.object().put("on", on).put("key", keys.publicKey()));
+  }
+
+  private CompletionStage<HttpResponse> begin(Request request, Caller member) {
+    return request
+        .fields("address", "key", "secret", "muted")
+        .thenCompose(
+            fields ->
+                // Checking the browser's key takes a key agreement.
+                proposals.prepareAndSubmit(
+                    request,
+                    noDevice(member),
+                    () -> CompletableFuture.completedFuture(device(fields, member)),
+                    Responses::ok,
+                    reason -> Rejections.of(reason, member.name()).response()));
+  }
+
+  private SetPush device(JsonFields fields, Caller member) {
+    String address = settings.pushServices().checkedUrl("address", fields.required("address"));
+    String key = fields.required("key");
+    String secret = fields.required("secret");
+    if (!Encryption.isUsable(key, secret)) {
+      throw ProblemType.WRONG_FIELD_TYPE.exception(
+          "key", "key and secret must be p256dh and auth of the browser's subscription.");
+    }
+    return new SetPush(
+        member.session(), fields.ids("muted", SetPush.MAX_MUTED), address, key, secret);
+  }
+
+  private CompletionStage<HttpResponse> end(Request request, Caller member) {
+    return proposals.submit(request, noDevice(member), member.name(), Responses::ok);
+  }
+
+  private static SetPush noDevice(Caller member) {
+    return new SetPush(member.session(), List.of(), "", "", "");
+  }
+}

@@ -1,0 +1,359 @@
+package dchat.push;
+
+import dchat.chat.Account;
+import dchat.chat.ChatView;
+import dchat.chat.command.ModerationCommand.RecordPush;
+import dchat.chat.command.SessionRef;
+import dchat.chat.history.PushHistory;
+import dchat.chat.history.PushHistory.Device;
+import dchat.chat.history.PushHistory.Posted;
+import dchat.http.api.HttpSettings;
+import dchat.push.Notices.Notice;
+import dchat.push.Notices.Place;
+import dchat.push.PushClient.Result;
+import dchat.raft.cluster.Member;
+import dchat.raft.cluster.RaftStatus;
+import dchat.service.Outcome;
+import dchat.service.Services;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.Cancellable;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notifies people of direct messages and mentions while the chat is closed. Only the leader does
+ * this. It reads what was posted after the fact, so it never delays a message, and commits now and
+ * then how far it has come. The next leader continues there and repeats a few notifications, which
+ * browsers recognise by the message's id.
+ */
+public final class PushSender {
+  private static final Logger LOG = LoggerFactory.getLogger(PushSender.class);
+  private static final Duration LOOK_EVERY = Duration.ofMillis(500);
+  private static final Duration RECORD_EVERY = Duration.ofSeconds(5);
+
+  /** Nobody wants to be woken for older messages, for example after an outage. */
+  static final Duration TOO_OLD = Duration.ofMinutes(10);
+
+  /**
+   * Somebody who is connected may be reading the message. Clients report that within 30 seconds.
+   */
+  static final Duration TO_READ = Duration.ofSeconds(35);
+
+  private static final Duration FIRST_RETRY = Duration.ofSeconds(5);
+  private static final int MAX_CONNECTIONS_PER_SERVICE = 32;
+
+  /** The part of the log that is read at once. */
+  private static final int PART = 500;
+
+  /** Any number of subscriptions may end at once, but a command has a maximum size. */
+  private static final int MAX_ENDED_CHARACTERS = 50_000;
+
+  private final Services services;
+  private final PushHistory history;
+  private final PushClient client;
+  private final Executor blocking;
+  private final Notices notices = new Notices();
+  private final Queue<String> ended = new ConcurrentLinkedQueue<>();
+  private final AtomicBoolean busy = new AtomicBoolean();
+  private final SenderContact contact;
+
+  /** Whether a connection has become free since the last look. */
+  private final AtomicBoolean hasRoom = new AtomicBoolean();
+
+  /** How many notifications were dropped since the last warning, by service. */
+  private final Map<String, Integer> dropped = new ConcurrentHashMap<>();
+
+  /** The term in which this node began to send, and how far it has read the log since. */
+  private volatile long term;
+
+  private volatile long position;
+  private volatile boolean hasSent;
+  private volatile long recordedAtNanos = System.nanoTime();
+
+  private PushSender(
+      ActorSystem<?> system, HttpSettings settings, Services services, Executor blocking) {
+    this.services = services;
+    this.blocking = blocking;
+    history = new PushHistory(services.history());
+    client = new PushClient(system, settings.pushServices());
+    contact = new SenderContact(settings);
+  }
+
+  /**
+   * @param blocking runs queries
+   */
+  public static Cancellable start(
+      ActorSystem<?> system, HttpSettings settings, Services services, Executor blocking) {
+    var sender = new PushSender(system, settings, services, blocking);
+    return system
+        .scheduler()
+        .scheduleWithFixedDelay(LOOK_EVERY, LOOK_EVERY, sender::look, system.executionContext());
+  }
+
+  private void look() {
+    RaftStatus status = services.consensus().status();
+    if (!status.isLeader()) {
+      term = 0;
+      return;
+    }
+    if (term == status.term() && isIdle() || !busy.compareAndSet(false, true)) {
+      return;
+    }
+    hasRoom.set(false);
+    CompletionStage<?> begun =
+        term == status.term()
+            ? CompletableFuture.completedFuture(true)
+            : services.consensus().awaitLatest().thenRunAsync(() -> begin(status.term()), blocking);
+    begun
+        .thenRunAsync(this::work, blocking)
+        .whenComplete(
+            (done, failure) -> {
+              busy.set(false);
+              if (failure != null) {
+                LOG.debug("notifications will be sent later", failure);
+              } else if (hasRoom.get()) {
+                look();
+              }
+            });
+  }
+
+  /** Uses a free connection at once. Otherwise the timer would limit the rate. */
+  private void sendNext() {
+    hasRoom.set(true);
+    look();
+  }
+
+  /** Returns whether nothing was posted, waits or must be recorded. */
+  private boolean isIdle() {
+    return services.chat().get().appliedIndex() <= position
+        && !hasSent
+        && notices.sentUpTo(position) == position;
+  }
+
+  /** Continues where the previous leader has stopped, but not with old messages. */
+  private void begin(long newTerm) {
+    notices.clear();
+    ended.clear();
+    hasSent = false;
+    long sent = history.sender().map(PushHistory.Sender::sentIndex).orElse(0L);
+    position = history.before(sent, services.clock().millis() - TOO_OLD.toMillis());
+    term = newTerm;
+  }
+
+  private void work() {
+    if (!services.consensus().status().isLeader()) {
+      return;
+    }
+    ChatView chat = services.chat().get();
+    if (chat.appliedIndex() > position) {
+      if (!services.policy().sendsPush() || !history.hasDevices()) {
+        notices.clear();
+        position = chat.appliedIndex();
+      }
+      read(chat.appliedIndex());
+    }
+    long now = services.clock().millis();
+    for (Notice notice : notices.take(now, MAX_CONNECTIONS_PER_SERVICE)) {
+      try {
+        send(notice);
+      } catch (RuntimeException e) {
+        LOG.debug("a notification will be sent later", e);
+        notices.failed(notice, now + FIRST_RETRY.toMillis());
+      }
+    }
+    if (hasSent && System.nanoTime() - recordedAtNanos >= RECORD_EVERY.toNanos()) {
+      record();
+    }
+  }
+
+  // --- which messages
+
+  private void read(long upTo) {
+    while (position < upTo && !notices.areTooMany()) {
+      long next = Math.min(upTo, position + PART);
+      history.posted(position, next).forEach(this::note);
+      position = next;
+    }
+    dropped.forEach(
+        (service, count) ->
+            LOG.warn("{} fails and its queue is full: dropped {} notifications", service, count));
+    dropped.clear();
+  }
+
+  private void note(Posted message) {
+    if (services.clock().millis() - message.atMillis() > TOO_OLD.toMillis()) {
+      return;
+    }
+    recipients(message)
+        .filter(account -> account.id() != message.author())
+        .forEach(account -> note(message, account));
+  }
+
+  private Stream<Account> recipients(Posted message) {
+    OptionalLong recipient = message.recipient();
+    return recipient.isPresent()
+        ? services.accounts().withId(recipient.getAsLong()).stream()
+        : Mentions.in(message.text()).stream()
+            .flatMap(name -> services.accounts().named(name).stream());
+  }
+
+  private void note(Posted message, Account account) {
+    String chat =
+        message.recipient().isEmpty()
+            ? "#" + message.room()
+            : services
+                .accounts()
+                .withId(message.author())
+                .map(from -> "@" + from.name())
+                .orElse("");
+    boolean connected = services.presence().connected().contains(account.id());
+    // The clock of another leader may have been ahead.
+    long now = Math.min(services.clock().millis(), message.atMillis());
+    long due = connected ? now + TO_READ.toMillis() : now;
+    for (Device device : history.devicesOf(account.id())) {
+      if (device.since() < message.index() && !device.muted().contains(chat)) {
+        var place = new Place(PushClient.serviceOf(device), device.session(), chat);
+        var notice =
+            new Notice(
+                place,
+                account.id(),
+                message.index(),
+                List.of(),
+                message.index(),
+                message.atMillis(),
+                due,
+                0);
+        if (!notices.add(notice)) {
+          dropped.merge(place.service(), 1, Integer::sum);
+        }
+      }
+    }
+  }
+
+  // --- sending
+
+  private void send(Notice notice) {
+    long now = services.clock().millis();
+    Optional<SenderKeys> keys =
+        history.sender().map(found -> new SenderKeys(found.publicKey(), found.privateKey()));
+    Optional<Device> device = device(notice, now);
+    Optional<PushMessage> message = device.isEmpty() ? Optional.empty() : unread(notice);
+    boolean isTooOld = now - notice.atMillis() > TOO_OLD.toMillis();
+    if (message.isPresent() && isTooOld) {
+      LOG.warn("dropped a notification for {}: its message is too old by now", host(device.get()));
+    }
+    if (message.isEmpty() || keys.isEmpty() || isTooOld) {
+      notices.finished(notice, now);
+      sendNext();
+      return;
+    }
+    client
+        .send(
+            device.get(),
+            message.get().json(services.policy().pushesTexts()),
+            notice.place().conversation(),
+            keys.get(),
+            contact.address(clientUrl()),
+            now)
+        .thenAccept(result -> finish(notice, device.get(), result))
+        .thenRun(this::sendNext);
+  }
+
+  /** Returns the device if its session still lasts. */
+  private Optional<Device> device(Notice notice, long nowMillis) {
+    var session = new SessionRef(notice.account(), notice.place().session());
+    return services
+        .accounts()
+        .withId(notice.account())
+        .filter(account -> account.isSession(session, nowMillis))
+        .flatMap(
+            account ->
+                history.devicesOf(account.id()).stream()
+                    .filter(device -> device.session() == session.session())
+                    .findFirst());
+  }
+
+  /** Reads the messages again: they may have been edited, deleted, hidden or read meanwhile. */
+  private Optional<PushMessage> unread(Notice notice) {
+    return notice.messages().flatMap(index -> unread(notice.account(), index).stream()).findFirst();
+  }
+
+  private Optional<PushMessage> unread(long account, long index) {
+    return services.history().eventsAfter(index - 1, 1, OptionalLong.of(account)).stream()
+        .filter(event -> event.index() == index)
+        .flatMap(event -> PushMessage.of(event).stream())
+        .filter(message -> history.readUpTo(account, message.where().key()) < index)
+        .findFirst();
+  }
+
+  private void finish(Notice notice, Device device, Result result) {
+    long now = services.clock().millis();
+    notices.setFailing(notice.place().service(), result instanceof Result.Later);
+    switch (result) {
+      case Result.Taken taken -> hasSent = true;
+      case Result.Ended gone -> {
+        ended.add(device.address());
+        hasSent = true;
+      }
+      case Result.Refused(String why) ->
+          LOG.warn("{} refuses a notification: {}", host(device), why);
+      case Result.Later(String why, Optional<Duration> wanted) -> {
+        Duration usual = FIRST_RETRY.multipliedBy(1L << notice.attempts());
+        Duration pause = wanted.filter(longer -> longer.compareTo(usual) > 0).orElse(usual);
+        if (now + pause.toMillis() - notice.atMillis() <= TOO_OLD.toMillis()) {
+          notices.failed(notice, now + pause.toMillis());
+          return;
+        }
+        LOG.warn("{} didn't take a notification in time: {}", host(device), why);
+      }
+    }
+    notices.finished(notice, now);
+  }
+
+  /** The rest of the address is secret. */
+  private static String host(Device device) {
+    return URI.create(device.address()).getHost();
+  }
+
+  private Optional<String> clientUrl() {
+    RaftStatus status = services.consensus().status();
+    return status.membership().find(status.self()).flatMap(Member::clientUrl);
+  }
+
+  private void record() {
+    recordedAtNanos = System.nanoTime();
+    List<String> gone = new ArrayList<>();
+    int characters = 0;
+    while (characters < MAX_ENDED_CHARACTERS && !ended.isEmpty()) {
+      gone.add(ended.remove());
+      characters += gone.getLast().length();
+    }
+    // The rest follows in the next command.
+    hasSent = !ended.isEmpty();
+    services
+        .consensus()
+        .submit(new RecordPush(notices.sentUpTo(position), gone), false)
+        .thenAccept(
+            outcome -> {
+              if (!(outcome instanceof Outcome.Applied)) {
+                ended.addAll(gone);
+                hasSent = true;
+              }
+            });
+  }
+}

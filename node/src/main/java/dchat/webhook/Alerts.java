@@ -1,0 +1,127 @@
+package dchat.webhook;
+
+import static dchat.slack.Values.joined;
+import static dchat.slack.Values.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.slack.State;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads the alerts that Alertmanager sends to {@code webhook_configs}, and Grafana does, too. The
+ * text begins with one line for each alert, because clients fold long messages. Details follow.
+ */
+final class Alerts {
+  private static final String NAME = "alertname";
+  private static final String INSTANCE = "instance=";
+  private static final List<String> SUMMARIES = List.of("summary", "message", "description");
+  private static final List<String> LINKS =
+      List.of("generatorURL", "dashboardURL", "panelURL", "imageURL", "silenceURL");
+
+  private static final Pattern BETWEEN_WORDS = Pattern.compile("[.:]?[\\s,;()\"']++|[.:]$");
+
+  private Alerts() {}
+
+  static ProgramMessage read(ObjectNode group) {
+    List<JsonNode> alerts =
+        group
+            .path("alerts")
+            .valueStream()
+            .sorted(Comparator.comparing(Alerts::isResolved))
+            .toList();
+    if (alerts.isEmpty()) {
+      return new ProgramMessage("");
+    }
+    Set<String> commonLabels = common(alerts, Alerts::labels);
+    commonLabels.removeIf(label -> label.startsWith(INSTANCE));
+    Set<String> commonDetails = common(alerts, Alerts::details);
+    List<String> lines = new ArrayList<>();
+    alerts.forEach(alert -> lines.add(line(alert, commonLabels)));
+    int truncated = group.path("truncatedAlerts").asInt();
+    lines.add(truncated > 0 ? "… " + truncated + " more alerts" : "");
+    lines.add(String.join(", ", commonLabels));
+    lines.addAll(commonDetails);
+    for (JsonNode alert : alerts) {
+      String own = joined("\n", details(alert).filter(one -> !commonDetails.contains(one)));
+      if (!own.isEmpty()) {
+        Stream<String> labels = labels(alert).filter(one -> !commonLabels.contains(one));
+        lines.add("\n" + joined(" ", name(alert), bracketed(labels)) + ":\n" + own);
+      }
+    }
+    lines.add(text(group, "externalURL"));
+    return new ProgramMessage(
+        joined("\n", lines.stream()), Optional.empty(), Optional.empty(), text(group, "groupKey"));
+  }
+
+  private static boolean isResolved(JsonNode alert) {
+    return text(alert, "status").equals("resolved");
+  }
+
+  private static String name(JsonNode alert) {
+    return text(alert.path("labels"), NAME);
+  }
+
+  private static String summary(JsonNode alert) {
+    return text(alert.path("annotations"), SUMMARIES.toArray(String[]::new));
+  }
+
+  /** For example {@code 🔴 InstanceDown: db1 doesn't answer (job=node)}. */
+  private static String line(JsonNode alert, Set<String> commonLabels) {
+    String summary = summary(alert).strip().replaceAll("\\s+", " ");
+    Set<String> words = BETWEEN_WORDS.splitAsStream(summary).collect(Collectors.toSet());
+    Stream<String> ownLabels =
+        labels(alert)
+            .filter(label -> !commonLabels.contains(label))
+            .filter(label -> !words.contains(label.substring(label.indexOf('=') + 1)));
+    String title = joined(": ", words.contains(name(alert)) ? "" : name(alert), summary);
+    return (isResolved(alert) ? State.GOOD.mark("resolved: ") : State.BAD.mark(""))
+        + joined(" ", title, bracketed(ownLabels));
+  }
+
+  private static String bracketed(Stream<String> labels) {
+    String all = joined(", ", labels);
+    return all.isEmpty() ? "" : "(" + all + ")";
+  }
+
+  private static Stream<String> labels(JsonNode alert) {
+    return pairs(alert.path("labels"), "=", Set.of(NAME));
+  }
+
+  private static Stream<String> details(JsonNode alert) {
+    JsonNode annotations = alert.path("annotations");
+    Set<String> summary =
+        SUMMARIES.stream()
+            .filter(name -> text(annotations, name).equals(summary(alert)))
+            .collect(Collectors.toSet());
+    return Stream.of(
+            pairs(annotations, ": ", summary),
+            Stream.of(joined(", ", pairs(alert.path("values"), "=", Set.of()))),
+            LINKS.stream().map(link -> text(alert, link)))
+        .flatMap(Function.identity())
+        .filter(detail -> !detail.isEmpty());
+  }
+
+  /** Names that begin with two underscores are for Prometheus' and Grafana's own use. */
+  private static Stream<String> pairs(JsonNode object, String between, Set<String> except) {
+    return object
+        .propertyStream()
+        .filter(pair -> !except.contains(pair.getKey()) && !pair.getKey().startsWith("__"))
+        .map(pair -> pair.getKey() + between + pair.getValue().asText("").strip());
+  }
+
+  private static Set<String> common(List<JsonNode> alerts, Function<JsonNode, Stream<String>> of) {
+    Set<String> common = new LinkedHashSet<>(of.apply(alerts.getFirst()).toList());
+    alerts.forEach(alert -> common.retainAll(of.apply(alert).collect(Collectors.toSet())));
+    return common;
+  }
+}

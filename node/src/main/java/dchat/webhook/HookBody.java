@@ -1,0 +1,116 @@
+package dchat.webhook;
+
+import dchat.http.message.ProblemType;
+import dchat.slack.Values;
+import java.nio.charset.Charset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.http.javadsl.model.ContentType;
+import org.apache.pekko.http.javadsl.model.HttpEntities;
+import org.apache.pekko.http.javadsl.model.Multipart;
+import org.apache.pekko.http.javadsl.unmarshalling.Unmarshaller;
+import org.apache.pekko.stream.Materializer;
+
+/**
+ * The body of a request to a webhook, or of a program's answer: JSON, plain text, or a form with
+ * one of both in its field {@code payload} or {@code text}.
+ */
+public record HookBody(ContentType type, byte[] bytes) {
+  /** The fields of forms for Slack. Others are only named, because they may hold secrets. */
+  static final List<String> FIELDS =
+      List.of("payload", "text", "username", "user", "channel", "icon_emoji", "icon_url", "token");
+
+  private static final int MAX_PARTS = 100;
+
+  /** Applies only to streamed parts. These are in memory already. */
+  private static final long PART_TIMEOUT_MILLIS = 10_000;
+
+  /**
+   * Reads a body of any type. Blocks while it parses.
+   *
+   * @param gitHubEvent the header {@code X-GitHub-Event}
+   * @throws dchat.http.message.ProblemException if the body isn't valid
+   */
+  public ProgramMessage read(Optional<String> gitHubEvent, ClassicActorSystemProvider system) {
+    return type.mediaType().isMultipart()
+        ? ofForm(parts(system), gitHubEvent).orElseGet(() -> new ProgramMessage(""))
+        : read(gitHubEvent);
+  }
+
+  /** Reads a body that has no parts. */
+  ProgramMessage read(Optional<String> gitHubEvent) {
+    Charset charset = Encoding.declared(type);
+    String text = Encoding.text(bytes, charset).strip();
+    // Some senders declare JSON or plain text for their forms.
+    boolean mayBeForm =
+        !type.mediaType().isText() && !type.mediaType().subType().equals("json")
+            || text.startsWith("payload=")
+            || text.startsWith("text=");
+    return ofForm(mayBeForm ? UrlEncodedForm.fields(text, charset) : List.of(), gitHubEvent)
+        .orElseGet(() -> ProgramMessage.of(text, gitHubEvent));
+  }
+
+  private static Optional<ProgramMessage> ofForm(
+      List<Map.Entry<String, String>> fields, Optional<String> gitHubEvent) {
+    List<Map.Entry<String, String>> rest = new ArrayList<>(fields);
+    Optional<String> content = take(rest, "payload").or(() -> take(rest, "text"));
+    if (content.isEmpty()) {
+      return Optional.empty();
+    }
+    ProgramMessage message = ProgramMessage.of(content.get(), gitHubEvent);
+    List<String> lines = new ArrayList<>(List.of(message.text()));
+    for (Map.Entry<String, String> field : rest) {
+      if (field.getKey().equals("text")) {
+        lines.add(field.getValue());
+      } else if (field.getKey().equals("payload") || !FIELDS.contains(field.getKey())) {
+        lines.add("[not shown: field \"" + field.getKey() + "\"]");
+      }
+    }
+    return Optional.of(
+        new ProgramMessage(
+            Values.joined("\n", lines.stream()),
+            message.user().or(() -> take(rest, "username")),
+            message.channel().or(() -> take(rest, "channel")),
+            message.group()));
+  }
+
+  private static Optional<String> take(List<Map.Entry<String, String>> fields, String name) {
+    Optional<Map.Entry<String, String>> found =
+        fields.stream().filter(field -> field.getKey().equals(name)).findFirst();
+    found.ifPresent(fields::remove);
+    return found.map(Map.Entry::getValue);
+  }
+
+  private List<Map.Entry<String, String>> parts(ClassicActorSystemProvider system) {
+    List<Multipart.FormData.BodyPart.Strict> parts = new ArrayList<>();
+    try {
+      Unmarshaller.entityToMultipartFormData()
+          .unmarshal(HttpEntities.create(type, bytes), system)
+          .thenCompose(
+              form -> form.toStrict(PART_TIMEOUT_MILLIS, Materializer.matFromSystem(system)))
+          .toCompletableFuture()
+          .join()
+          .getStrictParts()
+          .forEach(parts::add);
+    } catch (CompletionException | IllegalArgumentException e) {
+      throw ProblemType.BAD_REQUEST.exception("The body isn't valid multipart/form-data.");
+    }
+    if (parts.size() > MAX_PARTS) {
+      throw ProblemType.BAD_REQUEST.exception("A form may have up to " + MAX_PARTS + " parts.");
+    }
+    return parts.stream().map(part -> Map.entry(part.getName(), text(part))).toList();
+  }
+
+  /** Other parts may be files, which aren't text. */
+  private static String text(Multipart.FormData.BodyPart.Strict part) {
+    return FIELDS.contains(part.getName())
+        ? Encoding.text(
+            part.getEntity().getData().toArray(),
+            Encoding.declared(part.getEntity().getContentType()))
+        : "";
+  }
+}

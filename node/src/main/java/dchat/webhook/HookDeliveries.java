@@ -1,0 +1,154 @@
+package dchat.webhook;
+
+import static org.apache.pekko.http.javadsl.server.Directives.post;
+
+import dchat.chat.Hook;
+import dchat.chat.Room;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatSyntax;
+import dchat.chat.command.ModerationCommand.PostByHook;
+import dchat.chat.command.ModerationCommand.PostByHook.Arrival;
+import dchat.chat.command.ModerationCommand.PostByHook.Delivery;
+import dchat.chat.command.Sha256;
+import dchat.http.api.Context;
+import dchat.http.api.Rejections;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.http.message.Responses;
+import dchat.service.Tokens;
+import java.util.HexFormat;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** {@code /v1/hooks/{name}/{token}}: the URL at which a sender posts messages, as at Slack's. */
+public final class HookDeliveries extends Endpoint {
+  /** Alerts of a large outage may be longer than any command. */
+  private static final int MAX_BODY_BYTES = 1 << 20;
+
+  private final ActorSystem<?> system;
+  private final HookFiles files;
+
+  public HookDeliveries(ActorSystem<?> system, Context context) {
+    super(context);
+    this.system = system;
+    files = new HookFiles(services);
+  }
+
+  @Override
+  public Route routes() {
+    return api.resource(
+        "/v1/hooks/{name}/{token}",
+        (name, token) -> post(() -> api.anyone(request -> deliver(request, name, token))));
+  }
+
+  private CompletionStage<HttpResponse> deliver(Request request, String name, String token) {
+    String hash = Tokens.hash(token);
+    return lookups
+        .inMemory(
+            () -> services.moderation().hook(name).filter(hook -> hook.tokenHash().equals(hash)),
+            () -> Rejections.of(Reason.UNKNOWN_HOOK, name))
+        .thenCompose(
+            hook ->
+                request
+                    .body(MAX_BODY_BYTES)
+                    // A large one takes a while.
+                    .thenComposeAsync(body -> publish(request, hook, body), blocking));
+  }
+
+  private CompletionStage<HttpResponse> publish(Request request, Hook hook, byte[] body) {
+    ProgramMessage message =
+        new HookBody(request.entityType(), body).read(request.header("X-GitHub-Event"), system);
+    if (message.text().isEmpty()) {
+      throw ProblemType.MISSING_FIELD.exception(
+          "The message is empty. Send text, attachments or blocks as to Slack, or alerts as"
+              + " Alertmanager does.");
+    }
+    String room = room(hook);
+    String whole = message.textFor(room);
+    String text = message.textFor(room, settings.maxTextLength());
+    Optional<String> keyHeader = keyHeader(request);
+    Optional<String> key = keyHeader.flatMap(request::header);
+    var post =
+        new PostByHook(
+            hook.tokenHash(),
+            key.map(given -> messageId(hook, given)).orElseGet(Request::newId),
+            user(message),
+            text,
+            Delivery.of(Tokens.hash(HexFormat.of().formatHex(Sha256.of(body)) + key.orElse(""))),
+            Optional.of(new Arrival(Tokens.hash(host(request)), Tokens.hash(message.group()))),
+            Optional.empty());
+    // Before the file, so that a sender that is too fast stores nothing.
+    proposals.count(request, post);
+    CompletionStage<Optional<String>> file =
+        text.equals(whole)
+            ? CompletableFuture.completedFuture(Optional.empty())
+            : files.store(hook, whole);
+    return file.thenCompose(
+        stored ->
+            proposals.submitPatiently(
+                request,
+                post.withFile(stored),
+                // Grafana and others take any other answer for a failure.
+                accepted -> Responses.text("ok", accepted),
+                reason -> rejection(reason, keyHeader).response()));
+  }
+
+  private String room(Hook hook) {
+    return services.chat().get().rooms().values().stream()
+        .filter(room -> room.createdIndex() == hook.room())
+        .map(Room::name)
+        .findAny()
+        .orElse("");
+  }
+
+  private static Optional<String> user(ProgramMessage message) {
+    return message
+        .user()
+        .map(wanted -> wanted.strip().replaceAll("\\s+", "-"))
+        .filter(wanted -> ChatSyntax.isName(wanted) && !ChatSyntax.isReserved(wanted));
+  }
+
+  /**
+   * Returns the host and port that the sender has used. The node would be wrong: behind a load
+   * balancer, different nodes get different messages, and no copies.
+   */
+  private static String host(Request request) {
+    return request
+        .header("X-Forwarded-Host")
+        .or(() -> request.header("Host"))
+        .orElse("")
+        .toLowerCase(Locale.ROOT);
+  }
+
+  /**
+   * A key becomes the id of the message, so it lasts as long as other ids. The token is part of the
+   * hash, so that nobody else can take the id first.
+   */
+  private static String messageId(Hook hook, String key) {
+    return Tokens.hash(hook.tokenHash() + " " + key).substring(0, 32);
+  }
+
+  private static Problem rejection(Reason reason, Optional<String> keyHeader) {
+    return reason == Reason.ID_REUSED && keyHeader.isPresent()
+        ? Problem.ofField(
+            ProblemType.ID_REUSED,
+            keyHeader.get(),
+            "This key was already used for a different message. Give each message a new one.")
+        : Rejections.of(reason, "for this webhook any more");
+  }
+
+  /** Returns the header in which some senders identify a message and its copies. */
+  private static Optional<String> keyHeader(Request request) {
+    return Stream.of("Idempotency-Key", "X-GitHub-Delivery", "X-Gitlab-Event-UUID")
+        .filter(name -> request.header(name).filter(key -> !key.isBlank()).isPresent())
+        .findFirst();
+  }
+}

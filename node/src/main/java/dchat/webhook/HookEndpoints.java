@@ -1,0 +1,166 @@
+package dchat.webhook;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.post;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.Account;
+import dchat.chat.Hook;
+import dchat.chat.Room;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ModerationCommand.AddHook;
+import dchat.chat.command.ModerationCommand.RemoveHook;
+import dchat.chat.command.ModerationCommand.RenewHook;
+import dchat.chat.command.Role;
+import dchat.http.api.Authority;
+import dchat.http.api.Context;
+import dchat.http.api.Rejections;
+import dchat.http.api.Request;
+import dchat.http.endpoint.ChosenToken;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.http.message.Responses;
+import dchat.http.message.Valid;
+import dchat.service.Tokens;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** {@code /v1/hooks}: moderators add, renew and remove webhooks. */
+public final class HookEndpoints extends Endpoint {
+  private final Tokens tokens = new Tokens();
+
+  public HookEndpoints(Context context) {
+    super(context);
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource(
+            "/v1/hooks",
+            () ->
+                concat(get(() -> api.authority(this::list)), post(() -> api.authority(this::add)))),
+        api.resource(
+            "/v1/hooks/{name}",
+            name ->
+                concat(
+                    post(() -> api.authority((request, by) -> renew(request, by, name))),
+                    delete(() -> api.authority((request, by) -> remove(request, by, name))))));
+  }
+
+  private CompletionStage<HttpResponse> list(Request request, Authority by) {
+    request.parameters();
+    require(Role.MODERATOR, by);
+    ObjectNode body = Json.object();
+    services.moderation().hooks().values().stream()
+        .filter(hook -> room(hook).filter(room -> !room.isVisibleTo(by.account())).isEmpty())
+        .sorted(Comparator.comparing(Hook::name))
+        .map(this::json)
+        .forEach(body.putArray("hooks")::add);
+    return answer(body);
+  }
+
+  private ObjectNode json(Hook hook) {
+    ObjectNode json = Json.object().put("name", hook.name());
+    room(hook).ifPresent(room -> json.put("room", room.name()));
+    hook.target().ifPresent(target -> json.put("to", target.url()).put("word", target.word()));
+    json.put("by", maker(hook)).put("createdAt", Json.time(hook.madeAtMillis()));
+    if (hook.isStopped()) {
+      json.put("stopped", true);
+    }
+    if (hook.usedAtMillis() > 0) {
+      json.put("lastUsed", Json.time(hook.usedAtMillis()));
+    }
+    return json;
+  }
+
+  private Optional<Room> room(Hook hook) {
+    return services.chat().get().rooms().values().stream()
+        .filter(room -> room.createdIndex() == hook.room())
+        .findAny();
+  }
+
+  private String maker(Hook hook) {
+    return hook.madeBy() == 0
+        ? "administrator"
+        : services.accounts().withId(hook.madeBy()).map(Account::name).orElse("a former member");
+  }
+
+  private CompletionStage<HttpResponse> add(Request request, Authority by) {
+    String id = request.idempotencyKey();
+    return request
+        .fields("name", "room", "to", "word", ChosenToken.FIELD)
+        .thenCompose(
+            fields -> {
+              String name = Valid.accountName("name", fields.name("name"));
+              String room = fields.name("room");
+              String token = ChosenToken.in(fields, tokens);
+              if (fields.has("to")) {
+                // Others mustn't find out which programs are allowed.
+                require(Role.MODERATOR, by);
+              }
+              Optional<AddHook.Target> target = HookTarget.in(fields, settings.hookTargets());
+              return proposals.submit(
+                  request,
+                  new AddHook(by.origin(), id, name, room, Tokens.hash(token), target),
+                  accepted ->
+                      secret(request, name, token, target.isPresent())
+                          .withStatus(StatusCodes.CREATED),
+                  reason -> refusal(reason, name, room).response());
+            });
+  }
+
+  private static Problem refusal(Reason reason, String name, String room) {
+    return reason == Reason.NAME_TAKEN
+        ? Problem.ofField(
+            ProblemType.NAME_TAKEN,
+            "name",
+            "There is already a webhook or an account with the name "
+                + name
+                + ". Choose another name, or renew the webhook to get a new address.")
+        : Rejections.of(reason, reason == Reason.UNKNOWN_ROOM ? room : name);
+  }
+
+  private CompletionStage<HttpResponse> renew(Request request, Authority by, String name) {
+    return request
+        .optionalFields(ChosenToken.FIELD)
+        .thenCompose(
+            fields -> {
+              String token = ChosenToken.in(fields, tokens);
+              return proposals.submit(
+                  request,
+                  new RenewHook(by.origin(), Valid.name("name", name), Tokens.hash(token)),
+                  name,
+                  accepted -> secret(request, name, token, hasTarget(name)));
+            });
+  }
+
+  private boolean hasTarget(String name) {
+    return services.moderation().hook(name).flatMap(Hook::target).isPresent();
+  }
+
+  /**
+   * @param signs whether the secret signs requests to a program. Otherwise it is a part of the
+   *     address at which the program posts
+   */
+  private HttpResponse secret(Request request, String name, String token, boolean signs) {
+    ObjectNode body = Json.object().put("name", name);
+    return Json.response(
+        signs
+            ? body.put("secret", Tokens.hash(token))
+            : body.put("url", proposals.publicUrl(request) + "/v1/hooks/" + name + "/" + token));
+  }
+
+  private CompletionStage<HttpResponse> remove(Request request, Authority by, String name) {
+    return proposals.submit(
+        request, new RemoveHook(by.origin(), Valid.name("name", name)), name, Responses::ok);
+  }
+}

@@ -1,0 +1,25 @@
+package dchat.webhook;
+
+import dchat.chat.command.ModerationCommand.AddHook.Target;
+import dchat.http.api.AllowedTargets;
+import dchat.http.message.JsonFields;
+import dchat.http.message.ProblemException;
+import java.util.Optional;
+
+/** The program to which a new webhook sends messages, if it has one. */
+final class HookTarget {
+  private static final int MAX_WORD_LENGTH = 64;
+
+  private HookTarget() {}
+
+  /**
+   * @throws ProblemException if only one of the fields is there, or a value isn't valid or allowed
+   */
+  static Optional<Target> in(JsonFields fields, AllowedTargets allowed) {
+    if (!fields.has("to") && !fields.has("word")) {
+      return Optional.empty();
+    }
+    String url = allowed.checkedUrl("to", fields.required("to").strip());
+    return Optional.of(new Target(url, fields.text("word", MAX_WORD_LENGTH).strip()));
+  }
+}

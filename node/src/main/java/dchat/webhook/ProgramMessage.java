@@ -1,0 +1,106 @@
+package dchat.webhook;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.ChatSyntax;
+import dchat.http.message.Json;
+import dchat.http.message.ProblemType;
+import dchat.slack.Values;
+import java.util.Optional;
+
+/**
+ * A message of a program.
+ *
+ * @param text all of it, however long; empty if there was none
+ * @param user the author's name that the program wants
+ * @param channel the room that the program wants
+ * @param group the group of alerts that the program names, if it does. Messages of different groups
+ *     are sent independently, in no order
+ */
+public record ProgramMessage(
+    String text, Optional<String> user, Optional<String> channel, String group) {
+
+  /** Programs and people who write JSON by hand put line ends into strings. */
+  private static final JsonMapper JSON =
+      JsonMapper.builder()
+          .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .build();
+
+  /** Cleans the text here, so that no format can forget one of its parts. */
+  public ProgramMessage {
+    text = Lines.clean(text);
+  }
+
+  ProgramMessage(String text) {
+    this(text, Optional.empty(), Optional.empty(), "");
+  }
+
+  /**
+   * Reads JSON or plain text.
+   *
+   * @param gitHubEvent the header {@code X-GitHub-Event}
+   * @throws dchat.http.message.ProblemException if the JSON isn't valid
+   */
+  static ProgramMessage of(String content, Optional<String> gitHubEvent) {
+    String stripped = content.strip();
+    if (!stripped.startsWith("{")) {
+      return new ProgramMessage(stripped);
+    }
+    ObjectNode message = json(stripped);
+    if (message.path("alerts").isArray()) {
+      return Alerts.read(message);
+    }
+    ProgramMessage slack = SlackMessage.read(message);
+    // Gitea sends GitHub's header with messages in Slack's format, too.
+    return GitHubEvent.is(message) || gitHubEvent.isPresent() && slack.text().isEmpty()
+        ? GitHubEvent.read(message, gitHubEvent)
+        : slack;
+  }
+
+  /**
+   * Returns the whole text. A webhook has one room, so if the program wants another one, the text
+   * names it.
+   *
+   * @param room the webhook's
+   */
+  public String textFor(String room) {
+    String wanted =
+        channel
+            .map(name -> name.strip().replaceFirst("^#", ""))
+            .filter(name -> ChatSyntax.isName(name) && !name.equalsIgnoreCase(room))
+            // The id of a room in Slack.
+            .filter(name -> !name.matches("[CDG][A-Z0-9]{8,}"))
+            .map(name -> "#" + name + ": ")
+            .orElse("");
+    return wanted + text;
+  }
+
+  /**
+   * Returns the text to post, without its middle if it is too long.
+   *
+   * @param max in Unicode characters
+   */
+  public String textFor(String room, int max) {
+    return Lines.shortened(textFor(room), max);
+  }
+
+  private static ObjectNode json(String text) {
+    try {
+      if (JSON.readTree(text) instanceof ObjectNode object) {
+        return object;
+      }
+    } catch (JacksonException e) {
+      throw Json.malformed(e);
+    }
+    throw ProblemType.MALFORMED_JSON.exception("The body must be a JSON object.");
+  }
+
+  static Optional<String> optional(JsonNode object, String... fields) {
+    return Optional.of(Values.text(object, fields)).filter(value -> !value.isEmpty());
+  }
+}

@@ -1,0 +1,102 @@
+package dchat.http.endpoint.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dchat.chat.Backup;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemException;
+import dchat.http.message.ProblemType;
+import dchat.raft.StateMachine;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.Done;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.util.ByteString;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+
+class BackupStreamTest {
+  private static final ActorTestKit KIT = ActorTestKit.create();
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+  @AfterAll
+  static void shutDown() {
+    KIT.shutdownTestKit();
+  }
+
+  @Test
+  void only_one_backup_runs_at_a_time() {
+    var verified = CompletableFuture.completedFuture(Optional.<Problem>empty());
+    var started = new CompletableFuture<Void>();
+    var proceed = new CompletableFuture<Void>();
+    var backups =
+        new BackupStream(
+            () -> {
+              started.complete(null);
+              proceed.join();
+              return emptyBackup();
+            });
+    HttpResponse first = backups.response(verified);
+    HttpResponse second = backups.response(verified);
+
+    CompletableFuture<Done> made = read(first);
+    started.join();
+    assertThat(read(second)).failsWithin(TIMEOUT);
+    proceed.complete(null);
+    assertThat(made).succeedsWithin(TIMEOUT);
+    assertThat(read(backups.response(verified))).succeedsWithin(TIMEOUT);
+  }
+
+  @Test
+  void only_single_bytes_of_the_header_are_sent_before_the_verdict() {
+    var refusal = new CompletableFuture<Optional<Problem>>();
+    var held = new HeldBackup(emptyBackup(), refusal, Duration.ZERO);
+    assertThat(held.next()).contains(ByteString.fromString("D"));
+    assertThat(held.next()).contains(ByteString.fromString("C"));
+    refusal.complete(Optional.empty());
+    assertThat(held.next().orElseThrow().utf8String()).startsWith("hat backup 1\n").endsWith("}\n");
+    assertThat(held.next()).isPresent();
+    assertThat(held.next()).isEmpty();
+  }
+
+  @Test
+  void a_late_refusal_breaks_the_backup_off() {
+    var refusal = new CompletableFuture<Optional<Problem>>();
+    var held = new HeldBackup(emptyBackup(), refusal, Duration.ZERO);
+    held.next();
+    refusal.complete(Optional.of(Problem.of(ProblemType.NOT_READY, "It differs.")));
+    assertThatThrownBy(held::next).isInstanceOf(ProblemException.class);
+  }
+
+  private static Backup emptyBackup() {
+    return new Backup(new EmptySnapshot(), "test", "node0", "1", 0);
+  }
+
+  private static CompletableFuture<Done> read(HttpResponse response) {
+    return response
+        .entity()
+        .getDataBytes()
+        .runWith(Sink.ignore(), KIT.system())
+        .toCompletableFuture();
+  }
+
+  /** The snapshot of an empty chat. */
+  private static final class EmptySnapshot implements StateMachine.SnapshotReader {
+    @Override
+    public StateMachine.Position position() {
+      return new StateMachine.Position(0, 0, 0);
+    }
+
+    @Override
+    public Optional<byte[]> nextChunk(int maxBytes) {
+      return Optional.empty();
+    }
+
+    @Override
+    public void close() {}
+  }
+}

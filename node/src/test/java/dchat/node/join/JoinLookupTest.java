@@ -1,0 +1,169 @@
+package dchat.node.join;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+import com.typesafe.config.ConfigFactory;
+import dchat.http.api.AdminToken;
+import dchat.node.config.NodeConfig;
+import dchat.node.config.NodeSettings;
+import dchat.node.config.StartException;
+import dchat.node.join.FakeNode.Answer;
+import dchat.raft.cluster.JoinPosition;
+import dchat.raft.cluster.Member;
+import dchat.raft.cluster.NodeId;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JoinLookupTest {
+  private static final String INITIAL_MEMBERS = "node0=127.0.0.1:10000,node3=127.0.0.1:10003";
+
+  @TempDir Path temp;
+
+  @Test
+  void it_reads_term_index_and_members_with_a_linearizable_read() throws Exception {
+    try (FakeNode node = new FakeNode(cluster("dchat", member("node0", 10000, "voter")))) {
+      JoinedCluster found = find(node.url());
+
+      assertThat(found.point()).isEqualTo(new JoinPosition(7, 40));
+      assertThat(found.members())
+          .containsExactly(
+              new Member(
+                  new NodeId("node0"),
+                  "127.0.0.1:10000",
+                  Optional.of("http://node0"),
+                  Member.Suffrage.VOTER));
+      assertThat(node.requests).containsExactly("GET /v1/cluster?consistency=linearizable ");
+    }
+  }
+
+  @Test
+  void it_tries_all_nodes_until_one_has_a_quorum() throws Exception {
+    Answer noQuorum = Answer.problem(503, "no-quorum", "no leader is known");
+    Answer stranger = Answer.json(404, "nothing here");
+    try (FakeNode lost = new FakeNode(noQuorum);
+        FakeNode later =
+            new FakeNode(stranger, cluster("dchat", member("node0", 10000, "voter")))) {
+      assertThat(find(lost.url(), later.url()).point().term()).isEqualTo(7);
+      assertThat(lost.requests).hasSize(2);
+    }
+  }
+
+  @Test
+  void it_uses_the_admin_token_of_a_node_on_the_same_machine() throws Exception {
+    AdminToken token = AdminToken.keptIn(temp);
+    try (FakeNode withoutGuests =
+        new FakeNode(
+            Answer.tokenIn(token.file().orElseThrow()),
+            cluster("dchat", member("node0", 10000, "voter")))) {
+      assertThat(find(withoutGuests.url()).members()).hasSize(1);
+      assertThat(withoutGuests.authorizations).containsExactly("", "Bearer " + token.text());
+    }
+  }
+
+  @Test
+  void a_learner_that_lost_its_data_can_join_again() throws Exception {
+    try (FakeNode node =
+        new FakeNode(
+            cluster("dchat", member("node0", 10000, "voter"), member("node3", 10003, "learner")))) {
+      assertThat(find(node.url()).members())
+          .extracting(Member::id)
+          .containsExactly(new NodeId("node0"));
+    }
+  }
+
+  @Test
+  void another_cluster_is_refused() throws Exception {
+    try (FakeNode node = new FakeNode(cluster("ops", member("node0", 10000, "voter")))) {
+      assertRefused(node, "belongs to cluster ops, not to dchat");
+    }
+  }
+
+  @Test
+  void rule_13_a_voter_that_lost_its_data_can_join_again() throws Exception {
+    try (FakeNode node =
+        new FakeNode(
+            cluster("dchat", member("node0", 10000, "voter"), member("node3", 10003, "voter")))) {
+      assertThat(find(node.url()).members())
+          .extracting(Member::id)
+          .containsExactly(new NodeId("node0"));
+    }
+  }
+
+  @Test
+  void an_id_or_address_that_is_taken_is_refused() throws Exception {
+    try (FakeNode node = new FakeNode(cluster("dchat", member("node3", 10009, "learner")))) {
+      assertRefused(node, "node3 is already a member at 127.0.0.1:10009, not at 127.0.0.1:10003");
+    }
+    try (FakeNode node = new FakeNode(cluster("dchat", member("node4", 10003, "voter")))) {
+      assertRefused(node, "127.0.0.1:10003 is the address of member node4");
+    }
+  }
+
+  @Test
+  void an_initial_member_joins_only_after_the_cluster_has_removed_it() throws Exception {
+    try (FakeNode node =
+        new FakeNode(
+            Answer.problem(503, "no-quorum", "no leader is known"),
+            cluster("dchat", member("node0", 10000, "voter"), member("node3", 10003, "voter")),
+            cluster("dchat", member("node0", 10000, "voter")))) {
+      assertThat(lookUp(INITIAL_MEMBERS, node.url())).as("no quorum").isEmpty();
+      assertThat(lookUp(INITIAL_MEMBERS, node.url())).as("it is still a member").isEmpty();
+      assertThat(lookUp(INITIAL_MEMBERS, node.url())).as("it was removed").isPresent();
+    }
+    try (FakeNode node = new FakeNode(cluster("ops", member("node0", 10000, "voter")))) {
+      assertThatExceptionOfType(StartException.InTheWay.class)
+          .isThrownBy(() -> lookUp(INITIAL_MEMBERS, node.url()))
+          .withMessageContaining("belongs to cluster ops, not to dchat");
+    }
+  }
+
+  private void assertRefused(FakeNode node, String... parts) {
+    assertThatExceptionOfType(StartException.InTheWay.class)
+        .isThrownBy(() -> find(node.url()))
+        .satisfies(e -> assertThat(e.getMessage()).contains(parts).hasLineCount(1));
+  }
+
+  private JoinedCluster find(URI... nodes) {
+    return lookUp("", nodes).orElseThrow();
+  }
+
+  private Optional<JoinedCluster> lookUp(String peers, URI... nodes) {
+    String urls = Arrays.stream(nodes).map(URI::toString).collect(Collectors.joining(","));
+    NodeSettings settings =
+        NodeSettings.from(
+            NodeConfig.load(
+                Optional.empty(),
+                ConfigFactory.parseMap(
+                    Map.of(
+                        "dchat.node.id",
+                        "node3",
+                        "dchat.node.data",
+                        temp.toString(),
+                        "dchat.raft.port",
+                        10003,
+                        "dchat.node.peers",
+                        peers,
+                        "dchat.node.join",
+                        urls))));
+    return JoinLookup.findIfAsked(settings, Optional.empty(), true);
+  }
+
+  private static Answer cluster(String name, String... members) {
+    return Answer.json(
+        200,
+        "{\"cluster\":\"%s\",\"term\":7,\"commitIndex\":40,\"members\":[%s]}"
+            .formatted(name, String.join(",", members)));
+  }
+
+  private static String member(String id, int port, String suffrage) {
+    return "{\"id\":\"%s\",\"raft\":\"127.0.0.1:%d\",\"http\":\"http://%s\",\"suffrage\":\"%s\"}"
+        .formatted(id, port, id, suffrage);
+  }
+}

@@ -1,0 +1,260 @@
+package dchat.node.recover;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.chat.command.SharedFile;
+import dchat.node.LossReport;
+import dchat.node.SingleNode;
+import dchat.node.config.CommandRunner;
+import dchat.node.join.FakeNode;
+import dchat.node.join.FakeNode.Answer;
+import dchat.node.restore.RestoreCommand;
+import dchat.process.CapturedLog;
+import dchat.storage.DataFolder;
+import dchat.storage.NewData;
+import dchat.storage.SetAside;
+import dchat.storage.Statements;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine.ExitCode;
+
+/** Recovers the folder of a node that was started alone. */
+class RecoverCommandTest {
+  private static final String PLAN = "a".repeat(SharedFile.PART_BYTES) + "the end";
+
+  @TempDir static Path original;
+  @TempDir Path data;
+  private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+  @BeforeAll
+  static void chatAlone() throws Exception {
+    try (var alone = new SingleNode(original)) {
+      String ann = alone.register("ann");
+      alone.register("bob");
+      alone.put(ann, "/v1/rooms/ops", "{}");
+      alone.put(ann, "/v1/rooms/ops/messages/m1", "{\"text\":\"deploy?\"}");
+      alone.put(ann, "/v1/rooms/ops/messages/m2", "{\"text\":\"done\",\"replyTo\":\"m1\"}");
+      alone.put(ann, "/v1/rooms/board", "{\"private\":true}");
+      alone.put(ann, "/v1/rooms/board/messages/m3", "{\"text\":\"secret\"}");
+      alone.put(ann, "/v1/files/f1?name=plan.txt", PLAN);
+      alone.put(ann, "/v1/dms/bob/messages/d1", "{\"files\":[\"f1\"]}");
+      alone.put(ann, "/v1/dms/bob/messages/d2", "{\"text\":\"see?\",\"replyTo\":\"d1\"}");
+      alone.backUp(original.resolve("chat.backup"));
+    }
+  }
+
+  @BeforeEach
+  void copyFolder() throws IOException {
+    try (Stream<Path> files = Files.list(original)) {
+      for (Path file : files.toList()) {
+        Files.copy(file, data.resolve(file.getFileName()));
+      }
+    }
+  }
+
+  @Test
+  void the_node_can_join_first_and_the_rest_follows_later(@TempDir Path other) throws Exception {
+    try (var chat = new SingleNode(other)) {
+      assertThat(recover(data, chat.url())).isEqualTo(ExitCode.SOFTWARE);
+      assertThat(output())
+          .contains("5 of which the chat lacks", "Posted: 2", "--join-anyway")
+          .contains("no private room board")
+          .containsOnlyOnce("no account ann");
+      assertThat(DataFolder.isNew(data)).isFalse();
+
+      assertThat(recover(data, chat.url(), "--join-anyway")).isEqualTo(ExitCode.SOFTWARE);
+      assertThat(DataFolder.isNew(data)).isTrue();
+      Path aside = find("chat.db").getFirst().getParent();
+      assertThat(output()).contains("dchat recover --data " + aside + " --node " + chat.url());
+
+      String ann = chat.register("ann");
+      chat.register("bob");
+      chat.put(ann, "/v1/rooms/board", "{\"private\":true}");
+      assertThat(recover(aside, chat.url())).as(this::output).isZero();
+      assertThat(chat.get(ann, "/v1/rooms/ops/messages")).contains("done", "replyTo");
+      assertThat(chat.get(ann, "/v1/rooms/board/messages")).contains("secret");
+      assertThat(chat.get(ann, "/v1/dms/bob/messages")).contains("plan.txt", "replyTo");
+    }
+  }
+
+  @Test
+  void folders_that_were_set_aside_are_read_too_while_the_node_runs_or_not() throws Exception {
+    Path aside = SetAside.databases(data, Instant.now());
+    try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
+      assertThat(recover(data, chat.url())).as(this::output).isZero();
+      assertThat(output()).contains(aside + ": 5 messages, 5 of which", "Posted: 5");
+
+      try (DataFolder running = NewData.in(data)) {
+        assertThat(recover(data, chat.url())).as(this::output).isZero();
+        assertThat(output()).contains("Only the folders that were set aside", "Posted: 5");
+        assertThat(running.loss()).isEmpty();
+      }
+    }
+  }
+
+  @Test
+  void a_message_in_two_folders_is_posted_once_and_a_damaged_folder_is_named() throws Exception {
+    Path damaged = Files.createDirectory(data.resolve("aside-1")).resolve("chat.db");
+    Files.writeString(damaged, "not a database any more");
+    Path copy = Files.createDirectory(data.resolve("aside-2"));
+    Files.copy(data.resolve("chat.db"), copy.resolve("chat.db"));
+    try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
+      assertThat(recover(data, chat.url())).isEqualTo(ExitCode.SOFTWARE);
+
+      assertThat(output())
+          .contains("Skipped", damaged.toString(), "5 are in a folder above", "Start the node")
+          .containsOnlyOnce("Posted: 5");
+    }
+  }
+
+  @Test
+  void the_admin_token_can_be_in_any_file() throws Exception {
+    Path file = data.resolve("token");
+    try (var chat = new FakeNode(Answer.json(200, "{\"known\":true}"))) {
+      assertThat(recover(data, chat.url(), "--admin-token-file", file.toString()))
+          .isEqualTo(ExitCode.USAGE);
+      assertThat(output()).contains("can't read the admin token from " + file);
+
+      Files.writeString(file, "a-token-of-the-operator\n");
+      assertThat(recover(data, chat.url(), "--admin-token-file", file.toString())).isZero();
+      assertThat(chat.authorizations).startsWith("Bearer a-token-of-the-operator");
+    }
+  }
+
+  @Test
+  void a_large_folder_takes_a_request_for_each_page_and_for_each_missing_message()
+      throws Exception {
+    try (var sql =
+        new Statements(DriverManager.getConnection("jdbc:sqlite:" + data.resolve("chat.db")))) {
+      sql.update(
+          "WITH RECURSIVE n (i) AS (SELECT 1 UNION SELECT i + 1 FROM n WHERE i < ?)"
+              + " INSERT INTO chat_event (log_index, type, id, author, room, text, at)"
+              + " SELECT 1000 + i, 'chat', 'n' || i, 'una', 'ops', 'text', 1 FROM n",
+          2 * LostMessages.PAGE - 5);
+    }
+    String known = "true,".repeat(LostMessages.PAGE - 1);
+    try (var chat =
+        new FakeNode(
+            Answer.json(200, "{\"known\":[" + known + "true]}"),
+            Answer.json(200, "{\"known\":[" + known + "false]}"),
+            Answer.json(200, "{\"known\":false}"))) {
+      assertThat(recover(data, chat.url())).as(this::output).isZero();
+
+      assertThat(output()).contains("800 messages, 1 of which", "Posted: 1");
+      assertThat(chat.requests).filteredOn(request -> request.contains("/message")).hasSize(3);
+      assertThat(chat.requests.get(0)).contains("{\"id\":\"m1\"}", "\"d1\",\"from\":\"ann\"");
+      assertThat(chat.requests.get(2)).startsWith("PUT /v1/cluster/messages/n795 ");
+    }
+  }
+
+  @Test
+  void files_are_saved_and_named() throws Exception {
+    try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
+      recover(data, chat.url());
+
+      assertThat(output()).contains("5 of which the chat lacks");
+      assertThat(find("plan.txt")).hasSize(1);
+      Path saved = find("plan.txt").getFirst();
+      assertThat(saved).hasContent(PLAN);
+      assertThat(saved.getFileName().toString()).doesNotContain("damaged");
+      assertThat(output()).contains(saved.toString());
+    }
+  }
+
+  @Test
+  void a_file_that_differs_from_its_checksums_is_named_damaged() throws Exception {
+    try (var sql =
+        new Statements(DriverManager.getConnection("jdbc:sqlite:" + data.resolve("chat.db")))) {
+      sql.update("UPDATE chat_file_part SET bytes = CAST('the End' AS BLOB) WHERE number = 1");
+    }
+    try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
+      recover(data, chat.url());
+
+      assertThat(find("plan.txt").getFirst().getFileName().toString()).startsWith("damaged-");
+    }
+  }
+
+  @Test
+  void nothing_is_set_aside_without_the_admin_token() throws Exception {
+    try (var chat = new FakeNode(Answer.problem(401, "admin-token-required", "No token."))) {
+      assertThat(recover(data, chat.url())).isEqualTo(ExitCode.SOFTWARE);
+      assertThat(recover(data, chat.url(), "--join-anyway")).isEqualTo(ExitCode.SOFTWARE);
+
+      assertThat(output()).contains("No token.").doesNotContain("the chat lacks");
+      assertThat(DataFolder.isNew(data)).isFalse();
+    }
+  }
+
+  @Test
+  void a_refused_message_is_not_taken_for_a_known_one() throws Exception {
+    try (var chat = new FakeNode(Answer.problem(400, "invalid-name", "Not a name."))) {
+      assertThat(recover(data, chat.url())).isEqualTo(ExitCode.SOFTWARE);
+
+      assertThat(output()).contains("5 of which the chat lacks", "Not a name.");
+    }
+  }
+
+  @Test
+  void it_reads_a_restored_backup() throws Exception {
+    Path restored = data.resolve("restored");
+    String[] arguments = {data.resolve("chat.backup").toString(), "--data", restored.toString()};
+    var stream = new PrintStream(output, true, UTF_8);
+    assertThat(CommandRunner.run("restore", new RestoreCommand(stream), arguments, stream))
+        .isZero();
+    try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
+      assertThat(recover(restored, chat.url())).as(this::output).isZero();
+
+      assertThat(output()).contains("Posted: 5").doesNotContain("Start the node");
+    }
+  }
+
+  @Test
+  void a_node_logs_how_many_messages_the_chat_lacks(@TempDir Path other) throws Exception {
+    try (var chat = new SingleNode(other);
+        var log = new CapturedLog(LossReport.class.getName())) {
+      var report = new LossReport(chat.settings, other, data);
+      report.run();
+      assertThat(log.lines().getLast()).contains("lacks 5 of", "dchat recover --data " + data);
+
+      chat.register("bob");
+      chat.register("ann");
+      recover(data, chat.url());
+      report.run();
+      assertThat(log.lines().getLast()).contains("lacks 1 of");
+    }
+  }
+
+  private int recover(Path folder, URI node, String... options) {
+    output.reset();
+    var stream = new PrintStream(output, true, UTF_8);
+    String[] arguments =
+        Stream.concat(
+                Stream.of("--data", folder.toString(), "--node", node.toString(), "--yes"),
+                Stream.of(options))
+            .toArray(String[]::new);
+    return CommandRunner.run("recover", new RecoverCommand(stream), arguments, stream);
+  }
+
+  private List<Path> find(String ending) throws IOException {
+    try (Stream<Path> files = Files.walk(data)) {
+      return files.filter(file -> file.toString().endsWith(ending)).toList();
+    }
+  }
+
+  private String output() {
+    return output.toString(UTF_8);
+  }
+}

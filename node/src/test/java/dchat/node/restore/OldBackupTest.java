@@ -1,0 +1,100 @@
+package dchat.node.restore;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.compat.OldData;
+import dchat.node.SingleNode;
+import dchat.node.config.CommandRunner;
+import dchat.storage.DataFolder;
+import dchat.storage.Identity;
+import dchat.storage.ReadOnlyDatabase;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Restores the backups that versions 0.2.0 and 0.3.0 have made of their {@link OldData}. */
+class OldBackupTest {
+  /** A restore empties or changes these. */
+  private static final String CHANGED =
+      "'chat_session', 'chat_invitation', 'chat_reset', 'chat_hook_call', 'chat_push',"
+          + " 'chat_account', 'chat_room'";
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @ValueSource(strings = {"4f279f9", "3020de5"})
+  void an_old_backup_becomes_the_same_chat_as_an_upgraded_folder(String version) throws Exception {
+    List<OldData.Seen> seen = OldData.unpack(version, folder);
+    Path upgraded = folder.resolve("node1");
+    DataFolder.open(upgraded, new Identity("node1", "dchat")).close();
+    Path restored = folder.resolve("restored");
+    var output = new ByteArrayOutputStream();
+    var out = new PrintStream(output, true, UTF_8);
+    String[] arguments = {
+      "src/test/resources/compat/" + version + ".backup",
+      "--data",
+      restored.toString(),
+      "--keep-tokens"
+    };
+
+    assertThat(CommandRunner.run("restore", new RestoreCommand(out), arguments, out))
+        .as(() -> output.toString(UTF_8))
+        .isZero();
+
+    try (var actual = ReadOnlyDatabase.open(restored, "chat.db");
+        var expected = ReadOnlyDatabase.open(upgraded, "chat.db")) {
+      String tables =
+          "SELECT 'SELECT * FROM ' || name AS query FROM sqlite_master WHERE type = 'table'"
+              + " AND name LIKE 'chat_%' AND name NOT IN ("
+              + CHANGED
+              + ") UNION VALUES ('SELECT id, name FROM chat_account'),"
+              + " ('SELECT name, created_index FROM chat_room')";
+      for (var table : expected.rows(tables)) {
+        String query = (String) table.get("query");
+        assertThat(actual.rows(query))
+            .as(query)
+            .usingRecursiveComparison()
+            .isEqualTo(expected.rows(query));
+      }
+      assertThat(
+              actual.rows(
+                  "SELECT * FROM chat_session WHERE account NOT IN (SELECT account FROM chat_role"
+                      + " WHERE role = 'bot')"))
+          .isEmpty();
+    }
+    try (var chat = new SingleNode(restored, Map.of("dchat.node.cluster-name", "new"))) {
+      String token = chat.register("newcomer");
+      OldData.Seen history =
+          seen.stream().filter(one -> one.path().startsWith("/messages")).findFirst().orElseThrow();
+      assertThat(history.isIn(new ObjectMapper().readTree(chat.get(token, history.path()))))
+          .isTrue();
+    }
+  }
+
+  @Test
+  void the_webhooks_of_an_old_backup_stop_too() {
+    Path restored = folder.resolve("restored");
+    var output = new ByteArrayOutputStream();
+    var out = new PrintStream(output, true, UTF_8);
+    String[] arguments = {
+      "src/test/resources/compat/3020de5.backup", "--data", restored.toString()
+    };
+
+    assertThat(CommandRunner.run("restore", new RestoreCommand(out), arguments, out)).isZero();
+
+    assertThat(output.toString(UTF_8)).contains("these webhooks are stopped: ");
+    try (var chat = ReadOnlyDatabase.open(restored, "chat.db")) {
+      assertThat(chat.rows("SELECT DISTINCT token_hash FROM chat_hook"))
+          .containsExactly(Map.of("token_hash", ""));
+      assertThat(chat.rows("SELECT * FROM chat_session")).isEmpty();
+    }
+  }
+}
