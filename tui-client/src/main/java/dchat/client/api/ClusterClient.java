@@ -204,9 +204,9 @@ public final class ClusterClient implements AutoCloseable {
   }
 
   /** Marks a conversation as read up to an index, on all devices. */
-  public Outcome markRead(String talk, long index) {
+  public Outcome markRead(ConversationId conversation, long index) {
     Request request =
-        Request.command("PUT", Talk.path(talk) + "/read-marker").json(Map.of("index", index));
+        Request.command("PUT", conversation.path() + "/read-marker").json(Map.of("index", index));
     return deliver(request.as(session()), settings.attemptTimeout(), progress -> {});
   }
 

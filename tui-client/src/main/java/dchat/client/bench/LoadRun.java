@@ -1,6 +1,7 @@
 package dchat.client.bench;
 
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.messages.Command;
@@ -122,7 +123,9 @@ public final class LoadRun {
   /** Returns the reason for the failure, or empty if all rooms exist now. */
   private Optional<String> makeRooms() throws IOException {
     for (int i = 1; i <= plan.rooms(); i++) {
-      Command room = new Command.AddRoom(UUID.randomUUID().toString(), "bench", LoadPlan.room(i));
+      Command room =
+          new Command.AddRoom(
+              UUID.randomUUID().toString(), "bench", ConversationId.room(LoadPlan.room(i)));
       Outcome outcome = cluster.send(room, ROOM_PATIENCE, p -> {});
       switch (outcome) {
         case Outcome.Done c -> {}

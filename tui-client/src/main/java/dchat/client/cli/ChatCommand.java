@@ -1,7 +1,7 @@
 package dchat.client.cli;
 
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.NameOption;
 import dchat.client.cli.common.NodesOption;
@@ -58,7 +58,7 @@ final class ChatCommand implements Callable<Integer> {
           new ChatSession(
               client,
               name.given().or(names::read),
-              room.map(Talk::ofLabel),
+              room.map(ConversationId::parse),
               names,
               Optional.of(SessionFolder.of(System.getenv(), client::nodes)),
               SettingsFile.of(System.getenv()),

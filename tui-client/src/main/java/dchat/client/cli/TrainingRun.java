@@ -1,5 +1,6 @@
 package dchat.client.cli;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
@@ -66,7 +67,13 @@ final class TrainingRun {
     for (int i = 1; i <= LINES; i++) {
       ChatEvent line =
           new ChatEvent(
-              i, ChatEvent.Type.CHAT, "bob", "a line \ud83d\udc4b " + i, Room.GENERAL, "" + i, now);
+              i,
+              ChatEvent.Type.CHAT,
+              "bob",
+              "a line \ud83d\udc4b " + i,
+              ConversationId.GENERAL,
+              "" + i,
+              now);
       model = update.apply(model, streamed(new StreamEvent.Happened(line))).model();
       model = update.apply(model, new Msg.Pressed(Key.ofChar("x"))).model();
       view.draw(model);

@@ -1,6 +1,7 @@
 package dchat.client.demo;
 
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
@@ -45,7 +46,7 @@ final class FaultTour {
 
   private static final long LOOK_EVERY_MILLIS = 50;
   private static final int WRITERS = 4;
-  private static final String ROOM = "general";
+  private static final ConversationId ROOM = ConversationId.GENERAL;
   private static final String PASSWORD = "a tour of faults";
 
   /** A part of the tour. Returns the duration to show in the checklist. */

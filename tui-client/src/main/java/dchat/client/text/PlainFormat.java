@@ -1,6 +1,5 @@
 package dchat.client.text;
 
-import dchat.client.api.Talk;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.files.SharedFile;
@@ -30,7 +29,7 @@ public final class PlainFormat {
   /** Formats an event as one line. */
   public static String line(ChatEvent event) {
     String user = Sanitizer.line(event.user());
-    String room = Sanitizer.line(Talk.label(event.talk()));
+    String room = Sanitizer.line(event.conversation().label());
     String time = TIME.format(event.at()) + " " + room + " ";
     if (event.type() != ChatEvent.Type.CHAT) {
       return time + "-- " + user + " " + Sanitizer.line(event.deed());

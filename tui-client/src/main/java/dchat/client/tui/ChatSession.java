@@ -1,6 +1,7 @@
 package dchat.client.tui;
 
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import dchat.client.local.NameFile;
 import dchat.client.local.SessionFolder;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
 public record ChatSession(
     ClusterClient client,
     Optional<String> name,
-    Optional<String> room,
+    Optional<ConversationId> room,
     NameFile names,
     Optional<SessionFolder> sessions,
     SettingsFile settings,

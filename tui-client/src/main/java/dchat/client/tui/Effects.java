@@ -1,6 +1,7 @@
 package dchat.client.tui;
 
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
@@ -29,7 +30,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -41,6 +41,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Runs the model's commands, each on its own thread, and posts their results. Has no access to the
@@ -133,11 +134,14 @@ final class Effects implements AutoCloseable {
                       accounts().delete(d.session(), d.password().password())));
       case Cmd.FindNames(String prefix, Cmd.Why why) ->
           ask(() -> new Msg.NamesFound(prefix, why, client.library().names(prefix)));
-      case Cmd.GetPart(String talk, Part part) ->
-          ask(() -> new Msg.PartCame(talk, part, client.library().read(talk, part)));
-      case Cmd.MarkRead(String talk, long index) -> threads.execute(() -> markRead(talk, index));
-      case Cmd.ReportTyping(String user, String talk) ->
-          threads.execute(() -> client.library().typing(user, talk));
+      case Cmd.GetPart(ConversationId conversation, Part part) ->
+          ask(
+              () ->
+                  new Msg.PartCame(conversation, part, client.library().read(conversation, part)));
+      case Cmd.MarkRead(ConversationId conversation, long index) ->
+          threads.execute(() -> markRead(conversation, index));
+      case Cmd.ReportTyping(String user, ConversationId conversation) ->
+          threads.execute(() -> client.library().typing(user, conversation));
       case Cmd.KeepSetting(String name, String value) -> keep(name, value);
       case Cmd.KeepName change -> keep(change);
       case Cmd.Reconnect(Optional<URI> node) ->
@@ -337,7 +341,9 @@ final class Effects implements AutoCloseable {
 
   private void finish(Cmd.MarkRead mark) {
     try {
-      threads.submit(() -> markRead(mark.talk(), mark.index())).get(500, TimeUnit.MILLISECONDS);
+      threads
+          .submit(() -> markRead(mark.conversation(), mark.index()))
+          .get(500, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       // The messages stay unread.
     } catch (InterruptedException e) {
@@ -345,9 +351,9 @@ final class Effects implements AutoCloseable {
     }
   }
 
-  private void markRead(String talk, long index) {
-    Outcome outcome = client.markRead(talk, index);
-    post.accept(new Msg.Marked(talk, index, outcome instanceof Outcome.Done));
+  private void markRead(ConversationId conversation, long index) {
+    Outcome outcome = client.markRead(conversation, index);
+    post.accept(new Msg.Marked(conversation, index, outcome instanceof Outcome.Done));
   }
 
   private void keep(String setting, String value) {
@@ -361,9 +367,11 @@ final class Effects implements AutoCloseable {
   /** Another window may have changed the list since this one has read it. */
   private void keep(Cmd.KeepName change) {
     Settings kept = session.settings().read().settings();
-    Set<String> names = change.list().equals("muted") ? kept.muted() : kept.closed();
-    Set<String> changed = Settings.with(names, change.name(), change.isIn());
-    keep(change.list(), String.join(" ", new TreeSet<>(changed)));
+    Set<ConversationId> names = change.list().equals("muted") ? kept.muted() : kept.closed();
+    Set<ConversationId> changed = Settings.with(names, change.conversation(), change.isIn());
+    keep(
+        change.list(),
+        changed.stream().map(ConversationId::key).sorted().collect(Collectors.joining(" ")));
   }
 
   private void notify(String command, String title, String text) {

@@ -1,7 +1,7 @@
 package dchat.client.tui;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
-import dchat.client.api.Talk;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
@@ -91,7 +91,7 @@ public final class PlainChat {
   private Link.Health health = Link.Health.CONNECTING;
   private boolean inCommand;
   private int questions;
-  private Optional<String> deletedRoom = Optional.empty();
+  private Optional<ConversationId> deletedRoom = Optional.empty();
   private boolean over;
   private boolean failed;
   private boolean inputEnded;
@@ -263,12 +263,12 @@ public final class PlainChat {
         deletedRoom =
             model.outbox().find(id).map(Pending::command).stream()
                 .filter(command -> command instanceof Command.Change change && change.deletesRoom())
-                .map(Command::talk)
+                .map(Command::conversation)
                 .findFirst();
       }
       default -> {}
     }
-    String room = model.chat().current();
+    ConversationId room = model.chat().current();
     int rejected = model.outbox().rejected();
     apply(msg, effects);
     if (msg instanceof Msg.Polled && model.ui().mode() instanceof Mode.ClusterView) {
@@ -370,8 +370,8 @@ public final class PlainChat {
             .forEach(e -> out.println(PlainFormat.line(e)));
         snapshot.unread().ifPresent(this::printUnread);
       }
-      case Msg.PartCame(String talk, Part part, PartOutcome.Page page)
-          when Talk.isDirect(talk)
+      case Msg.PartCame(ConversationId conversation, Part part, PartOutcome.Page page)
+          when conversation.isDirect()
               && (part instanceof Part.Newest || part instanceof Part.Before) ->
           page.lines().stream()
               .skip(Math.max(0, page.lines().size() - RECENT_LINES))
@@ -384,11 +384,11 @@ public final class PlainChat {
     }
   }
 
-  private void printUnread(Map<String, Integer> unread) {
+  private void printUnread(Map<ConversationId, Integer> unread) {
     String all =
         unread.entrySet().stream()
             .filter(count -> count.getValue() > 0)
-            .map(count -> Talk.label(count.getKey()) + " " + count.getValue())
+            .map(count -> count.getKey().label() + " " + count.getValue())
             .collect(Collectors.joining(", "));
     if (!all.isEmpty()) {
       out.println("-- unread: " + all);
@@ -408,7 +408,7 @@ public final class PlainChat {
     if (model.link().health() != health) {
       health = model.link().health();
       String words = StatusLine.cluster(model.link(), model.now(), false);
-      out.println("-- [" + Talk.label(model.chat().current()) + "] " + words);
+      out.println("-- [" + model.chat().current().label() + "] " + words);
     }
   }
 

@@ -29,7 +29,7 @@ class ClusterClientTest {
   private final FakeCluster cluster = new FakeCluster(3);
   private final List<Progress> progress = new ArrayList<>();
   private final Command command =
-      new Command.Say(UUID.randomUUID().toString(), "ann", "general", "hi");
+      new Command.Say(UUID.randomUUID().toString(), "ann", ConversationId.GENERAL, "hi");
   private ClusterClient client;
 
   @BeforeEach
@@ -88,7 +88,9 @@ class ClusterClientTest {
     assertThat(cluster.node(0).requests()).hasSize(1);
 
     client.send(
-        new Command.Say(UUID.randomUUID().toString(), "ann", "general", "two"), LONG, p -> {});
+        new Command.Say(UUID.randomUUID().toString(), "ann", ConversationId.GENERAL, "two"),
+        LONG,
+        p -> {});
     assertThat(cluster.node(0).requests()).hasSize(1);
     assertThat(cluster.node(2).requests()).hasSize(2);
   }

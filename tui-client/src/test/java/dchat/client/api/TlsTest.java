@@ -59,7 +59,7 @@ class TlsTest {
         .endsWith(" has a certificate from an unknown CA; if it is yours, use --ca FILE");
     ClientSettings settings = ClientSettings.of(List.of(encrypted.at("127.0.0.1")));
     try (ClusterClient client = new ClusterClient(settings)) {
-      Command line = new Command.Say("id-1", "ann", "general", "secret");
+      Command line = new Command.Say("id-1", "ann", ConversationId.GENERAL, "secret");
       assertThat(client.send(line, HANDSHAKE, progress -> {}))
           .isInstanceOf(Outcome.NoLeader.class)
           .asString()

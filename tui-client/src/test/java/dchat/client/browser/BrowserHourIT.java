@@ -14,6 +14,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.api.messages.ChatEvent;
@@ -332,7 +333,8 @@ class BrowserHourIT {
                 .session()));
     for (int i = 1; i <= NIGHT; i++) {
       String text = "night " + i;
-      Command line = new Command.Say(UUID.randomUUID().toString(), "dan", "general", text);
+      Command line =
+          new Command.Say(UUID.randomUUID().toString(), "dan", ConversationId.GENERAL, text);
       assertThat(chat.client.send(line, TIMEOUT, progress -> {})).isInstanceOf(Outcome.Done.class);
       said.add("dan: " + text);
     }
@@ -355,7 +357,7 @@ class BrowserHourIT {
       assertThat(messages)
           .extracting(event -> event.user() + ": " + event.text())
           .containsExactlyInAnyOrderElementsOf(said);
-      assertThat(messages).extracting(ChatEvent::talk).containsOnly("general");
+      assertThat(messages).extracting(ChatEvent::conversation).containsOnly(ConversationId.GENERAL);
       assertThat(events)
           .extracting(ChatEvent::type)
           .isSubsetOf(ChatEvent.Type.CHAT, ChatEvent.Type.ROOM_ADD, ChatEvent.Type.ROOM_DELETE);

@@ -10,6 +10,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.api.messages.Command;
@@ -96,7 +97,11 @@ class BrowserPicturesIT {
     as(
         "carol",
         new Command.Say(
-            "shots", "carol", "docs", "I need pictures for the manual", Optional.empty()));
+            "shots",
+            "carol",
+            ConversationId.room("docs"),
+            "I need pictures for the manual",
+            Optional.empty()));
     Page page = signedIn(demo.page("docs"), size(1280, 760));
     page.locator(".composer input[type=file]")
         .setInputFiles(new Path[] {FOLDER.resolve("laptop.png"), FOLDER.resolve("phone.png")});
@@ -111,8 +116,9 @@ class BrowserPicturesIT {
     assertThat(page.locator("[data-id] .file")).isVisible();
     as(
         "carol",
-        Command.Change.react("seen", "carol", "docs", "shots", "👀", true),
-        new Command.Say("thanks", "carol", "docs", "perfect, thanks!", Optional.empty()));
+        Command.Change.react("seen", "carol", ConversationId.room("docs"), "shots", "👀", true),
+        new Command.Say(
+            "thanks", "carol", ConversationId.room("docs"), "perfect, thanks!", Optional.empty()));
     assertThat(lines(page).last()).hasText("perfect, thanks!");
     picture(page, "files");
   }
@@ -120,22 +126,26 @@ class BrowserPicturesIT {
   private void postMessages() {
     as(
         "alice",
-        Command.Change.topic("topic", "alice", "general", "release on friday, notes in #docs"),
-        new Command.AddRoom("ops", "alice", "ops"),
-        new Command.AddRoom("docs", "alice", "docs"),
-        new Command.AddRoom("lunch", "alice", "lunch"));
+        Command.Change.topic(
+            "topic", "alice", ConversationId.GENERAL, "release on friday, notes in #docs"),
+        new Command.AddRoom("ops", "alice", ConversationId.room("ops")),
+        new Command.AddRoom("docs", "alice", ConversationId.room("docs")),
+        new Command.AddRoom("lunch", "alice", ConversationId.room("lunch")));
     for (String[] line : MESSAGES) {
       Optional<String> answered =
           line.length > 2 ? Optional.of("line" + line[2]) : Optional.empty();
       String id = "line" + MESSAGES.indexOf(line);
-      as(line[0], new Command.Say(id, line[0], "general", line[1], answered));
+      as(line[0], new Command.Say(id, line[0], ConversationId.GENERAL, line[1], answered));
     }
     as("bob", react("bob", "line3", "🎉"), react("bob", "line0", "👍"));
-    as("dan", react("dan", "line3", "🎉"), new Command.Say("disks", "dan", "ops", "@alice done"));
+    as(
+        "dan",
+        react("dan", "line3", "🎉"),
+        new Command.Say("disks", "dan", ConversationId.room("ops"), "@alice done"));
   }
 
   private static Command react(String name, String message, String emoji) {
-    return Command.Change.react(name + message, name, "general", message, emoji, true);
+    return Command.Change.react(name + message, name, ConversationId.GENERAL, message, emoji, true);
   }
 
   /** Signs in and sends the commands. */

@@ -2,6 +2,7 @@ package dchat.client.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
@@ -57,7 +58,7 @@ class CommandLineTest {
         .singleElement()
         .returns("hello all", ChatEvent::text)
         .returns("ann", ChatEvent::user)
-        .returns("general", ChatEvent::talk);
+        .returns(ConversationId.GENERAL, ChatEvent::conversation);
   }
 
   @Test

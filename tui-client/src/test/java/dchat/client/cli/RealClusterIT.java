@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.SignInOutcome;
@@ -157,13 +158,16 @@ class RealClusterIT {
 
         Session bobs = register(bob, "bob");
         bob.use(Optional.of(bobs));
-        say(bob, new Command.Say(UUID.randomUUID().toString(), "bob", "@ann", "psst"));
+        say(
+            bob,
+            new Command.Say(
+                UUID.randomUUID().toString(), "bob", ConversationId.direct("ann"), "psst"));
         terminal.awaitPattern("DIRECT\\s+[0-9] @bob +1!");
         terminal.press("F4").awaitPattern("bob +psst").type("what is it?").press("Enter");
         eventually(
             TIMEOUT,
             () ->
-                assertThat(bob.library().read("@ann", new Part.Newest()))
+                assertThat(bob.library().read(ConversationId.direct("ann"), new Part.Newest()))
                     .isInstanceOfSatisfying(
                         PartOutcome.Page.class,
                         found ->
@@ -230,7 +234,8 @@ class RealClusterIT {
   private static void postMessages(
       ClusterClient client, String user, ConcurrentLinkedQueue<String> acknowledged) {
     for (int i = 0; i < 40; i++) {
-      Command line = new Command.Say(UUID.randomUUID().toString(), user, "general", "line " + i);
+      Command line =
+          new Command.Say(UUID.randomUUID().toString(), user, ConversationId.GENERAL, "line " + i);
       Outcome outcome = client.send(line, TIMEOUT, progress -> {});
       assertThat(outcome).isInstanceOf(Outcome.Done.class);
       acknowledged.add(line.id());

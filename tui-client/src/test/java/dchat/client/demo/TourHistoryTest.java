@@ -2,6 +2,7 @@ package dchat.client.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
 import java.time.Instant;
 import java.util.Map;
@@ -14,7 +15,7 @@ class TourHistoryTest {
 
   private static ChatEvent line(long index, String id) {
     return new ChatEvent(
-        index, ChatEvent.Type.CHAT, "ann", "hi " + id, "general", id, Instant.EPOCH);
+        index, ChatEvent.Type.CHAT, "ann", "hi " + id, ConversationId.GENERAL, id, Instant.EPOCH);
   }
 
   @Test

@@ -58,7 +58,9 @@ public final class Examples {
   public static ObjectNode of(ChatEvent event) {
     ObjectNode node = event(event.type().wireName());
     node.remove(DETAILS);
-    node.put("index", event.index()).put("user", event.user()).put("room", event.talk());
+    node.put("index", event.index())
+        .put("user", event.user())
+        .put("room", event.conversation().name());
     node.put(node.has("message") ? "message" : "id", event.id()).put("at", "" + event.at());
     for (String text : List.of("text", "topic", "emoji")) {
       if (node.has(text)) {

@@ -1,5 +1,6 @@
 package dchat.client.fake;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
@@ -82,7 +83,15 @@ public final class FakeCluster implements AutoCloseable {
     indexes.put(id, index);
     log.add(
         new ChatEvent(
-            index, type, user, text, room, id, clock.instant(), ChatEvent.Standing.GUEST, details));
+            index,
+            type,
+            user,
+            text,
+            ConversationId.parse(room),
+            id,
+            clock.instant(),
+            ChatEvent.Standing.GUEST,
+            details));
     notifyAll();
     return index;
   }
@@ -109,8 +118,8 @@ public final class FakeCluster implements AutoCloseable {
     Set<String> rooms = new LinkedHashSet<>(List.of("general"));
     for (ChatEvent event : log) {
       switch (event.type()) {
-        case ROOM_ADD -> rooms.add(event.talk());
-        case ROOM_DELETE -> rooms.remove(event.talk());
+        case ROOM_ADD -> rooms.add(event.conversation().name());
+        case ROOM_DELETE -> rooms.remove(event.conversation().name());
         default -> {}
       }
     }

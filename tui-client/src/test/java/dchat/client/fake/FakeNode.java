@@ -503,7 +503,7 @@ public final class FakeNode implements AutoCloseable {
             : 1_000;
     List<ChatEvent> found =
         cluster.log().stream()
-            .filter(e -> e.talk().equals(room))
+            .filter(e -> e.conversation().key().equals(room))
             .filter(e -> after ? e.index() > index : e.index() < index)
             .toList();
     int from = after ? 0 : Math.max(0, found.size() - 2);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.messages.Command;
 import dchat.client.fake.Examples;
@@ -116,7 +117,7 @@ class EffectsTest {
     try (Effects effects = new Effects(session(), posted::add)) {
       for (int i = 0; i < 20; i++) {
         String id = "m" + i;
-        effects.run(new Cmd.Send(new Command.Say(id, "ann", "general", "hello")));
+        effects.run(new Cmd.Send(new Command.Say(id, "ann", ConversationId.GENERAL, "hello")));
         effects.run(new Cmd.Withdraw(id));
         eventually(
             Duration.ofSeconds(5),

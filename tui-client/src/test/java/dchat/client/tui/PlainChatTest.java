@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
@@ -63,7 +64,7 @@ class PlainChatTest {
         new ChatSession(
             client,
             Optional.of("ann"),
-            room,
+            room.map(ConversationId::parse),
             names,
             Optional.empty(),
             new SettingsFile(folder.resolve("client.toml"), Theme.NONE),
@@ -98,7 +99,7 @@ class PlainChatTest {
   private List<String> posted() {
     return cluster.log().stream()
         .filter(event -> event.type() == ChatEvent.Type.CHAT)
-        .map(event -> event.talk() + ": " + event.text())
+        .map(event -> event.conversation().key() + ": " + event.text())
         .toList();
   }
 
@@ -226,7 +227,9 @@ class PlainChatTest {
         new OutboxFolder(folder.resolve("outbox"), client::nodes, client::chat)) {
       earlier.recall("ann");
       earlier.keep(
-          List.of(Pending.of(new Command.Say("kept-1", "ann", "general", "from last time"))));
+          List.of(
+              Pending.of(
+                  new Command.Say("kept-1", "ann", ConversationId.GENERAL, "from last time"))));
     }
     assertThat(chat(lines("new"))).isZero();
     assertThat(cluster.log()).extracting(ChatEvent::text).containsExactly("from last time", "new");

@@ -1,5 +1,6 @@
 package dchat.client.api.events;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
@@ -18,7 +19,10 @@ public sealed interface StreamEvent {
    *     signed-in users
    */
   record Snapshot(
-      long cursor, List<Room> rooms, List<ChatEvent> lines, Optional<Map<String, Integer>> unread)
+      long cursor,
+      List<Room> rooms,
+      List<ChatEvent> lines,
+      Optional<Map<ConversationId, Integer>> unread)
       implements StreamEvent {
     public Snapshot {
       rooms = List.copyOf(rooms);
@@ -35,10 +39,10 @@ public sealed interface StreamEvent {
   record Happened(ChatEvent event) implements StreamEvent {}
 
   /** Someone is typing in a conversation. May get lost. */
-  record Typing(String user, String talk) implements StreamEvent {}
+  record Typing(String user, ConversationId conversation) implements StreamEvent {}
 
   /** The signed-in user has read that conversation up to {@code marker}, on any device. */
-  record Read(String talk, long marker) implements StreamEvent {}
+  record Read(ConversationId conversation, long marker) implements StreamEvent {}
 
   /** An owner has given the signed-in user another role, such as {@code moderator}. */
   record RoleChanged(String role) implements StreamEvent {}

@@ -1,6 +1,5 @@
 package dchat.client.api.files;
 
-import dchat.client.api.Talk;
 import dchat.client.api.transport.Bytes;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.LongAnswer;
@@ -69,7 +68,7 @@ final class FileDownload {
   private Download fetch(URI node) throws IOException, InterruptedException {
     // The last byte comes again if the file is complete, because a range can't be empty.
     long from = Math.min(out.size(), file.size() - 1);
-    Request request = new Request("GET", "/v1/files/" + Talk.encoded(file.id()));
+    Request request = new Request("GET", "/v1/files/" + Request.encoded(file.id()));
     request.header("Want-Repr-Digest", "sha-256=1");
     if (from > 0) {
       request.header("Range", "bytes=" + from + "-");

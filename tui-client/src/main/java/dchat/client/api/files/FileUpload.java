@@ -4,7 +4,6 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
 import dchat.client.api.Session;
-import dchat.client.api.Talk;
 import dchat.client.api.transport.Request;
 import java.io.EOFException;
 import java.io.IOException;
@@ -77,11 +76,11 @@ public final class FileUpload {
   }
 
   private Request slice(long at) throws IOException {
-    String path = "/v1/files/" + Talk.encoded(file.id());
+    String path = "/v1/files/" + Request.encoded(file.id());
     Request request =
         at == 0
             ? new Request(
-                "PUT", path + "?name=" + Talk.encoded(file.name()) + "&size=" + file.size())
+                "PUT", path + "?name=" + Request.encoded(file.name()) + "&size=" + file.size())
             : new Request("PATCH", path + "?offset=" + at);
     return request
         .body(file.type(), read(at, (int) Math.min(SLICE, file.size() - at)))

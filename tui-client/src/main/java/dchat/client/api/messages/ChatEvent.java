@@ -1,5 +1,6 @@
 package dchat.client.api.messages;
 
+import dchat.client.api.ConversationId;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -10,7 +11,6 @@ import java.util.stream.Stream;
  *
  * @param index its log index; unique and increasing
  * @param text the message, empty if it was deleted; or the topic or an emoji
- * @param talk the conversation, see {@link Talk}
  * @param id the id of its command; of a changed message, the id of that message
  * @param at time by the leader's clock
  * @param standing whether the user has an account
@@ -21,7 +21,7 @@ public record ChatEvent(
     Type type,
     String user,
     String text,
-    String talk,
+    ConversationId conversation,
     String id,
     Instant at,
     Standing standing,
@@ -98,17 +98,23 @@ public record ChatEvent(
       Type type,
       String user,
       String text,
-      String talk,
+      ConversationId conversation,
       String id,
       Instant at,
       Standing standing) {
-    this(index, type, user, text, talk, id, at, standing, MessageDetails.NONE);
+    this(index, type, user, text, conversation, id, at, standing, MessageDetails.NONE);
   }
 
   /** Creates an event of a guest. */
   public ChatEvent(
-      long index, Type type, String user, String text, String talk, String id, Instant at) {
-    this(index, type, user, text, talk, id, at, Standing.GUEST);
+      long index,
+      Type type,
+      String user,
+      String text,
+      ConversationId conversation,
+      String id,
+      Instant at) {
+    this(index, type, user, text, conversation, id, at, Standing.GUEST);
   }
 
   /** Returns what the user has done, such as "created the room". */

@@ -1,7 +1,8 @@
 package dchat.client.api.messages;
 
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
+import dchat.client.api.transport.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -16,8 +17,8 @@ public sealed interface Command {
   /** The name of the user who sends the command. */
   String user();
 
-  /** The conversation that changes, see {@link Talk}. */
-  String talk();
+  /** The conversation that changes. */
+  ConversationId conversation();
 
   /**
    * A message in a room, or to a person.
@@ -29,7 +30,7 @@ public sealed interface Command {
   record Say(
       String id,
       String user,
-      String talk,
+      ConversationId conversation,
       String text,
       Optional<String> replyTo,
       List<SharedFile> files)
@@ -44,18 +45,23 @@ public sealed interface Command {
     }
 
     /** Creates a message without files. */
-    public Say(String id, String user, String talk, String text, Optional<String> replyTo) {
-      this(id, user, talk, text, replyTo, List.of());
+    public Say(
+        String id,
+        String user,
+        ConversationId conversation,
+        String text,
+        Optional<String> replyTo) {
+      this(id, user, conversation, text, replyTo, List.of());
     }
 
     /** Creates a message that answers no other. */
-    public Say(String id, String user, String talk, String text) {
-      this(id, user, talk, text, Optional.empty());
+    public Say(String id, String user, ConversationId conversation, String text) {
+      this(id, user, conversation, text, Optional.empty());
     }
   }
 
   /** Creates a room for everybody. */
-  record AddRoom(String id, String user, String talk) implements Command {}
+  record AddRoom(String id, String user, ConversationId conversation) implements Command {}
 
   /**
    * Any other change of a conversation or its messages: a request of the HTTP API.
@@ -68,7 +74,7 @@ public sealed interface Command {
   record Change(
       String id,
       String user,
-      String talk,
+      ConversationId conversation,
       String method,
       String path,
       Map<String, String> body,
@@ -85,36 +91,45 @@ public sealed interface Command {
     }
 
     /** Replaces the text of one of the user's messages. */
-    public static Change edit(String id, String user, String talk, String message, String text) {
+    public static Change edit(
+        String id, String user, ConversationId conversation, String message, String text) {
       Map<String, String> body = Map.of("text", text);
-      String path = Talk.path(talk, message);
-      return new Change(id, user, talk, "PATCH", path, body, "edit: " + text, true);
+      String path = conversation.path(message);
+      return new Change(id, user, conversation, "PATCH", path, body, "edit: " + text, true);
     }
 
     /** Adds the user's reaction to a message, or removes it. */
     public static Change react(
-        String id, String user, String talk, String message, String emoji, boolean added) {
-      String path = Talk.path(talk, message) + "/reactions/" + Talk.encoded(emoji);
+        String id,
+        String user,
+        ConversationId conversation,
+        String message,
+        String emoji,
+        boolean added) {
+      String path = conversation.path(message) + "/reactions/" + Request.encoded(emoji);
       String shown = (added ? "react " : "take back ") + emoji;
-      return new Change(id, user, talk, added ? "PUT" : "DELETE", path, Map.of(), shown, true);
+      return new Change(
+          id, user, conversation, added ? "PUT" : "DELETE", path, Map.of(), shown, true);
     }
 
     /** Deletes one of the user's messages. */
-    public static Change delete(String id, String user, String talk, String message) {
-      String path = Talk.path(talk, message);
-      return new Change(id, user, talk, "DELETE", path, Map.of(), "/del", false);
+    public static Change delete(
+        String id, String user, ConversationId conversation, String message) {
+      String path = conversation.path(message);
+      return new Change(id, user, conversation, "DELETE", path, Map.of(), "/del", false);
     }
 
     /** Deletes a room for everybody, with all its messages. */
-    public static Change deleteRoom(String id, String user, String room) {
+    public static Change deleteRoom(String id, String user, ConversationId room) {
       Map<String, String> body =
-          Map.of("type", "room_delete", "user", user, "room", room, "id", id);
-      return new Change(id, user, room, "POST", "/chat", body, "/delete-room " + room, false);
+          Map.of("type", "room_delete", "user", user, "room", room.name(), "id", id);
+      return new Change(
+          id, user, room, "POST", "/chat", body, "/delete-room " + room.name(), false);
     }
 
     /** Sets a room's topic. */
-    public static Change topic(String id, String user, String room, String topic) {
-      String path = Talk.path(room) + "/topic";
+    public static Change topic(String id, String user, ConversationId room, String topic) {
+      String path = room.path() + "/topic";
       Map<String, String> body = Map.of("topic", topic);
       return new Change(id, user, room, "PUT", path, body, "/topic " + topic, false);
     }

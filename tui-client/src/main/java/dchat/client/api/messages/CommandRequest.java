@@ -1,7 +1,6 @@
 package dchat.client.api.messages;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.client.api.Talk;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Request;
 
@@ -25,15 +24,15 @@ public final class CommandRequest {
     ObjectNode fields = Json.object().put("text", say.text());
     say.replyTo().ifPresent(id -> fields.put("replyTo", id));
     say.files().forEach(file -> fields.withArrayProperty("files").add(file.id()));
-    return Talk.isDirect(say.talk()) || !say.files().isEmpty()
-        ? Request.command("PUT", Talk.path(say.talk(), say.id())).json(fields)
+    return say.conversation().isDirect() || !say.files().isEmpty()
+        ? Request.command("PUT", say.conversation().path(say.id())).json(fields)
         : chat(say, "chat", fields);
   }
 
   /** Guests can send these, too. The cluster knows repetitions by the command's id. */
   private static Request chat(Command command, String type, ObjectNode more) {
     ObjectNode fields = Json.object().put("type", type).put("user", command.user()).setAll(more);
-    fields.put("room", command.talk()).put("id", command.id());
+    fields.put("room", command.conversation().name()).put("id", command.id());
     return Request.command("POST", "/chat").json(fields);
   }
 }

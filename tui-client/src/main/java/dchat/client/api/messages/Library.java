@@ -2,9 +2,9 @@ package dchat.client.api.messages;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
-import dchat.client.api.Talk;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.accounts.DisplayName;
 import dchat.client.api.transport.Json;
@@ -32,7 +32,7 @@ public final class Library {
   /** Finds messages with these words, newest first, on the first node that answers. */
   public SearchOutcome search(String words) {
     return switch (ask(
-        "/v1/search?limit=" + MOST_FOUND + "&q=" + Talk.encoded(words), "messages")) {
+        "/v1/search?limit=" + MOST_FOUND + "&q=" + Request.encoded(words), "messages")) {
       case Outcome.Done(JsonNode body, boolean replayed) ->
           new SearchOutcome.Found(messages(body), Json.optionalInstant(body, "missingSince"));
       case Outcome.Failed failed -> new SearchOutcome.Failed(failed.detail());
@@ -44,14 +44,15 @@ public final class Library {
    * answers.
    */
   public Optional<List<String>> names(String prefix) {
-    return ask("/v1/accounts?limit=50&prefix=" + Talk.encoded(prefix), "names", Optional.empty())
+    return ask("/v1/accounts?limit=50&prefix=" + Request.encoded(prefix), "names", Optional.empty())
         .answer()
         .map(body -> Json.texts(body.path("names")));
   }
 
   /** Notifies the others in a conversation that {@code user} is typing. Ignores failures. */
-  public void typing(String user, String talk) {
-    Request request = new Request("PUT", Talk.path(talk) + "/typing").json(Map.of("user", user));
+  public void typing(String user, ConversationId conversation) {
+    Request request =
+        new Request("PUT", conversation.path() + "/typing").json(Map.of("user", user));
     cluster.askAnyNode(request.as(cluster.session()));
   }
 
@@ -66,29 +67,29 @@ public final class Library {
   }
 
   /** Reads a part of a conversation. */
-  public PartOutcome read(String talk, Part part) {
-    String path = Talk.path(talk) + "/messages?limit=" + PAGE_LINES;
+  public PartOutcome read(ConversationId conversation, Part part) {
+    String path = conversation.path() + "/messages?limit=" + PAGE_LINES;
     return switch (part) {
       case Part.Newest() -> page(askForMessages(path), false);
       case Part.Before(long index) -> page(askForMessages(path + "&before=" + index), false);
       case Part.After(long index) -> page(askForMessages(path + "&after=" + index), true);
-      case Part.Around(long index) -> around(talk, index);
+      case Part.Around(long index) -> around(conversation, index);
       case Part.Flagged(String flag) ->
           page(Paging.messages(path + "&" + flag + "=true", this::askForMessages), false);
     };
   }
 
   /** Reads the newest messages of a conversation as the node sends them. */
-  public Outcome newest(String talk, int limit) {
-    return askForMessages(Talk.path(talk) + "/messages?limit=" + limit);
+  public Outcome newest(ConversationId conversation, int limit) {
+    return askForMessages(conversation.path() + "/messages?limit=" + limit);
   }
 
-  private PartOutcome around(String talk, long index) {
-    PartOutcome before = read(talk, new Part.Before(index + 1));
+  private PartOutcome around(ConversationId conversation, long index) {
+    PartOutcome before = read(conversation, new Part.Before(index + 1));
     if (!(before instanceof PartOutcome.Page earlier)) {
       return before;
     }
-    PartOutcome after = read(talk, new Part.After(index));
+    PartOutcome after = read(conversation, new Part.After(index));
     if (!(after instanceof PartOutcome.Page later)) {
       return after;
     }

@@ -1,5 +1,6 @@
 package dchat.client.api.rooms;
 
+import dchat.client.api.ConversationId;
 import java.time.Instant;
 
 /**
@@ -13,5 +14,9 @@ public record Room(String name, Instant createdAt, String topic) {
 
   public Room(String name, Instant createdAt) {
     this(name, createdAt, "");
+  }
+
+  public ConversationId id() {
+    return ConversationId.room(name);
   }
 }

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.accounts.DisplayName;
 import dchat.client.api.cluster.ClusterStatus;
@@ -108,8 +108,10 @@ public final class Json {
   public static Optional<ChatEvent> event(JsonNode node, String me) {
     boolean direct = node.has("from");
     String user = text(node, direct ? "from" : "user");
-    String talk =
-        direct ? Talk.with(user.equals(me) ? text(node, "to") : user) : text(node, "room");
+    ConversationId conversation =
+        direct
+            ? ConversationId.direct(user.equals(me) ? text(node, "to") : user)
+            : ConversationId.room(text(node, "room"));
     MessageDetails details = details(node.has("changes") ? node.path("changes") : node);
     return ChatEvent.Type.named(text(node, "type"))
         .filter(type -> node.path("index").isIntegralNumber())
@@ -120,7 +122,7 @@ public final class Json {
                     type,
                     user,
                     said(raw(node, type.textField())),
-                    talk,
+                    conversation,
                     text(node, type.idField()),
                     instant(node, "at"),
                     direct ? ChatEvent.Standing.MEMBER : standing(node),
@@ -145,24 +147,26 @@ public final class Json {
 
   /** Parses a moved read marker. */
   public static StreamEvent read(JsonNode node) {
-    return new StreamEvent.Read(talk(node), node.path("marker").asLong());
+    return new StreamEvent.Read(conversation(node), node.path("marker").asLong());
   }
 
   /** Returns the room, or the direct conversation with the user if there is none. */
-  public static String talk(JsonNode node) {
-    return optional(node, "room").orElseGet(() -> Talk.with(text(node, "user")));
+  public static ConversationId conversation(JsonNode node) {
+    return optional(node, "room")
+        .<ConversationId>map(ConversationId::room)
+        .orElseGet(() -> ConversationId.direct(text(node, "user")));
   }
 
   /** Returns the number of unread messages by conversation. */
-  private static Map<String, Integer> unread(JsonNode node) {
-    Map<String, Integer> unread = new LinkedHashMap<>();
-    node.path("rooms").forEach(room -> unread.put(talk(room), count(room)));
+  private static Map<ConversationId, Integer> unread(JsonNode node) {
+    Map<ConversationId, Integer> unread = new LinkedHashMap<>();
+    node.path("rooms").forEach(room -> unread.put(conversation(room), count(room)));
     for (JsonNode direct : node.path("dms")) {
       // Someone else may have the name of a deleted account now.
       if (direct.path("gone").asBoolean()) {
-        unread.putIfAbsent(talk(direct), count(direct));
+        unread.putIfAbsent(conversation(direct), count(direct));
       } else {
-        unread.put(talk(direct), count(direct));
+        unread.put(conversation(direct), count(direct));
       }
     }
     return unread;

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Outcome;
-import dchat.client.api.Talk;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -59,7 +58,7 @@ public final class Paging {
   }
 
   private static Optional<String> cursor(JsonNode page, String field, String parameter) {
-    return Json.optional(page, field).map(cursor -> parameter + "=" + Talk.encoded(cursor));
+    return Json.optional(page, field).map(cursor -> parameter + "=" + Request.encoded(cursor));
   }
 
   /** Makes each list longer, and takes the other fields from the later page. */

@@ -3,6 +3,7 @@ package dchat.client.api.transport;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.Session;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -121,5 +122,10 @@ public final class Request {
   @Override
   public String toString() {
     return method + " " + path;
+  }
+
+  /** Encodes a text for a path or a query. */
+  public static String encoded(String text) {
+    return URLEncoder.encode(text, StandardCharsets.UTF_8);
   }
 }

@@ -1,7 +1,7 @@
 package dchat.client.cli.messages;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.transport.Paging;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.tui.model.PeopleRequest;
@@ -50,27 +50,27 @@ public final class PinCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    String talk = Talk.ofLabel(room);
+    ConversationId conversation = ConversationId.parse(room);
     if (allow.isPresent()) {
-      return api.run(pinning(talk, allow.get()));
+      return api.run(pinning(conversation, allow.get()));
     }
     if (message.isPresent()) {
-      String pin = Talk.path(talk, message.get()) + "/pin";
+      String pin = conversation.path(message.get()) + "/pin";
       PeopleRequest change =
           new PeopleRequest(
               off ? "DELETE" : "PUT", pin, Optional.empty(), off ? "unpinned" : "pinned");
       return api.run(change);
     }
-    String pins = Talk.path(talk) + "/messages?pinned=true";
+    String pins = conversation.path() + "/messages?pinned=true";
     return api.print(Paging.messages(pins, api::get), PinCommand::lines);
   }
 
-  private PeopleRequest pinning(String talk, String who) {
-    if (Talk.isDirect(talk) || message.isPresent() || off) {
+  private PeopleRequest pinning(ConversationId conversation, String who) {
+    if (conversation.isDirect() || message.isPresent() || off) {
       throw new ParameterException(
           spec.commandLine(), "--allow needs a room, without a message and without --off");
     }
-    return PeopleRequest.pinning(talk, who)
+    return PeopleRequest.pinning(conversation.name(), who)
         .orElseThrow(
             () ->
                 new ParameterException(spec.commandLine(), "--allow takes members or moderators"));

@@ -2,7 +2,7 @@ package dchat.client.cli.messages;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.files.Download;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
@@ -78,7 +78,7 @@ public final class SaveCommand implements Callable<Integer> {
     PartialFile.refuseDash(spec, to);
     try (ClusterClient client = nodes.connectAsUser(name.given(), Optional.empty())) {
       List<SharedFile> found = new ArrayList<>();
-      int searched = find(client, Talk.ofLabel(room), found);
+      int searched = find(client, ConversationId.parse(room), found);
       if (searched != ExitCode.OK) {
         return searched;
       }
@@ -99,10 +99,10 @@ public final class SaveCommand implements Callable<Integer> {
   }
 
   /** Adds the wanted files of the latest message that has any, and returns the exit code. */
-  private int find(ClusterClient client, String talk, List<SharedFile> found) {
+  private int find(ClusterClient client, ConversationId conversation, List<SharedFile> found) {
     Part part = new Part.Newest();
     for (int pages = 0; pages < MOST_PAGES; pages++) {
-      PartOutcome outcome = client.library().read(talk, part);
+      PartOutcome outcome = client.library().read(conversation, part);
       if (outcome instanceof PartOutcome.Failed(boolean definite, String reason)) {
         return Answers.fail(spec, reason, definite ? ExitCode.REJECTED : ExitCode.NO_LEADER);
       }
@@ -120,7 +120,8 @@ public final class SaveCommand implements Callable<Integer> {
       }
     }
     String what = wanted.map(file -> "no file " + file).orElse("no file");
-    return Answers.fail(spec, "there is " + what + " in " + Talk.label(talk), ExitCode.REJECTED);
+    return Answers.fail(
+        spec, "there is " + what + " in " + conversation.label(), ExitCode.REJECTED);
   }
 
   private boolean fits(SharedFile file) {

@@ -1,9 +1,9 @@
 package dchat.client.cli.messages;
 
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
-import dchat.client.api.Talk;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command.Say;
 import dchat.client.api.messages.TimeOrderedIds;
@@ -109,7 +109,7 @@ public final class Send implements Callable<Integer> {
                   .or(() -> given)
                   .or(() -> NameFile.of(System.getenv()).read())
                   .orElseGet(NameFile::ofSystemUser),
-              Talk.ofLabel(room),
+              ConversationId.parse(room),
               text);
       if (!attached.isEmpty()) {
         return tell(send(client, line, attached, patience), line);
@@ -120,7 +120,7 @@ public final class Send implements Callable<Integer> {
         return tell(outcome, line);
       }
       Answers.complain(spec, "too long for a message, so it is sent as the file " + LocalFile.TEXT);
-      Say withoutText = new Say(line.id(), line.user(), line.talk(), "");
+      Say withoutText = new Say(line.id(), line.user(), line.conversation(), "");
       return tell(
           send(client, withoutText, List.of(LocalFile.ofText(text, "the message")), patience),
           line);
@@ -138,7 +138,8 @@ public final class Send implements Callable<Integer> {
     return stored.size() < attached.size()
         ? last
         : client.send(
-            new Say(line.id(), line.user(), line.talk(), line.text(), Optional.empty(), stored),
+            new Say(
+                line.id(), line.user(), line.conversation(), line.text(), Optional.empty(), stored),
             patience,
             new ProgressNotes(spec));
   }

@@ -2,7 +2,7 @@ package dchat.client.cli.messages;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.PastEvents;
 import dchat.client.api.events.Records;
@@ -91,12 +91,14 @@ public final class Tail implements Callable<Integer> {
             ? OptionalLong.of(0)
             : from.after.map(OptionalLong::of).orElse(OptionalLong.empty());
     try (ClusterClient client = nodes.connectAsUser(Optional.empty(), Optional.empty())) {
-      Optional<String> talk = room.map(Talk::ofLabel);
-      if (client.session().isEmpty() && (direct || talk.filter(Talk::isDirect).isPresent())) {
+      Optional<ConversationId> conversation = room.map(ConversationId::parse);
+      if (client.session().isEmpty()
+          && (direct || conversation.filter(ConversationId::isDirect).isPresent())) {
         return Answers.fail(spec, "direct messages need 'dchat login'", ExitCode.REJECTED);
       }
       var printer =
-          new TailPrinter(spec, client, talk, direct, output.isJson(), readerGone::countDown);
+          new TailPrinter(
+              spec, client, conversation, direct, output.isJson(), readerGone::countDown);
       return start.isEmpty() && !noFollow
           ? follow(client, start, printer)
           : catchUp(client, start, printer);

@@ -2,9 +2,9 @@ package dchat.client.cli.messages;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
-import dchat.client.api.Talk;
 import dchat.client.api.events.Records;
 import dchat.client.cli.common.Answers;
 import dchat.client.text.PlainFormat;
@@ -19,7 +19,7 @@ final class TailPrinter implements Records {
 
   private final CommandSpec spec;
   private final ClusterClient client;
-  private final Optional<String> talk;
+  private final Optional<ConversationId> conversation;
   private final boolean direct;
   private final boolean json;
   private final Runnable onClosed;
@@ -27,20 +27,20 @@ final class TailPrinter implements Records {
   private boolean mentionedDirect;
 
   /**
-   * @param talk the only conversation to print
+   * @param conversation the only conversation to print
    * @param direct whether to print direct messages if no conversation is given
    * @param onClosed called when nobody reads the output any more
    */
   TailPrinter(
       CommandSpec spec,
       ClusterClient client,
-      Optional<String> talk,
+      Optional<ConversationId> conversation,
       boolean direct,
       boolean json,
       Runnable onClosed) {
     this.spec = spec;
     this.client = client;
-    this.talk = talk;
+    this.conversation = conversation;
     this.direct = direct;
     this.json = json;
     this.onClosed = onClosed;
@@ -58,7 +58,7 @@ final class TailPrinter implements Records {
   public void happened(JsonNode event) {
     if (isWanted(event)) {
       print(event);
-    } else if (talk.isEmpty() && !mentionedDirect) {
+    } else if (conversation.isEmpty() && !mentionedDirect) {
       mentionedDirect = true;
       Answers.complain(spec, "direct messages are left out; add --direct to print them");
     }
@@ -75,7 +75,7 @@ final class TailPrinter implements Records {
   }
 
   private Optional<List<JsonNode>> newest() {
-    Optional<Outcome> page = talk.map(name -> client.library().newest(name, RECENT_LINES));
+    Optional<Outcome> page = conversation.map(name -> client.library().newest(name, RECENT_LINES));
     if (page.orElse(null) instanceof Outcome.Rejected rejected) {
       Answers.complain(spec, rejected.detail());
     }
@@ -84,12 +84,14 @@ final class TailPrinter implements Records {
 
   private boolean isWanted(JsonNode event) {
     if (event.has("room")) {
-      return talk.map(event.path("room").asText()::equals).orElse(true);
+      return conversation
+          .map(ConversationId.room(event.path("room").asText())::equals)
+          .orElse(true);
     }
     String from = event.path("from").asText();
     boolean isOwn = client.session().map(Session::name).equals(Optional.of(from));
-    String partner = Talk.with(isOwn ? event.path("to").asText() : from);
-    return talk.map(partner::equalsIgnoreCase).orElse(direct);
+    String partner = ConversationId.direct(isOwn ? event.path("to").asText() : from).key();
+    return conversation.map(ConversationId::key).map(partner::equalsIgnoreCase).orElse(direct);
   }
 
   private void print(JsonNode event) {

@@ -82,7 +82,8 @@ public final class OutboxFolder implements AutoCloseable {
       Map<String, String> drafts = new HashMap<>();
       for (Slot slot : found) {
         slot.written.forEach(line -> lines.putIfAbsent(line.id(), line));
-        slot.drafts.forEach((talk, text) -> drafts.merge(talk, text, (a, b) -> a + "\n" + b));
+        slot.drafts.forEach(
+            (conversation, text) -> drafts.merge(conversation, text, (a, b) -> a + "\n" + b));
       }
       if (found.isEmpty()) {
         if (present.isEmpty()) {

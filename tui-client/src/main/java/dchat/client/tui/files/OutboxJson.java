@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
-import dchat.client.api.Talk;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Pending;
@@ -56,9 +56,9 @@ public record OutboxJson(
   private static void write(ObjectNode node, Pending line) {
     node.put("id", line.id());
     node.put("user", line.command().user());
-    String talk = line.command().talk();
-    boolean direct = Talk.isDirect(talk);
-    node.put(direct ? "to" : "room", direct ? Talk.partner(talk) : talk);
+    ConversationId conversation = line.command().conversation();
+    boolean direct = conversation.isDirect();
+    node.put(direct ? "to" : "room", conversation.name());
     switch (line.command()) {
       case Command.Say say -> {
         node.put("type", direct ? "direct" : "say").put("text", say.shown());
@@ -118,8 +118,11 @@ public record OutboxJson(
 
   private static Optional<Pending> line(JsonNode node, Optional<String> chat) {
     String user = node.path("user").asText("");
-    String where = node.path(node.has("to") ? "to" : "room").asText("");
-    if (node.path("id").asText("").isBlank() || !Names.isValid(user) || !Names.isValid(where)) {
+    ConversationId where =
+        node.has("to")
+            ? ConversationId.direct(node.path("to").asText(""))
+            : ConversationId.room(node.path("room").asText(""));
+    if (node.path("id").asText("").isBlank() || !Names.isValid(user) || !where.isValid()) {
       return Optional.empty();
     }
     return command(node, user, where)
@@ -132,39 +135,41 @@ public record OutboxJson(
                     text(node, "rejection").map(Sanitizer::line)));
   }
 
-  private static Optional<Command> command(JsonNode node, String user, String where) {
+  private static Optional<Command> command(
+      JsonNode node, String user, ConversationId conversation) {
     String id = node.path("id").asText();
-    String talk = node.has("to") ? Talk.with(where) : where;
+
     Optional<String> said = text(node, "text").map(Sanitizer::sendable).filter(t -> !t.isBlank());
     String about = node.path("message").asText("");
     return switch (node.path("type").asText("")) {
-      case "say", "direct" -> said.map(text -> say(id, user, talk, text, node));
-      case "add-room" -> Optional.of(new Command.AddRoom(id, user, talk));
+      case "say", "direct" -> said.map(text -> say(id, user, conversation, text, node));
+      case "add-room" -> Optional.of(new Command.AddRoom(id, user, conversation));
       case "change" ->
           Optional.of(
               new Command.Change(
                   id,
                   user,
-                  talk,
+                  conversation,
                   node.path("method").asText(),
                   node.path("path").asText(),
                   body(node.path("body")),
                   Sanitizer.text(node.path("shown").asText()),
                   true));
       // Earlier versions wrote these.
-      case "edit" -> said.map(text -> Command.Change.edit(id, user, talk, about, text));
+      case "edit" -> said.map(text -> Command.Change.edit(id, user, conversation, about, text));
       case "react" ->
           text(node, "emoji")
               .map(Sanitizer::line)
               .map(
                   emoji ->
                       Command.Change.react(
-                          id, user, talk, about, emoji, node.path("added").asBoolean()));
+                          id, user, conversation, about, emoji, node.path("added").asBoolean()));
       default -> Optional.empty();
     };
   }
 
-  private static Command say(String id, String user, String talk, String text, JsonNode node) {
+  private static Command say(
+      String id, String user, ConversationId conversation, String text, JsonNode node) {
     List<SharedFile> files = new ArrayList<>();
     for (JsonNode file : node.path("files")) {
       files.add(
@@ -177,7 +182,7 @@ public record OutboxJson(
               0));
     }
     String own = SharedFile.isOnlyNames(text, files) ? "" : text;
-    return new Command.Say(id, user, talk, own, text(node, "replyTo"), files);
+    return new Command.Say(id, user, conversation, own, text(node, "replyTo"), files);
   }
 
   private static Map<String, String> body(JsonNode node) {

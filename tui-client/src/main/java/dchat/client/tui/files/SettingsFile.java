@@ -3,6 +3,7 @@ package dchat.client.tui.files;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import dchat.client.api.ConversationId;
 import dchat.client.local.PrivateFile;
 import dchat.client.tui.model.Settings;
 import dchat.client.tui.text.Theme;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The reader's settings in {@code $XDG_CONFIG_HOME/dchat/client.toml}. Missing settings have their
@@ -135,7 +137,7 @@ public final class SettingsFile {
   }
 
   /** Returns the names in a list, or in a text with blanks between them. */
-  private static Set<String> names(JsonNode value) {
+  private static Set<ConversationId> names(JsonNode value) {
     Set<String> names = new HashSet<>();
     if (value.isArray()) {
       value.forEach(name -> names.add(name.asText()));
@@ -143,7 +145,7 @@ public final class SettingsFile {
       names.addAll(Arrays.asList(value.asText().split("\\s+")));
     }
     names.remove("");
-    return names;
+    return names.stream().map(ConversationId::parse).collect(Collectors.toSet());
   }
 
   /** Sets one setting and leaves the rest of the file as it is, byte by byte. */

@@ -1,7 +1,6 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Names;
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
@@ -14,15 +13,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The conversations and people, up to the last event that this client has received.
  *
- * @param talks rooms and direct conversations by name, see {@link Talk}; always contains {@code
- *     general} and the current one
+ * @param conversations rooms and direct conversations by name; always contains {@code general} and
+ *     the current one
  * @param lastIndex the last log index that was read
  */
-public record Chat(Talks talks, String current, Presence presence, long lastIndex) {
+public record Chat(
+    Conversations conversations, ConversationId current, Presence presence, long lastIndex) {
   /** The ids of events by which the cluster itself adds a reader to a room or removes them. */
   private static final String OF_CLUSTER = "room ";
 
@@ -31,42 +32,40 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
 
   public static final Chat EMPTY =
       new Chat(
-          Talks.NONE.with(Conversation.empty(Room.GENERAL)),
-          Room.GENERAL,
+          Conversations.NONE.with(Conversation.empty(ConversationId.GENERAL)),
+          ConversationId.GENERAL,
           Presence.NOBODY,
           Line.LOCAL);
 
-  /** Returns the names of the conversations by their numbers, rooms before people. */
-  public List<String> names() {
-    return talks.names();
+  /** Returns the conversations by their numbers, rooms before people. */
+  public List<ConversationId> ids() {
+    return conversations.ids();
   }
 
-  public int number(String name) {
-    return talks.number(name);
+  public int number(ConversationId name) {
+    return conversations.number(name);
   }
 
   public List<String> roomNames() {
-    return names().stream().filter(name -> !Talk.isDirect(name)).toList();
+    return ids().stream().filter(id -> !id.isDirect()).map(ConversationId::name).toList();
   }
 
   /** Returns the room that is meant. Capitals count only if rooms differ in nothing else. */
-  public Optional<String> roomNamed(String typed) {
-    List<String> similar =
-        talks.all().stream()
-            .filter(talk -> talk.gone().isEmpty() && typed.equalsIgnoreCase(talk.name()))
-            .map(Conversation::name)
+  public Optional<ConversationId> roomNamed(String typed) {
+    List<ConversationId> similar =
+        conversations.all().stream()
+            .filter(room -> room.gone().isEmpty() && typed.equalsIgnoreCase(room.id().key()))
+            .map(Conversation::id)
             .toList();
-    return similar.contains(typed)
-        ? Optional.of(typed)
-        : Optional.of(similar).filter(names -> names.size() == 1).map(List::getFirst);
+    return similar.stream().filter(id -> similar.size() == 1 || id.key().equals(typed)).findFirst();
   }
 
-  public boolean has(String room) {
-    return talks.get(room).isPresent();
+  public boolean has(ConversationId room) {
+    return conversations.get(room).isPresent();
   }
 
-  public Conversation room(String name) {
-    return talks.get(name).orElseThrow();
+  public Conversation room(ConversationId name) {
+    return conversations.get(name).orElseThrow();
   }
 
   public Conversation currentRoom() {
@@ -92,14 +91,14 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
   public Chat with(StreamEvent.Snapshot snapshot, Optional<String> me, boolean seesAll) {
     Chat chat = this;
     for (Room room : snapshot.rooms()) {
-      chat = chat.exists(room.name(), Optional.of(room.createdAt()));
+      chat = chat.exists(room.id(), Optional.of(room.createdAt()));
     }
-    Map<String, List<ChatEvent>> lines =
-        snapshot.lines().stream().collect(Collectors.groupingBy(ChatEvent::talk));
-    Map<String, Conversation> all = new LinkedHashMap<>();
+    Map<ConversationId, List<ChatEvent>> lines =
+        snapshot.lines().stream().collect(Collectors.groupingBy(ChatEvent::conversation));
+    Map<ConversationId, Conversation> all = new LinkedHashMap<>();
     for (Room room : snapshot.rooms()) {
-      String name = room.name();
-      Conversation known = chat.talks.get(name).orElseGet(() -> Conversation.empty(name));
+      ConversationId name = room.id();
+      Conversation known = chat.conversations.get(name).orElseGet(() -> Conversation.empty(name));
       all.put(
           name,
           known
@@ -107,15 +106,15 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
               .topic(room.topic())
               .latest(lines.getOrDefault(name, List.of())));
     }
-    Optional<Map<String, Integer>> unread = snapshot.unread();
-    for (Conversation talk : chat.talks.all()) {
-      String name = talk.name();
-      boolean stays = !seesAll || Talk.isDirect(name) || name.equals(Room.GENERAL);
-      if (stays || talk.gone().isPresent()) {
-        boolean reads = Talk.isDirect(name) && unread.isPresent() && talk.gone().isEmpty();
-        all.putIfAbsent(name, reads ? talk.latest(List.of()) : talk);
-      } else if (chat.isNeeded(talk)) {
-        all.putIfAbsent(name, talk.gone("was deleted, or you were removed from it"));
+    Optional<Map<ConversationId, Integer>> unread = snapshot.unread();
+    for (Conversation conversation : chat.conversations.all()) {
+      ConversationId name = conversation.id();
+      boolean stays = !seesAll || name.isDirect() || name.equals(ConversationId.GENERAL);
+      if (stays || conversation.gone().isPresent()) {
+        boolean reads = name.isDirect() && unread.isPresent() && conversation.gone().isEmpty();
+        all.putIfAbsent(name, reads ? conversation.latest(List.of()) : conversation);
+      } else if (chat.isNeeded(conversation)) {
+        all.putIfAbsent(name, conversation.gone("was deleted, or you were removed from it"));
       }
     }
     unread.ifPresent(told -> told(all, told, snapshot.cursor(), me));
@@ -124,27 +123,28 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
     for (ChatEvent event : snapshot.lines()) {
       after = after.spoke(event);
       if (counts && event.index() > lastIndex) {
-        all.computeIfPresent(event.talk(), (name, talk) -> withUnread(talk, event, me));
+        all.computeIfPresent(
+            event.conversation(), (name, conversation) -> withUnread(conversation, event, me));
       }
     }
     // A node that lags behind sends the following events again.
     long upTo = unread.isPresent() ? snapshot.cursor() : Math.max(lastIndex, snapshot.cursor());
-    Chat next = new Chat(chat.talks.only(all.values()), chat.current, after, upTo);
+    Chat next = new Chat(chat.conversations.only(all.values()), chat.current, after, upTo);
     return unread.isPresent() ? next.update(next.currentRoom().entered()) : next;
   }
 
   /** Applies the number of unread messages, also of people who have just begun to write. */
   private static void told(
-      Map<String, Conversation> all,
-      Map<String, Integer> unread,
+      Map<ConversationId, Conversation> all,
+      Map<ConversationId, Integer> unread,
       long cursor,
       Optional<String> me) {
     unread.forEach(
         (name, count) -> {
-          if (Talk.isDirect(name)) {
+          if (name.isDirect()) {
             all.putIfAbsent(name, Conversation.empty(name));
           }
-          all.computeIfPresent(name, (same, talk) -> talk.told(count, cursor, me));
+          all.computeIfPresent(name, (same, conversation) -> conversation.told(count, cursor, me));
         });
   }
 
@@ -155,27 +155,29 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
    */
   public Chat with(ChatEvent event, Optional<String> me, Instant now, boolean isNew) {
     Chat chat = at(event.index(), event.at(), now, isNew);
-    String talk = event.talk();
+    ConversationId conversation = event.conversation();
     return switch (event.type()) {
       case CHAT -> {
-        Chat said = chat.withRoom(talk).said(event);
+        Chat said = chat.withRoom(conversation).said(event);
         yield event.index() > lastIndex
-            ? said.change(talk, t -> said.withUnread(t, event, me))
+            ? said.change(conversation, t -> said.withUnread(t, event, me))
             : said;
       }
       case ROOM_ADD -> {
         boolean again = event.id().startsWith(OF_CLUSTER);
-        yield chat.exists(talk, again ? Optional.empty() : Optional.of(event.at()))
-            .withRoom(talk)
-            .change(talk, room -> room.existed(event.at()))
+        yield chat.exists(conversation, again ? Optional.empty() : Optional.of(event.at()))
+            .withRoom(conversation)
+            .change(conversation, room -> room.existed(event.at()))
             .said(event);
       }
       case ROOM_DELETE -> chat.without(event, me);
       case ROOM_TOPIC ->
-          chat.withRoom(talk).said(event).change(talk, room -> room.topic(event.text()));
-      case MESSAGE_DELETE -> chat.change(talk, room -> room.takenBack(event.id(), me));
+          chat.withRoom(conversation)
+              .said(event)
+              .change(conversation, room -> room.topic(event.text()));
+      case MESSAGE_DELETE -> chat.change(conversation, room -> room.takenBack(event.id(), me));
       case MESSAGE_CHANGE, MESSAGE_EDIT, REACTION_ADD, REACTION_DELETE ->
-          chat.change(talk, room -> room.changed(event));
+          chat.change(conversation, room -> room.changed(event));
     };
   }
 
@@ -184,42 +186,44 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
   }
 
   /** Adds a message whose index is known before the stream reaches it. */
-  public Chat withOwn(String talk, Line line) {
+  public Chat withOwn(ConversationId conversation, Line line) {
     if (line.index() <= lastIndex) {
       return this;
     }
-    return with(talk, line)
+    return with(conversation, line)
         .presence(presence.spoke(line.user(), line.kind() == Line.Kind.CHAT_OF_GUEST, line.at()));
   }
 
   /** Adds a line that has just arrived. */
-  private Chat with(String talk, Line line) {
-    return change(talk, t -> t.with(line, talk.equals(current)));
+  private Chat with(ConversationId conversation, Line line) {
+    return change(conversation, t -> t.with(line, conversation.equals(current)));
   }
 
-  Chat withNote(String room, Line note) {
+  Chat withNote(ConversationId room, Line note) {
     return with(room, note);
   }
 
   public Chat presence(Presence next) {
-    return next == presence ? this : new Chat(talks, current, next, lastIndex);
+    return next == presence ? this : new Chat(conversations, current, next, lastIndex);
   }
 
   /** Switches to another room and keeps the draft of the old one. */
-  public Chat entering(String room, Draft typed) {
+  public Chat entering(ConversationId room, Draft typed) {
     if (!has(room) || room.equals(current)) {
       return this;
     }
     Conversation left = currentRoom().left(typed);
-    Talks others =
-        left.gone().isPresent() && typed.isEmpty() ? talks.without(current) : talks.with(left);
+    Conversations others =
+        left.gone().isPresent() && typed.isEmpty()
+            ? conversations.without(current)
+            : conversations.with(left);
     return new Chat(others, room, presence, lastIndex).update(room(room).entered());
   }
 
   /** Removes a room, or only closes it if the reader is there or has typed something. */
   private Chat without(ChatEvent deletion, Optional<String> me) {
-    String name = deletion.talk();
-    if (!has(name) || name.equals(Room.GENERAL)) {
+    ConversationId name = deletion.conversation();
+    if (!has(name) || name.equals(ConversationId.GENERAL)) {
       return this;
     }
     boolean own = me.equals(Optional.of(deletion.user()));
@@ -233,12 +237,12 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
   }
 
   /** Removes a conversation that isn't open. */
-  Chat removing(String name) {
-    return new Chat(talks.without(name), current, presence, lastIndex);
+  Chat removing(ConversationId name) {
+    return new Chat(conversations.without(name), current, presence, lastIndex);
   }
 
-  private boolean isNeeded(Conversation talk) {
-    return talk.name().equals(current) || !talk.draft().isEmpty();
+  private boolean isNeeded(Conversation conversation) {
+    return conversation.id().equals(current) || !conversation.draft().isEmpty();
   }
 
   /**
@@ -247,8 +251,8 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
    *
    * @param created when it was created; empty if it is known to be the same
    */
-  private Chat exists(String name, Optional<Instant> created) {
-    Optional<Conversation> known = talks.get(name);
+  private Chat exists(ConversationId name, Optional<Instant> created) {
+    Optional<Conversation> known = conversations.get(name);
     if (known.isEmpty()) {
       return this;
     }
@@ -260,18 +264,18 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
   }
 
   /** Gives a conversation that is gone a name that no other can have. */
-  private Chat aside(String name, String why) {
+  private Chat aside(ConversationId name, String why) {
     Conversation old = room(name);
-    Chat rest = new Chat(talks.without(name), current, presence, lastIndex);
+    Chat rest = new Chat(conversations.without(name), current, presence, lastIndex);
     if (!isNeeded(old)) {
       return rest;
     }
-    String free = name + CLOSED;
+    ConversationId free = ConversationId.parse(name.key() + CLOSED);
     while (rest.has(free)) {
-      free += "*";
+      free = ConversationId.parse(free.key() + "*");
     }
     return new Chat(
-        rest.talks.with(old.name(free).gone(why)),
+        rest.conversations.with(old.id(free).gone(why)),
         name.equals(current) ? free : current,
         presence,
         lastIndex);
@@ -283,15 +287,15 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
    */
   public Chat afterMove(Draft typed) {
     Chat chat = update(currentRoom().draft(typed));
-    for (String name : names()) {
+    for (ConversationId name : ids()) {
       chat = chat.aside(name, "belongs to the previous chat");
     }
     if (typed.isEmpty()) {
       chat = chat.removing(chat.current);
     }
     return new Chat(
-        chat.talks.with(Conversation.empty(Room.GENERAL)),
-        typed.isEmpty() ? Room.GENERAL : chat.current,
+        chat.conversations.with(Conversation.empty(ConversationId.GENERAL)),
+        typed.isEmpty() ? ConversationId.GENERAL : chat.current,
         Presence.NOBODY,
         Line.LOCAL);
   }
@@ -299,8 +303,8 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
   /** Removes the direct conversations, except those where the reader has typed something. */
   public Chat withoutDirects(String why) {
     Chat chat = this;
-    for (String name : names()) {
-      if (Talk.isDirect(name)) {
+    for (ConversationId name : ids()) {
+      if (name.isDirect()) {
         chat = isNeeded(room(name)) ? chat.update(room(name).gone(why)) : chat.removing(name);
       }
     }
@@ -308,38 +312,41 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
   }
 
   /** Returns the drafts by conversation, except the one of the current conversation. */
-  Map<String, Draft> drafts() {
-    Map<String, Draft> drafts = new LinkedHashMap<>();
-    talks.all().stream()
-        .filter(talk -> !talk.name().equals(current) && !talk.draft().isEmpty())
-        .forEach(talk -> drafts.put(talk.name(), talk.draft()));
+  Map<ConversationId, Draft> drafts() {
+    Map<ConversationId, Draft> drafts = new LinkedHashMap<>();
+    conversations.all().stream()
+        .filter(
+            conversation -> !conversation.id().equals(current) && !conversation.draft().isEmpty())
+        .forEach(conversation -> drafts.put(conversation.id(), conversation.draft()));
     return drafts;
   }
 
   /** Adds a room, unless it exists. */
-  public Chat withRoom(String name) {
+  public Chat withRoom(ConversationId name) {
     Conversation empty = Conversation.empty(name);
-    boolean open = Names.isValid(Talk.isDirect(name) ? Talk.partner(name) : name);
-    return has(name) ? this : update(open ? empty : empty.gone("is closed"));
+
+    return has(name) ? this : update(name.isValid() ? empty : empty.gone("is closed"));
   }
 
   private Chat said(ChatEvent event) {
-    Chat chat = with(event.talk(), Line.of(event));
+    Chat chat = with(event.conversation(), Line.of(event));
     if (event.type() != ChatEvent.Type.CHAT || event.isTakenBack()) {
       return chat;
     }
     // Who writes to whom is private, so direct messages don't show that somebody is active.
     return chat.presence(
-        Talk.isDirect(event.talk())
+        event.conversation().isDirect()
             ? presence.typing(presence.typing().without(event.user()))
             : presence.spoke(event));
   }
 
   /** Counts a message that the reader doesn't see at once. */
-  private Conversation withUnread(Conversation talk, ChatEvent event, Optional<String> me) {
+  private Conversation withUnread(Conversation conversation, ChatEvent event, Optional<String> me) {
     boolean ofOthers = event.type() == ChatEvent.Type.CHAT && !me.equals(Optional.of(event.user()));
-    boolean seen = talk.name().equals(current) && talk.loaded().live();
-    return ofOthers && !event.isTakenBack() && !seen ? talk.withUnread(event, me) : talk;
+    boolean seen = conversation.id().equals(current) && conversation.loaded().live();
+    return ofOthers && !event.isTakenBack() && !seen
+        ? conversation.withUnread(event, me)
+        : conversation;
   }
 
   /** Returns whether {@code text} is addressed to {@code user}. */
@@ -348,25 +355,29 @@ public record Chat(Talks talks, String current, Presence presence, long lastInde
   }
 
   private Chat seenUpTo(long index) {
-    return index <= lastIndex ? this : new Chat(talks, current, presence, index);
+    return index <= lastIndex ? this : new Chat(conversations, current, presence, index);
   }
 
   /** Changes a room, if it exists. */
-  public Chat change(String room, UnaryOperator<Conversation> change) {
-    return talks.get(room).map(talk -> update(change.apply(talk))).orElse(this);
+  public Chat change(ConversationId room, UnaryOperator<Conversation> change) {
+    return conversations
+        .get(room)
+        .map(conversation -> update(change.apply(conversation)))
+        .orElse(this);
   }
 
   private Chat update(Conversation room) {
-    Talks changed = talks.with(room);
-    return changed == talks ? this : new Chat(changed, current, presence, lastIndex);
+    Conversations changed = conversations.with(room);
+    return changed == conversations ? this : new Chat(changed, current, presence, lastIndex);
   }
 
   /** Returns all known people. */
   public List<String> people() {
     List<String> people = new ArrayList<>(presence.people());
-    names().stream()
-        .filter(Talk::isDirect)
-        .map(Talk::partner)
+    ids().stream()
+        .flatMap(
+            id ->
+                id instanceof ConversationId.Direct(var others) ? others.stream() : Stream.empty())
         .filter(name -> !people.contains(name))
         .forEach(people::add);
     return people;

@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
@@ -71,23 +72,23 @@ public sealed interface Cmd {
   }
 
   /** Reads a part of a conversation. Ends in exactly one {@link Msg.PartCame}. */
-  record GetPart(String talk, Part part) implements Cmd {}
+  record GetPart(ConversationId conversation, Part part) implements Cmd {}
 
   /** Moves the read marker. Ends in exactly one {@link Msg.Marked}. */
-  record MarkRead(String talk, long index) implements Cmd {}
+  record MarkRead(ConversationId conversation, long index) implements Cmd {}
 
   /** Notifies the others in a conversation that the reader is typing. Has no result. */
-  record ReportTyping(String user, String talk) implements Cmd {}
+  record ReportTyping(String user, ConversationId conversation) implements Cmd {}
 
   /** Stores one of the reader's settings. */
   record KeepSetting(String name, String value) implements Cmd {}
 
   /**
-   * Adds a name to one of the reader's lists, or removes it.
+   * Adds a conversation to one of the reader's lists, or removes it.
    *
    * @param list {@code muted} or {@code closed}
    */
-  record KeepName(String list, String name, boolean isIn) implements Cmd {}
+  record KeepName(String list, ConversationId conversation, boolean isIn) implements Cmd {}
 
   /** Disconnects from the current node and connects to the given or the next one. */
   record Reconnect(Optional<URI> node) implements Cmd {}

@@ -1,6 +1,6 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Part;
 import dchat.client.api.messages.PartOutcome;
@@ -10,16 +10,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * A conversation from the reader's view: a room, or the direct messages with one person.
+ * A conversation from the reader's view: a room, or the direct messages with some people.
  *
- * @param name see {@link Talk}
  * @param loaded the part that the reader can see
  * @param news what the reader hasn't seen
  * @param reading the reader's position
  * @param draft the unfinished input
  */
 public record Conversation(
-    String name, About about, Lines loaded, News news, Reading reading, Draft draft) {
+    ConversationId id, About about, Lines loaded, News news, Reading reading, Draft draft) {
 
   /**
    * What is known about the room itself.
@@ -63,9 +62,8 @@ public record Conversation(
     }
   }
 
-  static Conversation empty(String name) {
-    return new Conversation(
-        name, About.NOTHING, Lines.UNKNOWN, News.NONE, Reading.NONE, Draft.EMPTY);
+  static Conversation empty(ConversationId id) {
+    return new Conversation(id, About.NOTHING, Lines.UNKNOWN, News.NONE, Reading.NONE, Draft.EMPTY);
   }
 
   /** Returns the lines to show. */
@@ -156,13 +154,13 @@ public record Conversation(
   }
 
   /** Deletes a message. In rooms a stub remains. It no longer counts as unread. */
-  Conversation takenBack(String id, Optional<String> me) {
+  Conversation takenBack(String message, Optional<String> me) {
     Optional<Line> line =
         loaded
-            .message(id)
+            .message(message)
             .filter(l -> !l.isTakenBack() && !me.equals(Optional.of(l.user())))
             .filter(l -> loaded.ofOthersAfter(l.index() - 1, me).size() <= news.unread());
-    Conversation without = loaded(loaded.takenBack(id, !Talk.isDirect(name)));
+    Conversation without = loaded(loaded.takenBack(message, !id.isDirect()));
     return line.map(l -> news.mentions() - (isCall(l.text(), me) ? 1 : 0))
         .map(called -> without.news(news.counted(news.unread() - 1, called)))
         .orElse(without);
@@ -170,7 +168,7 @@ public record Conversation(
 
   /** Returns whether a message is meant for the reader in particular. */
   private boolean isCall(String text, Optional<String> me) {
-    return Talk.isDirect(name) || me.filter(user -> Chat.mentions(text, user)).isPresent();
+    return id.isDirect() || me.filter(user -> Chat.mentions(text, user)).isPresent();
   }
 
   /** Applies an edit or a reaction. */
@@ -187,7 +185,7 @@ public record Conversation(
     List<Line> known =
         loaded.ofOthersAfter(first.isPresent() ? first.getAsLong() - 1 : Line.LOCAL, me);
     int mentions =
-        Talk.isDirect(name)
+        id.isDirect()
             ? unread
             : (int) known.stream().filter(line -> isCall(line.text(), me)).count();
     return news(new News(unread, mentions, first));
@@ -285,27 +283,27 @@ public record Conversation(
     return about(new About(topic, about.existed(), about.gone()));
   }
 
-  Conversation name(String next) {
+  Conversation id(ConversationId next) {
     return new Conversation(next, about, loaded, news, reading, draft);
   }
 
   private Conversation about(About next) {
-    return next.equals(about) ? this : new Conversation(name, next, loaded, news, reading, draft);
+    return next.equals(about) ? this : new Conversation(id, next, loaded, news, reading, draft);
   }
 
   Conversation loaded(Lines next) {
-    return next == loaded ? this : new Conversation(name, about, next, news, reading, draft);
+    return next == loaded ? this : new Conversation(id, about, next, news, reading, draft);
   }
 
   private Conversation news(News next) {
-    return next.equals(news) ? this : new Conversation(name, about, loaded, next, reading, draft);
+    return next.equals(news) ? this : new Conversation(id, about, loaded, next, reading, draft);
   }
 
   private Conversation reading(Reading next) {
-    return new Conversation(name, about, loaded, news, next, draft);
+    return new Conversation(id, about, loaded, news, next, draft);
   }
 
   public Conversation draft(Draft next) {
-    return new Conversation(name, about, loaded, news, reading, next);
+    return new Conversation(id, about, loaded, news, reading, next);
   }
 }

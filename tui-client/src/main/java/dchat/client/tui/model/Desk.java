@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Map;
  *
  * @param drafts by conversation
  */
-public record Desk(Map<String, Draft> drafts, History history, List<Pending> pending) {
+public record Desk(Map<ConversationId, Draft> drafts, History history, List<Pending> pending) {
   static final Desk EMPTY = new Desk(Map.of(), History.EMPTY, List.of());
 
   public Desk {
@@ -22,7 +23,7 @@ public record Desk(Map<String, Draft> drafts, History history, List<Pending> pen
 
   /** Adds what the same person has left later. */
   Desk and(Desk later) {
-    Map<String, Draft> allDrafts = new HashMap<>(later.drafts);
+    Map<ConversationId, Draft> allDrafts = new HashMap<>(later.drafts);
     allDrafts.putAll(drafts);
     List<Pending> allPending = new ArrayList<>(pending);
     allPending.addAll(later.pending);

@@ -1,6 +1,6 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.DisplayName;
 import java.text.Normalizer;
 import java.util.Arrays;
@@ -31,10 +31,10 @@ public record DisplayNames(Map<String, DisplayName> byAccount) {
   }
 
   /** Returns the label of a conversation: {@code #room} or the other person. */
-  public String label(String talk) {
-    return Talk.isDirect(talk) && byAccount.containsKey(Talk.partner(talk))
-        ? of(Talk.partner(talk))
-        : Talk.label(talk);
+  public String label(ConversationId conversation) {
+    return conversation.isDirect() && byAccount.containsKey(conversation.name())
+        ? of(conversation.name())
+        : conversation.label();
   }
 
   /** Returns whether a word of somebody's display name begins like this, ignoring accents. */

@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -48,7 +49,7 @@ public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since
       return Step.of(looked);
     }
     Instant since = marks.since.orElse(looked.now());
-    boolean open = room.get().name().equals(looked.chat().current());
+    boolean open = room.get().id().equals(looked.chat().current());
     if (open && since.plus(TOGETHER).isAfter(looked.now())) {
       return Step.of(
           marks.since.isPresent()
@@ -62,9 +63,9 @@ public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since
 
   /** Returns a conversation whose marker has to be moved. The open one comes last. */
   private static Optional<Conversation> next(Model model) {
-    String current = model.chat().current();
-    return model.chat().talks().all().stream()
-        .filter(room -> !room.name().equals(current) && room.isWorthMarking(model.me()))
+    ConversationId current = model.chat().current();
+    return model.chat().conversations().all().stream()
+        .filter(room -> !room.id().equals(current) && room.isWorthMarking(model.me()))
         .findFirst()
         .or(
             () ->
@@ -72,7 +73,7 @@ public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since
   }
 
   private static Cmd.MarkRead command(Conversation room) {
-    return new Cmd.MarkRead(room.name(), room.reading().seen());
+    return new Cmd.MarkRead(room.id(), room.reading().seen());
   }
 
   /** Returns the move that is still due when the reader leaves. */
@@ -93,15 +94,15 @@ public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since
   }
 
   /** Returns whether the reader probably sees the newest messages of a conversation. */
-  public static boolean isWatching(Model model, String talk) {
-    return talk.equals(model.chat().current())
+  public static boolean isWatching(Model model, ConversationId conversation) {
+    return conversation.equals(model.chat().current())
         && isAttentive(model)
         && model.ui().scroll().back() == 0
         && model.chat().currentRoom().loaded().live();
   }
 
   private static Model look(Model model) {
-    String current = model.chat().current();
+    ConversationId current = model.chat().current();
     return isWatching(model, current) ? model.change(current, Conversation::entered) : model;
   }
 
@@ -114,7 +115,7 @@ public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since
                 marked.done() ? model.marks().notBefore : model.now().plus(PAUSE_AFTER_FAILURE),
                 marked.done() ? model.marks().since : Optional.of(Instant.EPOCH)));
     return marked.done()
-        ? free.change(marked.talk(), room -> room.marked(marked.index(), me))
+        ? free.change(marked.conversation(), room -> room.marked(marked.index(), me))
         : free;
   }
 }

@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.SearchOutcome;
 import java.time.Instant;
@@ -54,7 +55,7 @@ public sealed interface Mode {
   record Recalling(String query, Optional<String> found, int at) implements Mode {}
 
   /** Choosing a room from the list. */
-  record Browsing(String room) implements Mode {}
+  record Browsing(ConversationId room) implements Mode {}
 
   /** Naming a new room. The draft is kept. */
   record NewRoom(Draft kept) implements Mode {}

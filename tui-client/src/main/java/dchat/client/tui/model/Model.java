@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import java.time.Instant;
 import java.util.HashMap;
@@ -49,7 +50,7 @@ public record Model(
   public static Model start(
       Optional<String> me,
       Optional<Session> session,
-      Optional<String> room,
+      Optional<ConversationId> room,
       Settings settings,
       List<ExtraCommand> extras,
       int columns,
@@ -117,8 +118,8 @@ public record Model(
   }
 
   /** Changes a conversation, if it exists. */
-  public Model change(String talk, UnaryOperator<Conversation> change) {
-    return chat(chat.change(talk, change));
+  public Model change(ConversationId conversation, UnaryOperator<Conversation> change) {
+    return chat(chat.change(conversation, change));
   }
 
   public Model loss(Optional<String> next) {
@@ -138,7 +139,7 @@ public record Model(
    * somebody else may take the seat.
    */
   public Model away() {
-    Map<String, Draft> drafts = new HashMap<>(chat.drafts());
+    Map<ConversationId, Draft> drafts = new HashMap<>(chat.drafts());
     if (!ui.draft().isEmpty()) {
       drafts.put(chat.current(), ui.draft());
     }
@@ -180,9 +181,9 @@ public record Model(
   }
 
   /** Puts unfinished messages into their conversations, except where something has been typed. */
-  public Model drafts(Map<String, Draft> drafts) {
+  public Model drafts(Map<ConversationId, Draft> drafts) {
     Chat there = chat;
-    for (Map.Entry<String, Draft> draft : drafts.entrySet()) {
+    for (Map.Entry<ConversationId, Draft> draft : drafts.entrySet()) {
       there =
           there
               .withRoom(draft.getKey())
@@ -197,19 +198,19 @@ public record Model(
   public Map<String, Map<String, String>> unfinished() {
     Map<String, Map<String, String>> all = new HashMap<>();
     desks.forEach((name, desk) -> all.put(name, texts(desk.drafts())));
-    Map<String, Draft> mine = new HashMap<>(chat.drafts());
+    Map<ConversationId, Draft> mine = new HashMap<>(chat.drafts());
     mine.put(chat.current(), ui.draft());
     me.ifPresent(name -> all.put(name, texts(mine)));
     return all;
   }
 
-  private static Map<String, String> texts(Map<String, Draft> drafts) {
+  private static Map<String, String> texts(Map<ConversationId, Draft> drafts) {
     Map<String, String> texts = new HashMap<>();
     drafts.forEach(
-        (talk, draft) -> {
+        (conversation, draft) -> {
           String text = draft.message().text();
           if (!text.isBlank() && Slash.command(text).isEmpty()) {
-            texts.put(talk, text);
+            texts.put(conversation.key(), text);
           }
         });
     return texts;

@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
 import dchat.client.api.accounts.ActivePeople;
@@ -148,10 +149,10 @@ public sealed interface Msg {
   record NamesFound(String prefix, Cmd.Why why, Optional<List<String>> names) implements Msg {}
 
   /** A part of a conversation was read, or not. */
-  record PartCame(String talk, Part part, PartOutcome outcome) implements Msg {}
+  record PartCame(ConversationId conversation, Part part, PartOutcome outcome) implements Msg {}
 
   /** A read marker was moved, or not. */
-  record Marked(String talk, long index, boolean done) implements Msg {}
+  record Marked(ConversationId conversation, long index, boolean done) implements Msg {}
 
   /** Who is online. */
   record PeopleCame(ActivePeople people) implements Msg {}

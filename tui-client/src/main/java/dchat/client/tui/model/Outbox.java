@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +38,7 @@ public record Outbox(
    *
    * @param queue the conversation in which others wait for it
    */
-  public record Flight(String id, String queue, Instant since) {}
+  public record Flight(String id, ConversationId queue, Instant since) {}
 
   /** The reason for holding back messages that were written for a different chat. */
   public static final String OTHER_CHAT = "written for another chat";
@@ -58,9 +59,9 @@ public record Outbox(
 
   /** Returns the commands to send now: the first of each conversation, if it is due. */
   public List<Command> due(Instant now) {
-    Set<String> busy = inFlight.stream().map(Flight::queue).collect(Collectors.toSet());
+    Set<ConversationId> busy = inFlight.stream().map(Flight::queue).collect(Collectors.toSet());
     return pending.stream()
-        .filter(p -> !p.isRejected() && busy.add(p.command().talk()))
+        .filter(p -> !p.isRejected() && busy.add(p.command().conversation()))
         .filter(p -> !p.notBefore().isAfter(now))
         .limit(Math.max(0, MOST_FLIGHTS - inFlight.size()))
         .map(Pending::command)
@@ -69,7 +70,7 @@ public record Outbox(
 
   public Outbox sending(Command command, Instant now) {
     List<Flight> more = new ArrayList<>(inFlight);
-    more.add(new Flight(command.id(), command.talk(), now));
+    more.add(new Flight(command.id(), command.conversation(), now));
     return new Outbox(pending, more, onDisk, chat, uploads);
   }
 
@@ -115,11 +116,11 @@ public record Outbox(
   }
 
   /** Holds back the waiting commands for a room that is gone. */
-  public Outbox heldBack(String room, String reason) {
+  public Outbox heldBack(ConversationId room, String reason) {
     return each(
         p ->
             p.isRejected()
-                    || !p.command().talk().equals(room)
+                    || !p.command().conversation().equals(room)
                     || p.command() instanceof Command.AddRoom
                 ? p
                 : p.rejected(reason));

@@ -1,6 +1,5 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Talk;
 import dchat.client.api.messages.Command;
 import java.time.Instant;
 import java.util.Optional;
@@ -47,9 +46,10 @@ public record Pending(
   Pending by(String user) {
     Command next =
         switch (command) {
-          case Command.Say say when !Talk.isDirect(say.talk()) ->
-              new Command.Say(say.id(), user, say.talk(), say.text(), say.replyTo(), say.files());
-          case Command.AddRoom add -> new Command.AddRoom(add.id(), user, add.talk());
+          case Command.Say say when !say.conversation().isDirect() ->
+              new Command.Say(
+                  say.id(), user, say.conversation(), say.text(), say.replyTo(), say.files());
+          case Command.AddRoom add -> new Command.AddRoom(add.id(), user, add.conversation());
           default -> command;
         };
     return new Pending(next, isStored, chat, mayBeCommitted, rejection, waitingFor, notBefore);

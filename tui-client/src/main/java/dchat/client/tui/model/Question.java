@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.text.TextSplitter;
 import dchat.client.unicode.Grapheme;
@@ -18,7 +19,7 @@ public sealed interface Question {
   record TakeBack(Command command, String text) implements Question {}
 
   /** Asks whether to delete a room for everyone. */
-  record DeleteRoom(String room) implements Question {}
+  record DeleteRoom(ConversationId room) implements Question {}
 
   /** Asks whether to send a request although somebody loses something. */
   record GoOn(PeopleRequest change) implements Question {}
@@ -45,7 +46,8 @@ public sealed interface Question {
   /** Interprets {@code typed} as an answer. To delete a room, the reader must type its name. */
   default Answer answer(String typed) {
     String word = typed.strip();
-    if (this instanceof DeleteRoom(String room) && (word.equals(room) || word.equals("#" + room))) {
+    if (this instanceof DeleteRoom(ConversationId room)
+        && (word.equals(room.name()) || word.equals(room.label()))) {
       return Answer.YES;
     }
     return switch (word.toLowerCase(Locale.ROOT)) {
@@ -62,8 +64,8 @@ public sealed interface Question {
           name + " is signed in on another device. Take over? y/n ";
       case TakeBack(Command command, String text) ->
           "delete \"" + Grapheme.fit(Sanitizer.line(text), columns / 2) + "\"? y/n ";
-      case DeleteRoom(String room) ->
-          "delete #" + Grapheme.fit(room, columns / 4) + " for everyone? Type its name: ";
+      case DeleteRoom(ConversationId room) ->
+          "delete #" + Grapheme.fit(room.name(), columns / 4) + " for everyone? Type its name: ";
       case GoOn(PeopleRequest change) -> "go on? y/n ";
       case SendUnencrypted(Cmd command, String node) ->
           "send the password unencrypted to " + Grapheme.fit(node, columns / 3) + "? y/n ";

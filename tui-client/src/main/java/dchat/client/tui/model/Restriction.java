@@ -2,7 +2,6 @@ package dchat.client.tui.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.Names;
-import dchat.client.api.Talk;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -107,7 +106,7 @@ public record Restriction(
   public boolean isValid() {
     return subject == Subject.ADDRESS
         ? kind.equals("ban") && room.isEmpty()
-        : Names.isValid(name) && room.filter(Talk::isDirect).isEmpty();
+        : Names.isValid(name) && room.stream().allMatch(Names::isValid);
   }
 
   /** Returns the same id for the same person and place, so that another time replaces the first. */

@@ -1,6 +1,6 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.tui.text.Theme;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * @param ringing when the terminal rings
  * @param notifyCommand the shell command that is run then
  * @param downloadFolder where files are saved; empty for the usual folder
- * @param muted conversations that never ring and aren't counted, see {@link Talk}
+ * @param muted conversations that never ring and aren't counted
  * @param closed conversations that the reader has taken off the list
  */
 public record Settings(
@@ -23,8 +23,8 @@ public record Settings(
     Ringing ringing,
     Optional<String> notifyCommand,
     Optional<String> downloadFolder,
-    Set<String> muted,
-    Set<String> closed) {
+    Set<ConversationId> muted,
+    Set<ConversationId> closed) {
   public Settings(Theme theme, Ringing ringing) {
     this(theme, ringing, Optional.empty(), Optional.empty(), Set.of(), Set.of());
   }
@@ -59,17 +59,18 @@ public record Settings(
     return new Settings(theme, ringing, notifyCommand, next, muted, closed);
   }
 
-  public Settings muted(Set<String> next) {
+  public Settings muted(Set<ConversationId> next) {
     return new Settings(theme, ringing, notifyCommand, downloadFolder, next, closed);
   }
 
-  public Settings closed(Set<String> next) {
+  public Settings closed(Set<ConversationId> next) {
     return new Settings(theme, ringing, notifyCommand, downloadFolder, muted, next);
   }
 
   /** Returns {@code names} with this one, or without it. */
-  public static Set<String> with(Set<String> names, String name, boolean added) {
-    Set<String> changed = new HashSet<>(names);
+  public static Set<ConversationId> with(
+      Set<ConversationId> names, ConversationId name, boolean added) {
+    Set<ConversationId> changed = new HashSet<>(names);
     if (added) {
       changed.add(name);
     } else {

@@ -1,6 +1,6 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  * @param reported the conversation of the reader's last report
  * @param nextReport when the reader's typing may be reported again
  */
-public record Typing(List<Notice> notices, String reported, Instant nextReport) {
-  static final Typing NOBODY = new Typing(List.of(), "", Instant.EPOCH);
+public record Typing(List<Notice> notices, ConversationId reported, Instant nextReport) {
+  static final Typing NOBODY = new Typing(List.of(), ConversationId.GENERAL, Instant.EPOCH);
 
   /** A notice expires after this time unless it is repeated. */
   private static final Duration VALID_FOR = Duration.ofSeconds(5);
@@ -25,13 +25,13 @@ public record Typing(List<Notice> notices, String reported, Instant nextReport) 
   }
 
   /** Somebody is typing in a conversation. */
-  public record Notice(String talk, String user, Instant until) {}
+  public record Notice(ConversationId conversation, String user, Instant until) {}
 
   /** Adds a notice that has just arrived. */
-  public Typing with(String talk, String user, Instant now) {
+  public Typing with(ConversationId conversation, String user, Instant now) {
     Stream<Notice> others =
         notices.stream().filter(n -> n.until().isAfter(now) && !n.user().equals(user));
-    Notice added = new Notice(talk, user, now.plus(VALID_FOR));
+    Notice added = new Notice(conversation, user, now.plus(VALID_FOR));
     return new Typing(Stream.concat(others, Stream.of(added)).toList(), reported, nextReport);
   }
 
@@ -44,27 +44,27 @@ public record Typing(List<Notice> notices, String reported, Instant nextReport) 
   }
 
   /** Returns who is typing in a conversation. */
-  public List<String> in(String talk, Instant now) {
+  public List<String> in(ConversationId conversation, Instant now) {
     return notices.stream()
-        .filter(n -> n.talk().equals(talk) && n.until().isAfter(now))
+        .filter(n -> n.conversation().equals(conversation) && n.until().isAfter(now))
         .map(Notice::user)
         .toList();
   }
 
   /** Reports that the reader is typing, if the last message has changed the text. */
   public static Step report(Model before, Model after) {
-    String talk = after.chat().current();
+    ConversationId conversation = after.chat().current();
     Typing typing = after.chat().presence().typing();
     boolean changed =
-        after.ui().editor() != before.ui().editor() && talk.equals(before.chat().current());
-    boolean due = !typing.reported.equals(talk) || !typing.nextReport.isAfter(after.now());
-    if (!changed || !due || !isMessage(after) || !mayReport(after, talk)) {
+        after.ui().editor() != before.ui().editor() && conversation.equals(before.chat().current());
+    boolean due = !typing.reported.equals(conversation) || !typing.nextReport.isAfter(after.now());
+    if (!changed || !due || !isMessage(after) || !mayReport(after, conversation)) {
       return Step.of(after);
     }
-    Typing next = new Typing(typing.notices, talk, after.now().plus(REPORT_EVERY));
+    Typing next = new Typing(typing.notices, conversation, after.now().plus(REPORT_EVERY));
     return Step.of(
         after.chat(after.chat().presence(after.chat().presence().typing(next))),
-        new Cmd.ReportTyping(after.me().orElseThrow(), talk));
+        new Cmd.ReportTyping(after.me().orElseThrow(), conversation));
   }
 
   private static boolean isMessage(Model model) {
@@ -74,11 +74,11 @@ public record Typing(List<Notice> notices, String reported, Instant nextReport) 
         && Slash.command(text).isEmpty();
   }
 
-  private static boolean mayReport(Model model, String talk) {
+  private static boolean mayReport(Model model, ConversationId conversation) {
     return model.me().isPresent()
         && model.chat().currentRoom().gone().isEmpty()
         && model.link().isConnected()
         && model.identity().maySend()
-        && (model.identity() instanceof Identity.Member || !Talk.isDirect(talk));
+        && (model.identity() instanceof Identity.Member || !conversation.isDirect());
   }
 }

@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
 
 /**
@@ -12,10 +13,16 @@ import dchat.client.api.files.SharedFile;
  * @param waitingFor why it doesn't go on; may be empty
  */
 public record Upload(
-    String id, String user, String talk, String names, long sent, long size, String waitingFor) {
+    String id,
+    String user,
+    ConversationId conversation,
+    String names,
+    long sent,
+    long size,
+    String waitingFor) {
 
   Upload at(String nextNames, long nextSent, long nextSize, String reason) {
-    return new Upload(id, user, talk, nextNames, nextSent, nextSize, reason);
+    return new Upload(id, user, conversation, nextNames, nextSent, nextSize, reason);
   }
 
   /** Returns the state in one line. */

@@ -1,5 +1,6 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Cmd;
@@ -47,10 +48,10 @@ final class Attachments {
   }
 
   private static Step begin(Model model, String id, String names, Cmd command) {
-    String talk = model.chat().current();
+    ConversationId conversation = model.chat().current();
     Optional<String> obstacle =
         model.identity() instanceof Identity.Member
-            ? DirectMessages.obstacle(model, talk)
+            ? DirectMessages.obstacle(model, conversation)
             : Optional.of("sign in to send files: /login");
     return obstacle
         .map(why -> Step.of(model.error(why)))
@@ -61,7 +62,8 @@ final class Attachments {
                         model
                             .outbox()
                             .uploading(
-                                new Upload(id, model.me().orElse(""), talk, names, 0, 0, ""))),
+                                new Upload(
+                                    id, model.me().orElse(""), conversation, names, 0, 0, ""))),
                     command));
   }
 
@@ -89,7 +91,12 @@ final class Attachments {
         ? Outgoing.add(
             without,
             new Command.Say(
-                uploaded.id(), user, upload.get().talk(), "", Optional.empty(), uploaded.files()))
+                uploaded.id(),
+                user,
+                upload.get().conversation(),
+                "",
+                Optional.empty(),
+                uploaded.files()))
         : Step.of(without.error(upload.get().names() + " wasn't sent, because " + user + " left"));
   }
 

@@ -1,7 +1,7 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
-import dchat.client.api.Talk;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
@@ -26,12 +26,12 @@ final class DirectMessages {
   }
 
   /** Returns why a message can't be sent there, or empty if it can be sent or can wait. */
-  static Optional<String> obstacle(Model model, String talk) {
-    Optional<String> gone = Rooms.obstacle(model, talk);
+  static Optional<String> obstacle(Model model, ConversationId conversation) {
+    Optional<String> gone = Rooms.obstacle(model, conversation);
     if (gone.isPresent()) {
       return gone;
     }
-    if (Talk.isDirect(talk) && model.identity() instanceof Identity.Guest) {
+    if (conversation.isDirect() && model.identity() instanceof Identity.Guest) {
       return Optional.of("direct messages need an account: /login or /register");
     }
     return Optional.empty();
@@ -40,22 +40,22 @@ final class DirectMessages {
   /** {@code /dm NAME}. */
   static Model open(Model model, String argument) {
     String person = known(model, bare(argument));
-    String talk = Talk.with(person);
+    ConversationId conversation = ConversationId.direct(person);
     if (!Names.isValid(person)) {
       return model.error("add a name: /dm NAME; /who and /users find names");
     }
-    Optional<String> obstacle = obstacle(model, talk);
+    Optional<String> obstacle = obstacle(model, conversation);
     if (obstacle.isPresent()) {
       return model.error(obstacle.get());
     }
-    return Rooms.enter(model.chat(model.chat().withRoom(talk)), talk);
+    return Rooms.enter(model.chat(model.chat().withRoom(conversation)), conversation);
   }
 
   /** {@code /ignore NAME}: the direct messages of a person don't ring and aren't counted. */
   static Model ignore(Model model, String argument) {
     String person = known(model, bare(argument));
     return Names.isValid(person)
-        ? Preferences.mute(model, Talk.with(person), true)
+        ? Preferences.mute(model, ConversationId.direct(person), true)
         : model.error("add a name: /ignore NAME silences direct messages");
   }
 
@@ -63,13 +63,13 @@ final class DirectMessages {
   Step say(Model model, String argument) {
     String[] parts = argument.split("\\s+", 2);
     String person = known(model, bare(parts[0]));
-    String talk = Talk.with(person);
+    ConversationId conversation = ConversationId.direct(person);
     if (parts.length < 2 || !Names.isValid(person)) {
       return Step.of(model.error("add a name and a message: /msg NAME text"));
     }
-    return obstacle(model, talk)
+    return obstacle(model, conversation)
         .map(why -> Step.of(model.error(why)))
-        .orElseGet(() -> Outgoing.say(model, newId.get(), talk, parts[1]));
+        .orElseGet(() -> Outgoing.say(model, newId.get(), conversation, parts[1]));
   }
 
   /** {@code /users}. Moderators can list everybody; others get to know that from the answer. */
@@ -88,7 +88,7 @@ final class DirectMessages {
     Chat chat = model.chat();
     String all =
         model.listing().unread().stream()
-            .map(name -> Talk.label(name) + " " + chat.room(name).unread())
+            .map(name -> name.label() + " " + chat.room(name).unread())
             .collect(Collectors.joining(", "));
     return all.isEmpty() ? "no unread messages" : "unread: " + all + "; F4 goes there";
   }
@@ -108,9 +108,9 @@ final class DirectMessages {
 
   /** Asks whether to delete this message of the current conversation. */
   static Model askToTakeBack(Model model, Line line, String id) {
-    String talk = model.chat().current();
+    ConversationId conversation = model.chat().current();
     String me = model.me().orElse("");
-    Command command = Command.Change.delete(id, me, talk, line.id());
+    Command command = Command.Change.delete(id, me, conversation, line.id());
     return Prompts.ask(model, new Question.TakeBack(command, line.text()));
   }
 

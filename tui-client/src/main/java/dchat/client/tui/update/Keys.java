@@ -1,5 +1,6 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.ConversationId;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Completion;
 import dchat.client.tui.model.Conversation;
@@ -80,7 +81,7 @@ public final class Keys {
       case Mode.Asking asking -> prompts.asking(model, asking, key);
       case Mode.Confirming confirming -> prompts.confirming(model, confirming, key);
       case Mode.Recalling recalling -> Prompts.recalling(model, recalling, key);
-      case Mode.Browsing(String room) -> browsing(model, room, key);
+      case Mode.Browsing(ConversationId room) -> browsing(model, room, key);
       case Mode.Picking(long index) -> picker.press(model, index, key);
       case Mode.NewRoom n -> prompts.newRoom(model, key);
       case Mode.Help(int scroll) -> pages.help(model, scroll, key);
@@ -214,7 +215,7 @@ public final class Keys {
     return switch (key.text()) {
       case "a" -> Step.of(nextUnread(model));
       case "+", "=" -> Step.of(askForRoom(model));
-      case "-" -> SlashCommands.askToDelete(model, model.chat().current());
+      case "-" -> SlashCommands.askToDelete(model, model.chat().current().key());
       case "1", "2", "3", "4", "5", "6", "7", "8", "9" -> {
         int number = Integer.parseInt(key.text());
         yield Step.of(
@@ -302,8 +303,8 @@ public final class Keys {
         .orElse(model);
   }
 
-  private Step browsing(Model model, String room, Key key) {
-    List<String> names = model.listing().names();
+  private Step browsing(Model model, ConversationId room, Key key) {
+    List<ConversationId> names = model.listing().ids();
     int at = names.indexOf(room);
     if (Prompts.isLeaving(key) || key.name() == Key.Name.TAB) {
       return Step.of(Prompts.back(model));
@@ -314,11 +315,11 @@ public final class Keys {
       case HOME -> Step.of(browse(model, names.getFirst()));
       case END -> Step.of(browse(model, names.getLast()));
       case ENTER -> Step.of(Rooms.enter(Prompts.back(model), room));
-      case DELETE -> SlashCommands.askToDelete(Prompts.back(model), room);
+      case DELETE -> SlashCommands.askToDelete(Prompts.back(model), room.key());
       case CHAR ->
           switch (key.text()) {
             case "+" -> Step.of(askForRoom(model));
-            case "-" -> SlashCommands.askToDelete(Prompts.back(model), room);
+            case "-" -> SlashCommands.askToDelete(Prompts.back(model), room.key());
             case "k" -> Step.of(browse(model, names.get(Math.floorMod(at - 1, names.size()))));
             case "j" -> Step.of(browse(model, names.get((at + 1) % names.size())));
             // Other keys close the list and go to the input.
@@ -328,7 +329,7 @@ public final class Keys {
     };
   }
 
-  private static Model browse(Model model, String room) {
+  private static Model browse(Model model, ConversationId room) {
     return model.mode(new Mode.Browsing(room));
   }
 
@@ -355,7 +356,7 @@ public final class Keys {
 
   /** Returns to the newest messages. */
   static Model toNow(Model model) {
-    String current = model.chat().current();
+    ConversationId current = model.chat().current();
     return model
         .ui(model.ui().scroll(0, 0))
         .chat(model.chat().change(current, Conversation::atNow));

@@ -1,7 +1,6 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.Names;
-import dchat.client.api.Talk;
 import dchat.client.text.Loss;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
@@ -115,7 +114,7 @@ final class Moderation {
   private static Optional<Restriction> of(Model model, String kind, String argument) {
     return Optional.of(argument)
         .filter(text -> !text.isEmpty())
-        .map(text -> Restriction.parse(kind, text, model.chat().current()))
+        .map(text -> Restriction.parse(kind, text, model.chat().current().key()))
         .filter(Restriction::isValid);
   }
 
@@ -156,7 +155,7 @@ final class Moderation {
       return ask(model, PeopleRequest.invite(Integer.parseInt(argument), "7d"));
     }
     return Names.isValid(argument) && isRoom(model)
-        ? ask(model, PeopleRequest.addToRoom(model.chat().current(), argument))
+        ? ask(model, PeopleRequest.addToRoom(model.chat().current().name(), argument))
         : error(
             model, "/invite creates an invitation; /invite NAME adds somebody to a private room");
   }
@@ -167,7 +166,7 @@ final class Moderation {
         ? weigh(
             model,
             Loss.MEMBERSHIP,
-            PeopleRequest.leave(model.chat().current(), model.me().orElse("")))
+            PeopleRequest.leave(model.chat().current().name(), model.me().orElse("")))
         : error(
             model,
             "/leave ends your membership in a private room; /close takes any room off your list");
@@ -175,7 +174,7 @@ final class Moderation {
 
   private static Step makePrivate(Model model) {
     return isRoom(model)
-        ? weigh(model, Loss.ACCESS, PeopleRequest.makePrivate(model.chat().current()))
+        ? weigh(model, Loss.ACCESS, PeopleRequest.makePrivate(model.chat().current().name()))
         : error(model, "only rooms can be private; direct messages always are");
   }
 
@@ -184,11 +183,11 @@ final class Moderation {
       return error(model, "only rooms have a slow mode");
     }
     if (argument.equals("off")) {
-      return ask(model, PeopleRequest.slowMode(model.chat().current(), 0));
+      return ask(model, PeopleRequest.slowMode(model.chat().current().name(), 0));
     }
     int seconds = argument.matches("\\d{1,4}") ? Integer.parseInt(argument) : -1;
     return seconds >= 0 && seconds <= LONGEST_SLOW_MODE
-        ? ask(model, PeopleRequest.slowMode(model.chat().current(), seconds))
+        ? ask(model, PeopleRequest.slowMode(model.chat().current().name(), seconds))
         : error(model, "/slow 10 allows each person one message in 10 s; /slow off ends it");
   }
 
@@ -208,7 +207,7 @@ final class Moderation {
                     model,
                     PeopleRequest.report(
                         shortId(),
-                        model.chat().current(),
+                        model.chat().current().name(),
                         line.id(),
                         words.length > 1 ? words[1] : "")))
         .orElseGet(() -> error(model, "there is no message of " + name + " here"));
@@ -248,12 +247,12 @@ final class Moderation {
   }
 
   private static Step weigh(Model model, Loss loss, PeopleRequest change) {
-    PeopleRequest preview = PeopleRequest.previewRoom(model.chat().current());
+    PeopleRequest preview = PeopleRequest.previewRoom(model.chat().current().name());
     return Step.of(model, new Cmd.Weigh(preview, loss, change));
   }
 
   private static boolean isRoom(Model model) {
-    return !Talk.isDirect(model.chat().current()) && model.chat().currentRoom().gone().isEmpty();
+    return !model.chat().current().isDirect() && model.chat().currentRoom().gone().isEmpty();
   }
 
   private static Step ask(Model model, PeopleRequest request) {

@@ -1,8 +1,8 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
-import dchat.client.api.Talk;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.tui.model.Cmd;
@@ -34,16 +34,17 @@ public final class Outgoing {
   private Outgoing() {}
 
   /** Posts a message in the current conversation or another one. */
-  static Step say(Model model, String id, String talk, String text) {
-    return say(model, id, talk, text, Optional.empty());
+  static Step say(Model model, String id, ConversationId conversation, String text) {
+    return say(model, id, conversation, text, Optional.empty());
   }
 
   /**
    * @param replyTo the id of the message that this one answers
    */
-  static Step say(Model model, String id, String talk, String text, Optional<String> replyTo) {
-    Model there = Talk.isDirect(talk) ? model.chat(model.chat().withRoom(talk)) : model;
-    return add(there, new Command.Say(id, model.me().orElse(""), talk, text, replyTo));
+  static Step say(
+      Model model, String id, ConversationId conversation, String text, Optional<String> replyTo) {
+    Model there = conversation.isDirect() ? model.chat(model.chat().withRoom(conversation)) : model;
+    return add(there, new Command.Say(id, model.me().orElse(""), conversation, text, replyTo));
   }
 
   static Step add(Model model, Command command) {
@@ -66,8 +67,10 @@ public final class Outgoing {
 
   /** Adds the stored messages before the current ones, to be sent in this order. */
   static Step onRecalled(Model model, Msg.Recalled recalled) {
-    Map<String, Draft> drafts = new HashMap<>();
-    recalled.drafts().forEach((talk, text) -> drafts.put(talk, Draft.of(Editor.of(text))));
+    Map<ConversationId, Draft> drafts = new HashMap<>();
+    recalled
+        .drafts()
+        .forEach((key, text) -> drafts.put(ConversationId.parse(key), Draft.of(Editor.of(text))));
     Model with =
         model
             .outbox(model.outbox().recalled(recalled.lines()).onDisk(recalled.onDisk()))
@@ -139,7 +142,8 @@ public final class Outgoing {
     Model without = model.outbox(model.outbox().without(command.id()));
     return switch (command) {
       case Command.Say say -> said(without, say, index, replayed);
-      case Command.AddRoom add -> replayed ? without : Rooms.created(without, add.talk(), index);
+      case Command.AddRoom add ->
+          replayed ? without : Rooms.created(without, add.conversation(), index);
       // The event stream brings it.
       case Command.Change change -> without;
     };
@@ -149,8 +153,8 @@ public final class Outgoing {
    * Shows a committed message at its index at once. The event stream provides the exact time later.
    */
   private static Model said(Model model, Command.Say say, long index, boolean replayed) {
-    String talk = say.talk();
-    if (replayed && !isShown(model, talk, index)) {
+    ConversationId conversation = say.conversation();
+    if (replayed && !isShown(model, conversation, index)) {
       // Its time is unknown, because it was committed before the part of the log that was read.
       return model.note("committed before, as entry " + index + ": " + start(say.shown()));
     }
@@ -163,16 +167,17 @@ public final class Outgoing {
             Sanitizer.text(say.shown()),
             say.id(),
             MessageDetails.answering(
-                say.replyTo().flatMap(id -> quote(model, talk, id)), say.files()));
-    Model shown = model.chat(model.chat().withOwn(talk, line));
-    return Talk.isDirect(talk) && !talk.equals(model.chat().current())
-        ? shown.note("to " + talk + ": " + start(say.shown()))
+                say.replyTo().flatMap(id -> quote(model, conversation, id)), say.files()));
+    Model shown = model.chat(model.chat().withOwn(conversation, line));
+    return conversation.isDirect() && !conversation.equals(model.chat().current())
+        ? shown.note("to " + conversation.label() + ": " + start(say.shown()))
         : shown;
   }
 
-  private static Optional<MessageDetails.Quote> quote(Model model, String talk, String id) {
-    return model.chat().has(talk)
-        ? model.chat().room(talk).message(id).map(Line::quoted)
+  private static Optional<MessageDetails.Quote> quote(
+      Model model, ConversationId conversation, String id) {
+    return model.chat().has(conversation)
+        ? model.chat().room(conversation).message(id).map(Line::quoted)
         : Optional.empty();
   }
 
@@ -180,11 +185,11 @@ public final class Outgoing {
    * Returns whether the message has arrived or will arrive, with the event stream or when the
    * conversation is loaded.
    */
-  private static boolean isShown(Model model, String talk, long index) {
+  private static boolean isShown(Model model, ConversationId conversation, long index) {
     return index > model.chat().lastIndex()
-        || !model.chat().has(talk)
-        || model.chat().room(talk).has(index)
-        || Talk.isDirect(talk) && !model.chat().room(talk).loaded().covers(index);
+        || !model.chat().has(conversation)
+        || model.chat().room(conversation).has(index)
+        || conversation.isDirect() && !model.chat().room(conversation).loaded().covers(index);
   }
 
   private static String start(String text) {
@@ -195,7 +200,9 @@ public final class Outgoing {
     Command command = pending.command();
     if (command instanceof Command.AddRoom add && code.equals(ROOM_EXISTS)) {
       Model without = model.outbox(model.outbox().without(command.id()));
-      return Step.of(Rooms.enter(without, add.talk()).note("#" + add.talk() + " already exists"));
+      return Step.of(
+          Rooms.enter(without, add.conversation())
+              .note(add.conversation().label() + " already exists"));
     }
     boolean deletes = command instanceof Command.Change c && c.method().equals("DELETE");
     if (code.equals(UNKNOWN_MESSAGE) && pending.mayBeCommitted() && deletes) {

@@ -1,6 +1,6 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.Part;
@@ -45,11 +45,11 @@ final class Picker {
   }
 
   /** Opens a conversation at one message, which may have to be loaded. */
-  Model open(Model model, String talk, long index) {
-    if (!Talk.isDirect(talk) && !model.chat().has(talk)) {
-      return model.error("there is no room #" + talk + " any more");
+  Model open(Model model, ConversationId conversation, long index) {
+    if (!conversation.isDirect() && !model.chat().has(conversation)) {
+      return model.error("there is no room " + conversation.label() + " any more");
     }
-    Model there = Rooms.enter(model.chat(model.chat().withRoom(talk)), talk);
+    Model there = Rooms.enter(model.chat(model.chat().withRoom(conversation)), conversation);
     // Somebody has looked for words in it.
     return seek(there.ui(there.ui().mode(new Mode.Picking(index)).unfolded(index, true)));
   }
@@ -68,7 +68,7 @@ final class Picker {
     }
     return room.loaded().covers(index)
         ? Prompts.back(model).error("this message doesn't exist any more")
-        : model.change(room.name(), r -> r.at(index));
+        : model.change(room.id(), r -> r.at(index));
   }
 
   /** Adds a part of a conversation, and keeps the text in place. */
@@ -76,8 +76,11 @@ final class Picker {
     if (came.part() instanceof Part.Flagged) {
       return showPins(model, came);
     }
-    Model next = model.change(came.talk(), talk -> talk.answered(came.part(), came.outcome()));
-    if (!came.talk().equals(model.chat().current())) {
+    Model next =
+        model.change(
+            came.conversation(),
+            conversation -> conversation.answered(came.part(), came.outcome()));
+    if (!came.conversation().equals(model.chat().current())) {
       return next;
     }
     if (came.outcome() instanceof PartOutcome.Failed(boolean definite, String reason)) {
@@ -85,7 +88,7 @@ final class Picker {
         return Prompts.back(next).error(reason);
       }
       // The stream reports deleted rooms.
-      return definite && Talk.isDirect(came.talk()) ? next.error(reason) : next;
+      return definite && came.conversation().isDirect() ? next.error(reason) : next;
     }
     return seek(came.part() instanceof Part.After ? inPlace(model, next) : next);
   }
@@ -97,7 +100,7 @@ final class Picker {
           model.note("no message is pinned here; ^X chooses one, and p pins it");
       case PartOutcome.Page page -> {
         SearchOutcome pins = new SearchOutcome.Found(page.lines().reversed());
-        String title = "pinned in " + Talk.label(came.talk());
+        String title = "pinned in " + came.conversation().label();
         yield model.mode(new Mode.Search(title, Optional.of(pins), 0));
       }
     };
@@ -249,15 +252,16 @@ final class Picker {
   /** Sends what was written about an earlier message. */
   Step send(Model model, Mode.About about, String text) {
     Model typing = Keys.toNow(model.ui(model.ui().draft(Draft.of(about.kept()))));
-    String talk = model.chat().current();
+    ConversationId conversation = model.chat().current();
     String id = about.line().id();
     return switch (about.act()) {
-      case REPLY -> Outgoing.say(typing, newId.get(), talk, text, Optional.of(id));
+      case REPLY -> Outgoing.say(typing, newId.get(), conversation, text, Optional.of(id));
       case EDIT ->
           text.equals(about.line().text())
               ? Step.of(typing)
               : Outgoing.add(
-                  typing, Command.Change.edit(newId.get(), model.me().orElse(""), talk, id, text));
+                  typing,
+                  Command.Change.edit(newId.get(), model.me().orElse(""), conversation, id, text));
       case REACTION -> react(typing, about.line(), text.strip());
     };
   }
@@ -286,15 +290,15 @@ final class Picker {
       return Step.of(model.error("sign in to pin messages: /login"));
     }
     boolean pinned = line.details().is("pinned");
-    String talk = model.chat().current();
+    ConversationId conversation = model.chat().current();
     return Outgoing.add(
         model,
         new Command.Change(
             newId.get(),
             model.me().orElse(""),
-            talk,
+            conversation,
             pinned ? "DELETE" : "PUT",
-            Talk.path(talk, line.id()) + "/pin",
+            conversation.path(line.id()) + "/pin",
             Map.of(),
             pinned ? "unpin" : "pin",
             true));

@@ -1,6 +1,6 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Settings;
@@ -54,12 +54,12 @@ final class Preferences {
   }
 
   /** {@code /mute} without a name: a conversation doesn't ring and isn't counted. */
-  static Model mute(Model model, String name, boolean muted) {
+  static Model mute(Model model, ConversationId name, boolean muted) {
     Settings settings = model.ui().settings();
     return model
         .ui(model.ui().settings(settings.muted(Settings.with(settings.muted(), name, muted))))
         .note(
-            Talk.label(name)
+            name.label()
                 + (muted
                     ? " is muted; /unmute "
                         + (name.equals(model.chat().current()) ? "" : "there ")
@@ -78,7 +78,7 @@ final class Preferences {
   }
 
   private static void keepNames(
-      String list, Set<String> before, Set<String> after, List<Cmd> commands) {
+      String list, Set<ConversationId> before, Set<ConversationId> after, List<Cmd> commands) {
     after.stream()
         .filter(name -> !before.contains(name))
         .forEach(name -> commands.add(new Cmd.KeepName(list, name, true)));

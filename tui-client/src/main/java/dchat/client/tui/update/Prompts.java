@@ -1,5 +1,6 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Cmd;
@@ -119,7 +120,7 @@ final class Prompts {
       case Question.TakeOver(String name, Secret password) ->
           signingIn.takeOver(model, name, password);
       case Question.TakeBack(Command command, String text) -> Outgoing.add(model, command);
-      case Question.DeleteRoom(String room) -> commands.delete(model, room);
+      case Question.DeleteRoom(ConversationId room) -> commands.delete(model, room);
       case Question.GoOn(PeopleRequest change) -> Step.of(model, new Cmd.Ask(change));
       case Question.Paste(String text) -> insert(model, text);
       case Question.AsFile(String text) -> sendAsFile(model, text);
@@ -131,7 +132,8 @@ final class Prompts {
   private static Model refused(Model model, Question question) {
     return switch (question) {
       case Question.TakeOver t -> model.note("the other device stays signed in; /login asks again");
-      case Question.DeleteRoom(String room) -> model.note("#" + room + " was not deleted");
+      case Question.DeleteRoom(ConversationId room) ->
+          model.note(room.label() + " was not deleted");
       case Question.SendUnencrypted s -> model.note("the password was not sent");
       case Question.GoOn(PeopleRequest change) -> model.note("nothing was changed");
       case Question.TakeBack t -> model;
@@ -170,14 +172,14 @@ final class Prompts {
     if (text.length() <= TextSplitter.LONGEST_MESSAGE) {
       return Step.of(Keys.edit(typing, typing.ui().editor().insert(text)));
     }
-    String talk = typing.chat().current();
-    Optional<String> obstacle = DirectMessages.obstacle(typing, talk);
+    ConversationId conversation = typing.chat().current();
+    Optional<String> obstacle = DirectMessages.obstacle(typing, conversation);
     if (obstacle.isPresent()) {
       return Step.of(Keys.edit(typing, typing.ui().editor().insert(text)).error(obstacle.get()));
     }
     Step step = Step.of(typing);
     for (String portion : TextSplitter.of(text)) {
-      step = step.then(m -> Outgoing.say(m, newId.get(), talk, portion));
+      step = step.then(m -> Outgoing.say(m, newId.get(), conversation, portion));
     }
     return step;
   }

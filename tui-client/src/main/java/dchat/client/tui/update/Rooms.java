@@ -1,8 +1,7 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
-import dchat.client.api.rooms.Room;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Draft;
@@ -24,7 +23,7 @@ final class Rooms {
   private Rooms() {}
 
   /** Enters {@code room}, if it exists. What was typed stays behind; text that was cut doesn't. */
-  static Model enter(Model model, String room) {
+  static Model enter(Model model, ConversationId room) {
     Chat chat = model.chat();
     if (!chat.has(room) || room.equals(chat.current())) {
       return model;
@@ -58,24 +57,26 @@ final class Rooms {
 
   /** {@code /close}: takes the current conversation off the list. */
   static Model close(Model model) {
-    String name = model.chat().current();
-    if (name.equals(Room.GENERAL)) {
+    ConversationId name = model.chat().current();
+    if (name.equals(ConversationId.GENERAL)) {
       return model.error("#general always stays; /mute silences it");
     }
-    Model away = enter(model, Room.GENERAL);
+    Model away = enter(model, ConversationId.GENERAL);
     if (model.chat().currentRoom().gone().isPresent()) {
       return away;
     }
     Settings settings = away.ui().settings();
     Settings closed = settings.closed(Settings.with(settings.closed(), name, true));
     String back =
-        Talk.isDirect(name) ? "the next message" : "a message that mentions you or /join " + name;
+        name.isDirect()
+            ? "the next message"
+            : "a message that mentions you or /join " + name.name();
     return away.ui(away.ui().settings(closed))
-        .note(Talk.label(name) + " is closed; " + back + " opens it again");
+        .note(name.label() + " is closed; " + back + " opens it again");
   }
 
   /** Adds a room that this reader created, unless the event stream is already past that index. */
-  static Model created(Model model, String room, long index) {
+  static Model created(Model model, ConversationId room, long index) {
     boolean streamKnows = model.chat().lastIndex() >= index;
     Model known = streamKnows ? model : model.chat(model.chat().withRoom(room));
     return enter(known, room);
@@ -90,19 +91,19 @@ final class Rooms {
     Model free = dropStaleMode(after);
     Conversation room = free.chat().currentRoom();
     Optional<String> known =
-        before.chat().has(room.name()) ? before.chat().currentRoom().gone() : Optional.empty();
+        before.chat().has(room.id()) ? before.chat().currentRoom().gone() : Optional.empty();
     if (room.gone().isEmpty() || room.gone().equals(known)) {
       return free;
     }
-    String what = Talk.label(room.name()) + " ";
+    String what = room.id().label() + " ";
     boolean own = deletion.filter(d -> free.me().equals(Optional.of(d.user()))).isPresent();
     boolean starting = before.chat().lastIndex() == Line.LOCAL;
-    Optional<String> meant = free.chat().roomNamed(room.name());
+    Optional<ConversationId> meant = free.chat().roomNamed(room.id().key());
     if (starting && meant.isPresent() && free.ui().draft().isEmpty()) {
       return enter(free, meant.get());
     }
     if ((own || starting) && free.ui().draft().isEmpty()) {
-      return enter(free, Room.GENERAL)
+      return enter(free, ConversationId.GENERAL)
           .note(
               own ? Line.Kind.NOTE : Line.Kind.WARNING,
               what + (own ? room.gone().get() : "doesn't exist") + "; you are in #general now");
@@ -116,13 +117,13 @@ final class Rooms {
   }
 
   /** Returns why nothing can be sent in a conversation that is gone, and what to do. */
-  static Optional<String> obstacle(Model model, String talk) {
-    return Optional.of(talk)
+  static Optional<String> obstacle(Model model, ConversationId conversation) {
+    return Optional.of(conversation)
         .filter(model.chat()::has)
         .flatMap(name -> model.chat().room(name).gone())
         .map(
             why ->
-                Talk.label(talk)
+                conversation.label()
                     + " "
                     + why
                     + ". Your text stays here: ^U cuts it, ^Y pastes it in another room");
@@ -132,8 +133,8 @@ final class Rooms {
   private static Model dropStaleMode(Model model) {
     boolean stale =
         switch (model.ui().mode()) {
-          case Mode.Browsing(String room) -> !model.chat().has(room);
-          case Mode.Confirming(Question.DeleteRoom(String room), Draft kept) ->
+          case Mode.Browsing(ConversationId room) -> !model.chat().has(room);
+          case Mode.Confirming(Question.DeleteRoom(ConversationId room), Draft kept) ->
               !model.chat().has(room) || model.chat().room(room).gone().isPresent();
           default -> false;
         };

@@ -1,12 +1,11 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
-import dchat.client.api.Talk;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.Part;
-import dchat.client.api.rooms.Room;
 import dchat.client.text.Loss;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
@@ -128,7 +127,7 @@ final class SlashCommands {
       case "/leave" -> Moderation.leave(model);
       case "/create" -> create(model, argument);
       case "/delete-room" ->
-          askToDelete(model, argument.isEmpty() ? model.chat().current() : argument);
+          askToDelete(model, argument.isEmpty() ? model.chat().current().key() : argument);
       case "/topic" -> topic(model, argument);
       case "/rooms" ->
           Step.of(model.note("rooms: #" + String.join(" #", model.chat().roomNames())));
@@ -178,40 +177,42 @@ final class SlashCommands {
       return Step.of(
           model.error("a room's name has 1 to 32 letters, digits, dots, dashes, underscores"));
     }
-    Optional<String> known = model.chat().roomNamed(room);
+    Optional<ConversationId> known = model.chat().roomNamed(room);
     if (known.isPresent()) {
-      return Step.of(Rooms.enter(model, known.get()).note("#" + known.get() + " already exists"));
+      return Step.of(Rooms.enter(model, known.get()).note(known.get().label() + " already exists"));
     }
-    return Outgoing.add(model, new Command.AddRoom(newId.get(), model.me().orElse(""), room));
+    return Outgoing.add(
+        model, new Command.AddRoom(newId.get(), model.me().orElse(""), ConversationId.room(room)));
   }
 
   /** Asks whether to delete a room for everybody. */
   static Step askToDelete(Model model, String argument) {
-    String room = model.chat().roomNamed(bare(argument)).orElse(bare(argument));
-    if (Talk.isDirect(room)) {
+    ConversationId room =
+        model.chat().roomNamed(bare(argument)).orElse(ConversationId.parse(argument));
+    if (room.isDirect()) {
       return Step.of(model.error("only rooms can be deleted"));
     }
-    if (room.equals(Room.GENERAL)) {
+    if (room.equals(ConversationId.GENERAL)) {
       return Step.of(model.error("#general can't be deleted"));
     }
     if (!model.chat().has(room) || model.chat().room(room).gone().isPresent()) {
-      return Step.of(model.error("there is no room #" + room));
+      return Step.of(model.error("there is no room " + room.label()));
     }
     Model asked = Prompts.ask(model, new Question.DeleteRoom(room));
     return model.identity() instanceof Identity.Member
-        ? Step.of(asked, new Cmd.Count(PeopleRequest.previewRoom(room), Loss.ROOM))
+        ? Step.of(asked, new Cmd.Count(PeopleRequest.previewRoom(room.name()), Loss.ROOM))
         : Step.of(asked);
   }
 
-  Step delete(Model model, String room) {
+  Step delete(Model model, ConversationId room) {
     return Outgoing.add(model, Command.Change.deleteRoom(newId.get(), model.me().orElse(""), room));
   }
 
   private static Model join(Model model, String argument) {
     String room = bare(argument);
-    Optional<String> known = model.chat().roomNamed(room);
-    if (known.isPresent() || model.chat().has(room)) {
-      return Rooms.enter(model, known.orElse(room));
+    ConversationId meant = model.chat().roomNamed(room).orElse(ConversationId.parse(room));
+    if (model.chat().has(meant)) {
+      return Rooms.enter(model, meant);
     }
     if (room.matches("\\d{1,4}")) {
       int number = Integer.parseInt(room);
@@ -228,13 +229,13 @@ final class SlashCommands {
   }
 
   private Step topic(Model model, String topic) {
-    String room = model.chat().current();
-    if (Talk.isDirect(room)) {
+    ConversationId room = model.chat().current();
+    if (room.isDirect()) {
       return Step.of(model.error("only rooms have topics"));
     }
     if (topic.isEmpty()) {
       String known = model.chat().currentRoom().topic();
-      return Step.of(model.note(known.isEmpty() ? "#" + room + " has no topic" : known));
+      return Step.of(model.note(known.isEmpty() ? room.label() + " has no topic" : known));
     }
     if (model.identity() instanceof Identity.Guest) {
       return Step.of(model.error("sign in to set a topic"));
@@ -245,17 +246,17 @@ final class SlashCommands {
 
   /** Lists the pinned messages, or decides who may pin. */
   private static Step pins(Model model, String who) {
-    String talk = model.chat().current();
+    ConversationId conversation = model.chat().current();
     if (who.isEmpty()) {
-      return Step.of(model, new Cmd.GetPart(talk, new Part.Flagged("pinned")));
+      return Step.of(model, new Cmd.GetPart(conversation, new Part.Flagged("pinned")));
     }
     if (!(model.identity() instanceof Identity.Member)) {
       return Step.of(model.error("sign in first: /login or /register"));
     }
-    if (Talk.isDirect(talk)) {
+    if (conversation.isDirect()) {
       return Step.of(model.error("only rooms can restrict pinning"));
     }
-    return PeopleRequest.pinning(talk, who)
+    return PeopleRequest.pinning(conversation.name(), who)
         .map(request -> Step.of(model, new Cmd.Ask(request)))
         .orElseGet(
             () ->
@@ -266,13 +267,15 @@ final class SlashCommands {
 
   /** Sends an action as text, which is also readable in clients without this convention. */
   private Step act(Model model, String what) {
-    String talk = model.chat().current();
+    ConversationId conversation = model.chat().current();
     if (what.isEmpty()) {
       return Step.of(model.error("add an action: /me waves"));
     }
-    return DirectMessages.obstacle(model, talk)
+    return DirectMessages.obstacle(model, conversation)
         .map(why -> Step.of(model.error(why)))
-        .orElseGet(() -> Outgoing.say(model, newId.get(), talk, Timeline.action(model.me(), what)));
+        .orElseGet(
+            () ->
+                Outgoing.say(model, newId.get(), conversation, Timeline.action(model.me(), what)));
   }
 
   /** {@code /node}: shows the serving node, or switches to another one. */

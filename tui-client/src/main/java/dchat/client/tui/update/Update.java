@@ -1,6 +1,6 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.events.StreamEvent;
@@ -169,13 +169,14 @@ public final class Update {
       case StreamEvent.OtherChat o -> onOtherChat(model);
       case StreamEvent.Snapshot snapshot -> onSnapshot(model, snapshot);
       case StreamEvent.Happened(ChatEvent happened) -> onEvent(model, happened);
-      case StreamEvent.Typing(String user, String talk) -> Step.of(onTyping(model, user, talk));
+      case StreamEvent.Typing(String user, ConversationId conversation) ->
+          Step.of(onTyping(model, user, conversation));
       case StreamEvent.PeopleChanged p -> Step.of(model, new Cmd.ReadDisplayNames());
       case StreamEvent.RoleChanged(String role) ->
           // The answer says what the role is good for.
           Step.of(model.note("your role is now: " + role), new Cmd.Ask(PeopleRequest.me()));
-      case StreamEvent.Read(String talk, long marker) ->
-          Step.of(model.change(talk, room -> room.marked(marker, model.me())));
+      case StreamEvent.Read(ConversationId conversation, long marker) ->
+          Step.of(model.change(conversation, room -> room.marked(marker, model.me())));
       case StreamEvent.SessionOver over -> SessionEnd.onSessionOver(model, over);
     };
   }
@@ -241,8 +242,8 @@ public final class Update {
   }
 
   private Step onEvent(Model model, ChatEvent event) {
-    String talk = event.talk();
-    if (Talk.isDirect(talk) && !(model.identity() instanceof Identity.Member)) {
+    ConversationId conversation = event.conversation();
+    if (conversation.isDirect() && !(model.identity() instanceof Identity.Member)) {
       return Step.of(model);
     }
     boolean own = model.outbox().find(event.id()).isPresent();
@@ -256,17 +257,21 @@ public final class Update {
             .outbox(model.outbox().without(event.id()))
             .committed(event.id());
     if (event.type() == ChatEvent.Type.ROOM_DELETE) {
-      after = after.outbox(after.outbox().heldBack(talk, "#" + talk + " was closed meanwhile"));
+      after =
+          after.outbox(
+              after
+                  .outbox()
+                  .heldBack(conversation, conversation.label() + " was closed meanwhile"));
     }
     after = Rooms.settle(model, after, Optional.of(event));
     if (!event.type().changesMessage()) {
-      after = keepPlace(model, after, talk);
+      after = keepPlace(model, after, conversation);
     }
     if (own && event.type() == ChatEvent.Type.ROOM_ADD) {
-      after = Rooms.enter(after, talk);
+      after = Rooms.enter(after, conversation);
     }
     if (event.type() == ChatEvent.Type.ROOM_DELETE && own) {
-      after = after.note("#" + talk + " is deleted");
+      after = after.note(conversation.label() + " is deleted");
     }
     after = missed(after, event);
     Step step = rings(model, event) ? ringing(after, event) : Step.of(after);
@@ -278,7 +283,7 @@ public final class Update {
     if (model.ui().rang().plus(BETWEEN_RINGS).isAfter(model.now())) {
       return Step.of(model);
     }
-    String room = Talk.isDirect(event.talk()) ? "" : "#" + event.talk() + " ";
+    String room = event.conversation().isDirect() ? "" : event.conversation().label() + " ";
     String beginning = Grapheme.fit(Sanitizer.line(event.text()), LONGEST_NOTIFICATION);
     return Step.of(
         model.ui(model.ui().rang(model.now())),
@@ -293,22 +298,24 @@ public final class Update {
   private static Model missed(Model model, ChatEvent event) {
     boolean missed =
         isOfOthers(model, event)
-            && event.talk().equals(model.chat().current())
+            && event.conversation().equals(model.chat().current())
             && !Marks.isAttentive(model);
-    return missed ? model.change(event.talk(), room -> room.missed(event.index())) : model;
+    return missed ? model.change(event.conversation(), room -> room.missed(event.index())) : model;
   }
 
   private static boolean isOfOthers(Model model, ChatEvent event) {
     return event.type() == ChatEvent.Type.CHAT && !model.me().equals(Optional.of(event.user()));
   }
 
-  private static Model onTyping(Model model, String user, String talk) {
+  private static Model onTyping(Model model, String user, ConversationId conversation) {
     if (model.me().filter(user::equals).isPresent()) {
       return model;
     }
     Presence presence = model.chat().presence();
     return model.chat(
-        model.chat().presence(presence.typing(presence.typing().with(talk, user, model.now()))));
+        model
+            .chat()
+            .presence(presence.typing(presence.typing().with(conversation, user, model.now()))));
   }
 
   /**
@@ -316,12 +323,16 @@ public final class Update {
    * reader isn't looking at it.
    */
   private static boolean isNews(Model model, ChatEvent event) {
-    String talk = event.talk();
+    ConversationId conversation = event.conversation();
     boolean young =
         model.link().isNew(event.index())
             || model.chat().presence().age(event.at(), model.now()).compareTo(YOUNG) < 0;
-    boolean read = model.chat().has(talk) && model.chat().room(talk).isMarked(event.index());
-    return young && !read && !model.listing().isMuted(talk) && !Marks.isWatching(model, talk);
+    boolean read =
+        model.chat().has(conversation) && model.chat().room(conversation).isMarked(event.index());
+    return young
+        && !read
+        && !model.listing().isMuted(conversation)
+        && !Marks.isWatching(model, conversation);
   }
 
   private static boolean rings(Model model, ChatEvent event) {
@@ -330,19 +341,19 @@ public final class Update {
         && switch (model.ui().settings().ringing()) {
           case ALL -> true;
           case MENTIONS ->
-              Talk.isDirect(event.talk())
+              event.conversation().isDirect()
                   || model.me().filter(me -> Chat.mentions(event.text(), me)).isPresent();
           case NONE -> false;
         };
   }
 
   /** Keeps the text in place when new lines arrive while the reader has scrolled back. */
-  private Model keepPlace(Model before, Model after, String talk) {
+  private Model keepPlace(Model before, Model after, ConversationId conversation) {
     Ui.Scroll scroll = before.ui().scroll();
     boolean moves =
         scroll.back() > 0
-            && talk.equals(before.chat().current())
-            && talk.equals(after.chat().current())
+            && conversation.equals(before.chat().current())
+            && conversation.equals(after.chat().current())
             && before.chat().currentRoom().loaded().live();
     if (!moves) {
       return after;
@@ -356,22 +367,22 @@ public final class Update {
    * the stream has begun, because it sends the newer messages.
    */
   private static Step load(Model model) {
-    Conversation talk = model.chat().currentRoom();
-    boolean mayRead = !Talk.isDirect(talk.name()) || model.identity() instanceof Identity.Member;
+    Conversation conversation = model.chat().currentRoom();
+    boolean mayRead = !conversation.id().isDirect() || model.identity() instanceof Identity.Member;
     boolean possible =
         mayRead
-            && talk.gone().isEmpty()
+            && conversation.gone().isEmpty()
             && model.link().isConnected()
             && model.chat().lastIndex() != Line.LOCAL;
     int height = Layout.of(model.ui()).height();
-    return Optional.of(talk.loaded())
+    return Optional.of(conversation.loaded())
         .filter(loaded -> possible)
         .flatMap(loaded -> loaded.due(height, model.ui().scroll().back() < height))
         .map(
             part ->
                 Step.of(
-                    model.change(talk.name(), t -> t.asked(part)),
-                    new Cmd.GetPart(talk.name(), part)))
+                    model.change(conversation.id(), t -> t.asked(part)),
+                    new Cmd.GetPart(conversation.id(), part)))
         .orElseGet(() -> Step.of(model));
   }
 

@@ -1,6 +1,6 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
@@ -50,17 +50,19 @@ final class Waiting {
       return nothing(model);
     }
     Pending line = next(here);
-    String talk = line.command().talk();
+    ConversationId conversation = line.command().conversation();
     return draft(model, line.command())
         .map(
             draft ->
-                giveUp(model, line).then(m -> Step.of(typing(m, talk, draft))).then(Outgoing::pump))
+                giveUp(model, line)
+                    .then(m -> Step.of(typing(m, conversation, draft)))
+                    .then(Outgoing::pump))
         .orElseGet(
             () ->
                 Step.of(
                     model.error(
                         "this belongs to an earlier message; scroll up to it in "
-                            + Talk.label(talk)
+                            + conversation.label()
                             + " and repeat /edit")));
   }
 
@@ -71,9 +73,9 @@ final class Waiting {
   private static Optional<Draft> draft(Model model, Command command) {
     return switch (command) {
       case Command.Say say when say.replyTo().isPresent() -> {
-        String answered = Talk.path(say.talk(), say.replyTo().get());
+        String answered = say.conversation().path(say.replyTo().get());
         yield about(model, say, Mode.Act.REPLY, answered, typed(say.text()))
-            .or(() -> mayBeLoaded(model, say.talk()) ? Optional.empty() : plain(say));
+            .or(() -> mayBeLoaded(model, say.conversation()) ? Optional.empty() : plain(say));
       }
       case Command.Change change when change.body().containsKey("text") ->
           about(model, change, Mode.Act.EDIT, change.path(), change.body().get("text"));
@@ -90,22 +92,22 @@ final class Waiting {
    */
   private static Optional<Draft> about(
       Model model, Command command, Mode.Act act, String path, String text) {
-    String talk = command.talk();
-    return Optional.of(talk).filter(model.chat()::has).stream()
+    ConversationId conversation = command.conversation();
+    return Optional.of(conversation).filter(model.chat()::has).stream()
         .flatMap(name -> model.chat().room(name).lines().stream())
-        .filter(line -> line.isSaid() && Talk.path(talk, line.id()).equals(path))
+        .filter(line -> line.isSaid() && conversation.path(line.id()).equals(path))
         .findFirst()
         .map(line -> new Mode.About(act, line, Editor.EMPTY))
         .map(about -> new Draft(Editor.of(text), Optional.of(about)));
   }
 
   /** Returns whether a message that isn't here may still exist. */
-  private static boolean mayBeLoaded(Model model, String talk) {
-    return model.chat().has(talk) && model.chat().room(talk).loaded().older();
+  private static boolean mayBeLoaded(Model model, ConversationId conversation) {
+    return model.chat().has(conversation) && model.chat().room(conversation).loaded().older();
   }
 
-  private static Model typing(Model model, String talk, Draft draft) {
-    Model there = Prompts.withoutAbout(Rooms.enter(model, talk));
+  private static Model typing(Model model, ConversationId conversation, Draft draft) {
+    Model there = Prompts.withoutAbout(Rooms.enter(model, conversation));
     // Keep the draft of the message's room in the history, where the Up key finds it.
     Ui kept = there.ui().history(Prompts.remembering(there, there.ui().editor()));
     return there.ui(kept.draft(draft));
@@ -126,7 +128,7 @@ final class Waiting {
 
   private static List<Upload> uploads(Model model) {
     return model.outbox().uploads().stream()
-        .filter(upload -> upload.talk().equals(model.chat().current()))
+        .filter(upload -> upload.conversation().equals(model.chat().current()))
         .toList();
   }
 
@@ -156,7 +158,7 @@ final class Waiting {
     return switch (command) {
       case Command.Say say ->
           say.files().isEmpty() ? Optional.of(typed(say.text())) : Optional.empty();
-      case Command.AddRoom add -> Optional.of("/create " + add.talk());
+      case Command.AddRoom add -> Optional.of("/create " + add.conversation().name());
       case Command.Change change ->
           Optional.ofNullable(change.body().get("text"))
               .map(Waiting::typed)

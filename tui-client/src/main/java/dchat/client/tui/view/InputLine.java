@@ -1,6 +1,5 @@
 package dchat.client.tui.view;
 
-import dchat.client.api.Talk;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Editor;
 import dchat.client.tui.model.Form;
@@ -105,7 +104,7 @@ public final class InputLine {
 
   public static String prompt(Model model, Layout layout) {
     boolean gone = model.chat().currentRoom().gone().isPresent();
-    String room = Talk.label(model.chat().current()) + (gone ? " x" : "");
+    String room = model.chat().current().label() + (gone ? " x" : "");
     return switch (model.ui().mode()) {
       case Mode.Typing t when model.ui().about().isPresent() -> prompt(model.ui().about().get());
       case Mode.Typing t ->
@@ -128,8 +127,8 @@ public final class InputLine {
               : "j k, r reply, e edit, d delete, p pin, " + keys() + "+, Esc ";
       case Mode.Browsing b ->
           layout.isNarrow()
-              ? Talk.label(b.room()) + "? arrows Enter + - Esc"
-              : Talk.label(b.room()) + "?  arrows choose, Enter opens, + new, - delete, Esc back ";
+              ? b.room().label() + "? arrows Enter + - Esc"
+              : b.room().label() + "?  arrows choose, Enter opens, + new, - delete, Esc back ";
       case Mode.Help h -> "PgUp PgDn, Esc closes ";
       case Mode.Search s ->
           s.hits().isEmpty()

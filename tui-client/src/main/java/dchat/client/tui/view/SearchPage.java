@@ -1,6 +1,5 @@
 package dchat.client.tui.view;
 
-import dchat.client.api.Talk;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.SearchOutcome;
 import dchat.client.tui.model.Mode;
@@ -76,7 +75,7 @@ public final class SearchPage {
         new Row(
             List.of(
                 new Row.Span(
-                    timeline.dayAndTime(line.at()) + " " + Talk.label(line.talk()) + " ",
+                    timeline.dayAndTime(line.at()) + " " + line.conversation().label() + " ",
                     chosen ? Tone.SELECTED : Tone.QUIET),
                 new Row.Span(line.user(), Tone.of(line.user())))));
     rows.addAll(

@@ -1,6 +1,5 @@
 package dchat.client.tui.view;
 
-import dchat.client.api.Talk;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.tui.model.Chat;
@@ -91,7 +90,7 @@ public final class Timeline {
 
   private static String aboveTheFirst(Conversation room) {
     if (!room.loaded().older()) {
-      return " the beginning of " + Talk.label(room.name()) + " ";
+      return " the beginning of " + room.id().label() + " ";
     }
     return room.loaded().hasRoom() ? " loading older messages " : " /search finds older messages ";
   }
@@ -177,7 +176,7 @@ public final class Timeline {
     List<Row> rows = new ArrayList<>();
     boolean explained = false;
     for (Upload upload : model.outbox().uploads()) {
-      if (upload.talk().equals(model.chat().current())) {
+      if (upload.conversation().equals(model.chat().current())) {
         List<Row.Span> head = pendingHead(model, "...", Tone.PENDING);
         rows.addAll(Row.wrap(head, "sending " + upload.label(), Tone.PENDING, width));
       }
@@ -228,7 +227,8 @@ public final class Timeline {
   }
 
   private static boolean isElsewhere(Model model, Command command) {
-    return model.chat().has(command.talk()) && !command.talk().equals(model.chat().current());
+    return model.chat().has(command.conversation())
+        && !command.conversation().equals(model.chat().current());
   }
 
   static String mark(Model model, Pending pending) {
@@ -252,13 +252,13 @@ public final class Timeline {
 
   private static String text(Model model, Command command) {
     String text = text(command);
-    return isElsewhere(model, command) ? Talk.label(command.talk()) + ": " + text : text;
+    return isElsewhere(model, command) ? command.conversation().label() + ": " + text : text;
   }
 
   public static String text(Command command) {
     return switch (command) {
       case Command.Say say -> say.shown();
-      case Command.AddRoom add -> "/create " + add.talk();
+      case Command.AddRoom add -> "/create " + add.conversation().name();
       case Command.Change change -> change.shown();
     };
   }

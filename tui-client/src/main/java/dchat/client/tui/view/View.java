@@ -1,6 +1,6 @@
 package dchat.client.tui.view;
 
-import dchat.client.api.Talk;
+import dchat.client.api.ConversationId;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Identity;
@@ -100,14 +100,16 @@ public final class View {
     boolean browsing = model.ui().mode() instanceof Mode.Browsing;
     canvas.put(layout.top(), 1, "ROOMS", browsing ? Tone.SELECTED : Tone.HEADING);
     canvas.putBefore(layout.top(), end, "[+] [-]", Tone.QUIET);
-    List<String> names = model.listing().names();
-    String marked =
-        model.ui().mode() instanceof Mode.Browsing(String room) ? room : model.chat().current();
+    List<ConversationId> names = model.listing().ids();
+    ConversationId marked =
+        model.ui().mode() instanceof Mode.Browsing(ConversationId room)
+            ? room
+            : model.chat().current();
     // The first person is preceded by a heading.
-    int heading = (int) names.stream().filter(name -> !Talk.isDirect(name)).count();
+    int heading = (int) names.stream().filter(name -> !name.isDirect()).count();
     boolean people = heading < names.size();
     int rows = names.size() + (people ? 1 : 0);
-    int at = names.indexOf(marked) + (people && Talk.isDirect(marked) ? 1 : 0);
+    int at = names.indexOf(marked) + (people && marked.isDirect() ? 1 : 0);
     int space = layout.height() - 1;
     int first = Math.clamp(at - space / 2, 0, Math.max(0, rows - space));
     for (int i = first; i < rows && i - first < space; i++) {
@@ -120,7 +122,8 @@ public final class View {
     }
   }
 
-  private static void room(Canvas canvas, Model model, int row, String name, String marked) {
+  private static void room(
+      Canvas canvas, Model model, int row, ConversationId name, ConversationId marked) {
     int end = Layout.of(model.ui()).roomsWidth() - 1;
     Conversation room = model.chat().room(name);
     boolean here = name.equals(model.chat().current());

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.transport.Json;
 import dchat.client.fake.FakeCluster;
 import java.net.URI;
@@ -18,14 +19,15 @@ class CommandRequestTest {
   void each_command_is_a_request_of_the_http_api() {
     assertThat(
             List.of(
-                new Command.Say("c1", "ann", "ops", "hi"),
-                new Command.Say("c1", "ann", "@bob", "hi", Optional.of("m1")),
-                new Command.AddRoom("c1", "ann", "lunch"),
-                Command.Change.deleteRoom("c1", "ann", "lunch"),
-                Command.Change.edit("c1", "ann", "ops", "m/1", "better"),
-                Command.Change.react("c1", "ann", "@bob", "m1", "\u2764", false),
-                Command.Change.delete("c1", "ann", "ops", "m1"),
-                Command.Change.topic("c1", "ann", "ops", "nodes")))
+                new Command.Say("c1", "ann", ConversationId.room("ops"), "hi"),
+                new Command.Say("c1", "ann", ConversationId.direct("bob"), "hi", Optional.of("m1")),
+                new Command.AddRoom("c1", "ann", ConversationId.room("lunch")),
+                Command.Change.deleteRoom("c1", "ann", ConversationId.room("lunch")),
+                Command.Change.edit("c1", "ann", ConversationId.room("ops"), "m/1", "better"),
+                Command.Change.react(
+                    "c1", "ann", ConversationId.direct("bob"), "m1", "\u2764", false),
+                Command.Change.delete("c1", "ann", ConversationId.room("ops"), "m1"),
+                Command.Change.topic("c1", "ann", ConversationId.room("ops"), "nodes")))
         .map(command -> CommandRequest.of(command).toString())
         .containsExactly(
             "POST /chat",
@@ -42,7 +44,8 @@ class CommandRequestTest {
   void a_reply_in_a_room_has_the_fields_of_the_api() {
     try (FakeCluster cluster = new FakeCluster(1);
         ClusterClient client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
-      Command reply = new Command.Say("c1", "ann", "ops", "hi", Optional.of("m1"));
+      Command reply =
+          new Command.Say("c1", "ann", ConversationId.room("ops"), "hi", Optional.of("m1"));
       client.send(reply, Duration.ofSeconds(20), progress -> {});
       assertThat(Json.tree(cluster.node(0).requests().getFirst().body()))
           .isEqualTo(
@@ -57,10 +60,10 @@ class CommandRequestTest {
   void a_change_that_is_repeated_has_the_same_key() {
     for (Command change :
         List.of(
-            Command.Change.edit("c1", "ann", "ops", "m1", "better"),
-            Command.Change.react("c1", "ann", "ops", "m1", "\u2764", true),
-            Command.Change.topic("c1", "ann", "ops", "nodes"),
-            Command.Change.delete("c1", "ann", "@bob", "m1"))) {
+            Command.Change.edit("c1", "ann", ConversationId.room("ops"), "m1", "better"),
+            Command.Change.react("c1", "ann", ConversationId.room("ops"), "m1", "\u2764", true),
+            Command.Change.topic("c1", "ann", ConversationId.room("ops"), "nodes"),
+            Command.Change.delete("c1", "ann", ConversationId.direct("bob"), "m1"))) {
       HttpRequest request = CommandRequest.of(change).to(URI.create("http://127.0.0.1")).build();
       assertThat(request.headers().firstValue("Idempotency-Key")).as("%s", change).contains("c1");
     }

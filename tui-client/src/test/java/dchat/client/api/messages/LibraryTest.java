@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.fake.Examples;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
@@ -48,7 +49,7 @@ class LibraryTest {
   void others_see_that_somebody_is_typing_even_if_the_first_node_is_down() {
     cluster.node(0).stop();
     cluster.node(1).respond("/v1/rooms/general/typing", "{}");
-    client.library().typing("ann", "general");
+    client.library().typing("ann", ConversationId.GENERAL);
     assertThat(cluster.node(1).requests())
         .singleElement()
         .returns("{\"user\":\"ann\"}", FakeNode.Request::body);
@@ -63,7 +64,8 @@ class LibraryTest {
     Part part = new Part.Newest();
     boolean older = true;
     while (older) {
-      PartOutcome.Page page = (PartOutcome.Page) client.library().read("general", part);
+      PartOutcome.Page page =
+          (PartOutcome.Page) client.library().read(ConversationId.GENERAL, part);
       page.lines().reversed().forEach(line -> read.add(line.text()));
       part = new Part.Before(page.lines().getFirst().index());
       older = page.older();
@@ -77,7 +79,7 @@ class LibraryTest {
     for (int i = 1; i <= 7; i++) {
       indexes.add(cluster.say("bob", "line " + i));
     }
-    assertThat(client.library().read("general", new Part.Around(indexes.get(3))))
+    assertThat(client.library().read(ConversationId.GENERAL, new Part.Around(indexes.get(3))))
         .isInstanceOfSatisfying(
             PartOutcome.Page.class,
             page -> {
@@ -93,10 +95,10 @@ class LibraryTest {
     cluster
         .node(0)
         .setBehavior(new Behavior.Refuses(404, "unknown-room", "There is no such room."));
-    assertThat(client.library().read("gone", new Part.Newest()))
+    assertThat(client.library().read(ConversationId.room("gone"), new Part.Newest()))
         .isEqualTo(new PartOutcome.Failed(true, "There is no such room."));
     cluster.nodes().forEach(node -> node.stop());
-    assertThat(client.library().read("gone", new Part.Newest()))
+    assertThat(client.library().read(ConversationId.room("gone"), new Part.Newest()))
         .isInstanceOfSatisfying(
             PartOutcome.Failed.class, failed -> assertThat(failed.definite()).isFalse());
   }
@@ -111,7 +113,7 @@ class LibraryTest {
   @Test
   void a_reader_who_asks_too_often_does_not_try_the_other_nodes() {
     cluster.node(0).setBehavior(new Behavior.Refuses(429, "too-many-requests", "Slow down."));
-    assertThat(client.library().read("general", new Part.Newest()))
+    assertThat(client.library().read(ConversationId.GENERAL, new Part.Newest()))
         .isEqualTo(new PartOutcome.Failed(true, "Slow down."));
   }
 
@@ -129,7 +131,8 @@ class LibraryTest {
         .node(0)
         .respond("/v1/rooms/ops/messages", Examples.page(3), Examples.page(2), Examples.page(1));
     PartOutcome.Page pins =
-        (PartOutcome.Page) client.library().read("ops", new Part.Flagged("pinned"));
+        (PartOutcome.Page)
+            client.library().read(ConversationId.room("ops"), new Part.Flagged("pinned"));
     assertThat(pins.lines()).extracting(ChatEvent::index).containsExactly(1L, 2L, 3L);
     assertThat(cluster.node(0).requests().getLast().path()).endsWith("&pinned=true&before=c2");
   }

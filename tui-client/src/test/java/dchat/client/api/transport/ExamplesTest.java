@@ -3,6 +3,7 @@ package dchat.client.api.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.ConversationId;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.files.SharedFile;
@@ -43,7 +44,7 @@ class ExamplesTest {
   void events(String type, String talk, String deed) {
     ChatEvent event = Json.event(Examples.event(type), "bob").orElseThrow();
     assertThat(event.user()).isEqualTo("ann");
-    assertThat(event.talk()).isEqualTo(talk);
+    assertThat(event.conversation().key()).isEqualTo(talk);
     assertThat(event.deed()).isEqualTo(deed);
     assertThat(event.id()).isNotBlank();
     assertThat(event.standing()).isEqualTo(ChatEvent.Standing.MEMBER);
@@ -53,7 +54,15 @@ class ExamplesTest {
   void a_message_with_everything() {
     StreamEvent.Snapshot snapshot = Json.snapshot(Examples.event("snapshot"));
     assertThat(snapshot.rooms()).extracting(Room::topic).containsExactly("", "what breaks");
-    assertThat(snapshot.unread()).hasValue(Map.of("general", 0, "ops", 3, "@ann", 2));
+    assertThat(snapshot.unread())
+        .hasValue(
+            Map.of(
+                ConversationId.GENERAL,
+                0,
+                ConversationId.room("ops"),
+                3,
+                ConversationId.direct("ann"),
+                2));
     Map<String, ChatEvent> lines = new HashMap<>();
     snapshot.lines().forEach(line -> lines.put(line.text(), line));
     assertThat(lines.get("bye").standing()).isEqualTo(ChatEvent.Standing.GONE);

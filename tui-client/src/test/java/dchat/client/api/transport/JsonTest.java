@@ -3,6 +3,7 @@ package dchat.client.api.transport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
 import java.util.List;
@@ -16,7 +17,7 @@ class JsonTest {
   }
 
   private static Optional<String> talk(String json, String me) {
-    return Json.event(tree(json), me).map(ChatEvent::talk);
+    return Json.event(tree(json), me).map(event -> event.conversation().key());
   }
 
   @Test
@@ -80,6 +81,7 @@ class JsonTest {
         {"cursor":9,"unread":{"rooms":[{"room":"ops","unread":1}],"dms":[
           {"user":"bob","unread":3},{"user":"bob","gone":true,"unread":0}]}}
         """;
-    assertThat(Json.snapshot(tree(snapshot)).unread()).contains(Map.of("ops", 1, "@bob", 3));
+    assertThat(Json.snapshot(tree(snapshot)).unread())
+        .contains(Map.of(ConversationId.room("ops"), 1, ConversationId.direct("bob"), 3));
   }
 }

@@ -3,6 +3,7 @@ package dchat.client.tui.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Pending;
 import java.io.IOException;
@@ -39,7 +40,8 @@ class OutboxFolderTest {
   }
 
   private static Pending line(String id, String text) {
-    return Pending.kept(new Command.Say(id, "ann", "general", text), CHAT, false, Optional.empty());
+    return Pending.kept(
+        new Command.Say(id, "ann", ConversationId.GENERAL, text), CHAT, false, Optional.empty());
   }
 
   /** Saves messages like a client that exits afterwards. */
@@ -61,9 +63,15 @@ class OutboxFolderTest {
     Pending[] lines = {
       line("1", "hello"),
       Pending.kept(
-          new Command.Say("2", "ann", "ops", "two\nrows \u4f60"), CHAT, true, Optional.empty()),
+          new Command.Say("2", "ann", ConversationId.room("ops"), "two\nrows \u4f60"),
+          CHAT,
+          true,
+          Optional.empty()),
       Pending.kept(
-          new Command.AddRoom("3", "ann", "lunch"), CHAT, false, Optional.of("no \"quotes\""))
+          new Command.AddRoom("3", "ann", ConversationId.room("lunch")),
+          CHAT,
+          false,
+          Optional.of("no \"quotes\""))
     };
     keep(CLUSTER, lines);
     assertThat(recall(CLUSTER)).containsExactly(lines);
@@ -77,11 +85,12 @@ class OutboxFolderTest {
     assertThat(read.lines())
         .extracting(Pending::command)
         .containsExactly(
-            new Command.Say("1", "ann", "ops", "hello", Optional.of("m0")),
-            new Command.Say("2", "ann", "@bob", "psst"),
-            new Command.AddRoom("3", "ann", "lunch"),
-            Command.Change.edit("4", "ann", "ops", "m1", "better"),
-            Command.Change.react("5", "ann", "@bob", "m2", "\ud83d\udc4d", false));
+            new Command.Say("1", "ann", ConversationId.room("ops"), "hello", Optional.of("m0")),
+            new Command.Say("2", "ann", ConversationId.direct("bob"), "psst"),
+            new Command.AddRoom("3", "ann", ConversationId.room("lunch")),
+            Command.Change.edit("4", "ann", ConversationId.room("ops"), "m1", "better"),
+            Command.Change.react(
+                "5", "ann", ConversationId.direct("bob"), "m2", "\ud83d\udc4d", false));
     assertThat(read.lines()).extracting(Pending::mayBeCommitted).startsWith(true, false);
     assertThat(read.lines().get(2).rejection()).contains("no");
     assertThat(read.drafts()).isEqualTo(Map.of("@bob", "half"));
@@ -179,7 +188,7 @@ class OutboxFolderTest {
     keep(CLUSTER, line("1", "hello"));
     Pending others =
         Pending.kept(
-            new Command.Say("2", "ann", "general", "for the others"),
+            new Command.Say("2", "ann", ConversationId.GENERAL, "for the others"),
             Optional.of("chat-2"),
             false,
             Optional.empty());
@@ -205,7 +214,11 @@ class OutboxFolderTest {
   @Test
   void messages_stay_with_the_name_under_which_they_were_typed() throws IOException {
     Pending bobs =
-        Pending.kept(new Command.Say("2", "bob", "general", "hi"), CHAT, false, Optional.empty());
+        Pending.kept(
+            new Command.Say("2", "bob", ConversationId.GENERAL, "hi"),
+            CHAT,
+            false,
+            Optional.empty());
     try (OutboxFolder client = open(CLUSTER)) {
       client.recall("ann");
       client.recall("bob");

@@ -2,6 +2,7 @@ package dchat.client.tui.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.tui.model.Settings;
 import dchat.client.tui.text.Theme;
 import java.io.IOException;
@@ -83,7 +84,9 @@ class SettingsFileTest {
     Set<String> rooms =
         IntStream.range(0, 1_000).mapToObj(i -> "room-" + i).collect(Collectors.toSet());
     file(Theme.DARK).write("muted", String.join(" ", rooms));
-    assertThat(file(Theme.DARK).read().settings().muted()).isEqualTo(rooms);
+    assertThat(file(Theme.DARK).read().settings().muted())
+        .map(ConversationId::key)
+        .hasSameElementsAs(rooms);
   }
 
   @Test
@@ -101,8 +104,8 @@ class SettingsFileTest {
     file(Theme.DARK).write("muted", "docs");
     Settings settings = file(Theme.DARK).read().settings();
     assertThat(settings.notifyCommand()).contains("notify-send -- \"$DCHAT_TITLE\"");
-    assertThat(settings.muted()).containsExactly("docs");
-    assertThat(settings.closed()).containsExactlyInAnyOrder("a", "b");
+    assertThat(settings.muted()).map(ConversationId::key).containsExactly("docs");
+    assertThat(settings.closed()).map(ConversationId::key).containsExactlyInAnyOrder("a", "b");
   }
 
   @Test

@@ -2,6 +2,7 @@ package dchat.client.tui.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.DisplayName;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,11 @@ class DisplayNamesTest {
 
   @Test
   void only_people_have_other_names_than_their_conversation() {
-    assertThat(List.of(NAMES.label("@carl.mueller"), NAMES.label("@bob"), NAMES.label("ops")))
+    assertThat(
+            List.of(
+                NAMES.label(ConversationId.direct("carl.mueller")),
+                NAMES.label(ConversationId.direct("bob")),
+                NAMES.label(ConversationId.room("ops"))))
         .containsExactly("Carl Müller", "@bob", "#ops");
   }
 

@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.events.StreamEvent;
@@ -38,7 +39,7 @@ class AttachmentsTest {
                 ChatEvent.Type.CHAT,
                 "bob",
                 text,
-                "general",
+                ConversationId.GENERAL,
                 "m1",
                 c.model.now(),
                 ChatEvent.Standing.MEMBER,
@@ -58,7 +59,8 @@ class AttachmentsTest {
     assertThat(c.commands)
         .contains(
             new Cmd.Send(
-                new Command.Say(id, "ann", "general", "", Optional.empty(), List.of(LOG))));
+                new Command.Say(
+                    id, "ann", ConversationId.GENERAL, "", Optional.empty(), List.of(LOG))));
     c.answered(id, committed(801));
     assertThat(c.screen()).contains("you        [a.log, 2 KiB]").doesNotContain("(deleted)");
     assertThat(c.model.outbox().waiting()).isZero();

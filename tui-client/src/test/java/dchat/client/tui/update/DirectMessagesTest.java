@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.ActivePeople;
@@ -28,11 +29,16 @@ class DirectMessagesTest {
   private final TestClient c = TestClient.live(80, 24, "ops").signedIn(new Session("ann", "token"));
 
   private List<String> texts(String talk) {
-    return c.model.chat().room(talk).lines().stream().filter(Line::isSaid).map(Line::text).toList();
+    return c.model.chat().room(ConversationId.parse(talk)).lines().stream()
+        .filter(Line::isSaid)
+        .map(Line::text)
+        .toList();
   }
 
   private List<Cmd> requests() {
-    return c.commands.stream().filter(cmd -> cmd.equals(new Cmd.GetPart("@bob", NEWEST))).toList();
+    return c.commands.stream()
+        .filter(cmd -> cmd.equals(new Cmd.GetPart(ConversationId.direct("bob"), NEWEST)))
+        .toList();
   }
 
   private List<Cmd> readMarkers() {
@@ -40,7 +46,14 @@ class DirectMessagesTest {
   }
 
   private static ChatEvent direct(long index, String text, String id) {
-    return new ChatEvent(index, ChatEvent.Type.CHAT, "bob", text, "@bob", id, TestClient.START);
+    return new ChatEvent(
+        index,
+        ChatEvent.Type.CHAT,
+        "bob",
+        text,
+        ConversationId.direct("bob"),
+        id,
+        TestClient.START);
   }
 
   @Test
@@ -49,25 +62,27 @@ class DirectMessagesTest {
     assertThat(c.commands).contains(new Cmd.Bell());
     assertThat(c.screen()).contains("DIRECT").containsPattern("3 @bob +1!");
     c.press(Key.Name.F4);
-    assertThat(c.model.chat().current()).isEqualTo("@bob");
-    assertThat(c.commands).contains(new Cmd.GetPart("@bob", new Part.Before(2)));
+    assertThat(c.current()).isEqualTo("@bob");
+    assertThat(c.commands)
+        .contains(new Cmd.GetPart(ConversationId.direct("bob"), new Part.Before(2)));
     assertThat(c.screen()).containsPattern("bob +psst");
   }
 
   @Test
   void another_spelling_of_a_name_opens_the_same_conversation() {
     c.sentDirect("Bob", "psst").enter("/dm bob");
-    assertThat(c.model.chat().current()).isEqualTo("@Bob");
+    assertThat(c.current()).isEqualTo("@Bob");
     c.enter("/msg @BOB yes?");
     assertThat(((Cmd.Send) c.commands.getLast()).command())
-        .isEqualTo(new Command.Say("id-1", "ann", "@Bob", "yes?"));
+        .isEqualTo(new Command.Say("id-1", "ann", ConversationId.direct("Bob"), "yes?"));
   }
 
   @Test
   void a_message_in_a_direct_conversation_goes_to_the_partner() {
     c.enter("/dm bob").enter("between us");
     Command sent = ((Cmd.Send) c.commands.getLast()).command();
-    assertThat(sent).isEqualTo(new Command.Say("id-1", "ann", "@bob", "between us"));
+    assertThat(sent)
+        .isEqualTo(new Command.Say("id-1", "ann", ConversationId.direct("bob"), "between us"));
     assertThat(c.screen()).containsPattern("\\.\\.\\. you +between us");
     c.answered("id-1", Examples.committed(2, false));
     c.happened(ChatEvent.Type.CHAT, "ann", "@bob", "between us", "id-1");
@@ -82,7 +97,7 @@ class DirectMessagesTest {
         .containsPattern("! you +@bobb: psst")
         .contains("There is no account bobb.");
     c.enter("/edit");
-    assertThat(c.model.chat().current()).isEqualTo("@bobb");
+    assertThat(c.current()).isEqualTo("@bobb");
     assertThat(c.model.ui().editor().text()).isEqualTo("psst");
   }
 
@@ -99,7 +114,7 @@ class DirectMessagesTest {
     c.sentDirect("bob", "third").enter("/dm bob");
     c.send(
         new Msg.PartCame(
-            "@bob",
+            ConversationId.direct("bob"),
             new Part.Before(2),
             new PartOutcome.Page(
                 List.of(direct(1, "first", "a"), direct(2, "third", "dm-2")), false, false)));
@@ -109,11 +124,17 @@ class DirectMessagesTest {
   @Test
   void a_failed_request_for_history_is_retried_unless_it_was_refused() {
     c.enter("/dm bob");
-    c.send(new Msg.PartCame("@bob", NEWEST, new PartOutcome.Failed(false, "refused")));
+    c.send(
+        new Msg.PartCame(
+            ConversationId.direct("bob"), NEWEST, new PartOutcome.Failed(false, "refused")));
     assertThat(requests()).hasSize(1);
     c.pass(Duration.ofSeconds(1));
     assertThat(requests()).hasSize(2);
-    c.send(new Msg.PartCame("@bob", NEWEST, new PartOutcome.Failed(true, "Nobody is called bob.")));
+    c.send(
+        new Msg.PartCame(
+            ConversationId.direct("bob"),
+            NEWEST,
+            new PartOutcome.Failed(true, "Nobody is called bob.")));
     c.pass(Duration.ofSeconds(1));
     assertThat(requests()).hasSize(2);
     assertThat(c.screen()).contains("Nobody is called bob.");
@@ -137,7 +158,8 @@ class DirectMessagesTest {
     assertThat(c.screen()).contains("delete \"oops\"? y/n");
     c.enter("y");
     Command sent = ((Cmd.Send) c.commands.getLast()).command();
-    assertThat(sent).isEqualTo(Command.Change.delete("id-1", "ann", "general", "mine"));
+    assertThat(sent)
+        .isEqualTo(Command.Change.delete("id-1", "ann", ConversationId.GENERAL, "mine"));
     c.answered("id-1", new Outcome.Unknown("timeout")).pass(Duration.ofSeconds(1));
     c.happened(ChatEvent.Type.MESSAGE_DELETE, "ann", "general", "", "mine");
     c.answered("id-1", new Outcome.Rejected("unknown-message", "There is no such message."));
@@ -153,20 +175,20 @@ class DirectMessagesTest {
     c.enter("/unread");
     assertThat(c.screen()).contains("unread: #ops 1, @carol 2");
     c.press(Key.Name.F4);
-    assertThat(c.model.chat().current()).isEqualTo("@carol");
+    assertThat(c.current()).isEqualTo("@carol");
   }
 
   @Test
   void a_read_marker_is_sent_once_and_accepted_from_other_devices() {
     c.said("bob", "ops", "one").said("bob", "ops", "two");
-    c.stream(new StreamEvent.Read("ops", 2));
+    c.stream(new StreamEvent.Read(ConversationId.room("ops"), 2));
     assertThat(c.screen()).containsPattern("2 #ops +1");
-    c.stream(new StreamEvent.Read("ops", 4));
-    assertThat(c.model.chat().room("ops").unread()).isZero();
+    c.stream(new StreamEvent.Read(ConversationId.room("ops"), 4));
+    assertThat(c.model.chat().room(ConversationId.room("ops")).unread()).isZero();
 
     c.said("bob", "ops", "three").enter("/2");
-    assertThat(readMarkers()).containsExactly(new Cmd.MarkRead("ops", 6));
-    c.send(new Msg.Marked("ops", 6, true)).pass(Duration.ofSeconds(10));
+    assertThat(readMarkers()).containsExactly(new Cmd.MarkRead(ConversationId.room("ops"), 6));
+    c.send(new Msg.Marked(ConversationId.room("ops"), 6, true)).pass(Duration.ofSeconds(10));
     assertThat(readMarkers()).hasSize(1);
   }
 
@@ -174,7 +196,7 @@ class DirectMessagesTest {
   void a_failed_read_marker_is_retried_later() {
     c.said("bob", "ops", "one").enter("/join ops");
     assertThat(readMarkers()).hasSize(1);
-    c.send(new Msg.Marked("ops", 2, false)).pass(Duration.ofSeconds(1));
+    c.send(new Msg.Marked(ConversationId.room("ops"), 2, false)).pass(Duration.ofSeconds(1));
     assertThat(readMarkers()).hasSize(1);
     c.pass(Duration.ofSeconds(5));
     assertThat(readMarkers()).hasSize(2);
@@ -186,9 +208,11 @@ class DirectMessagesTest {
       c.said("bob", "general", "one").pass(Duration.ofSeconds(5)).press(Key.Name.ESCAPE);
     }
     assertThat(readMarkers()).isEmpty();
-    assertThat(Marks.last(c.model)).as("at the end").contains(new Cmd.MarkRead("general", 10));
+    assertThat(Marks.last(c.model))
+        .as("at the end")
+        .contains(new Cmd.MarkRead(ConversationId.GENERAL, 10));
     c.pass(Duration.ofSeconds(10));
-    assertThat(readMarkers()).containsExactly(new Cmd.MarkRead("general", 10));
+    assertThat(readMarkers()).containsExactly(new Cmd.MarkRead(ConversationId.GENERAL, 10));
   }
 
   @Test
@@ -198,7 +222,7 @@ class DirectMessagesTest {
     c.happened(ChatEvent.Type.MESSAGE_DELETE, "bob", "ops", "", "m1");
     c.happened(ChatEvent.Type.MESSAGE_DELETE, "bob", "@bob", "", "dm-2");
     assertThat(c.screen()).containsPattern("2 #ops +1\n").doesNotContain("1!");
-    assertThat(c.model.listing().unread()).containsExactly("ops");
+    assertThat(c.model.listing().unread()).map(ConversationId::key).containsExactly("ops");
   }
 
   @Test
@@ -233,7 +257,8 @@ class DirectMessagesTest {
   void an_action_cannot_be_posted_for_another_user() {
     c.enter("/me waves");
     Command sent = ((Cmd.Send) c.commands.getLast()).command();
-    assertThat(sent).isEqualTo(new Command.Say("id-1", "ann", "general", "* ann waves"));
+    assertThat(sent)
+        .isEqualTo(new Command.Say("id-1", "ann", ConversationId.GENERAL, "* ann waves"));
     c.said("bob", "general", "* bob nods").said("eve", "general", "* bob gives up");
     assertThat(c.screen())
         .containsPattern("\\* +bob nods")

@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.api.messages.ChatEvent;
@@ -73,7 +74,7 @@ class InputTest {
             new Command.Say(
                 "id-1",
                 "ann",
-                "general",
+                ConversationId.GENERAL,
                 "**well** 😄 `:smile:` http://a.example/:smile: 10:30:20 :nobody:"));
   }
 
@@ -88,7 +89,7 @@ class InputTest {
     assertThat(c.model.ui().editor().text()).isEqualTo("/frobnicate now");
     c.press(Key.control('u')).enter("//slash");
     assertThat(c.model.outbox().pending().getFirst().command())
-        .isEqualTo(new Command.Say("id-1", "ann", "general", "/slash"));
+        .isEqualTo(new Command.Say("id-1", "ann", ConversationId.GENERAL, "/slash"));
   }
 
   @Test
@@ -111,7 +112,7 @@ class InputTest {
     assertThat(c.screen()).contains("ann> def f(x):\n").contains("\u2192return x  # gnp.exe");
     c.press(Key.Name.ENTER);
     assertThat(c.model.outbox().pending().getFirst().command())
-        .isEqualTo(new Command.Say("id-1", "ann", "general", python));
+        .isEqualTo(new Command.Say("id-1", "ann", ConversationId.GENERAL, python));
     assertThat(c.screen()).contains("        return x  # gnp.exe");
     c.answered("id-1", Examples.committed(9, false));
     assertThat(c.texts("general")).containsExactly("def f(x):\n\treturn x  # gnp.exe");
@@ -172,9 +173,9 @@ class InputTest {
   @Test
   void commands_of_irc_work() {
     c.signedIn(new Session("ann", "token")).enter("/query bob");
-    assertThat(c.model.chat().current()).isEqualTo("@bob");
+    assertThat(c.current()).isEqualTo("@bob");
     c.enter("/part").enter("/join OPS").enter("/names").enter("/away").enter("/ignore bob");
-    assertThat(c.model.chat().current()).isEqualTo("ops");
+    assertThat(c.current()).isEqualTo("ops");
     assertThat(c.screen()).contains("nobody is here", "@bob is muted").doesNotContain("no command");
   }
 
@@ -241,7 +242,7 @@ class InputTest {
   @Test
   void a_draft_stays_in_its_room_while_earlier_lines_are_shown() {
     c.enter("one").type("only here").press(Key.Name.UP).press(Key.control('n'));
-    assertThat(c.model.chat().current()).isEqualTo("ops");
+    assertThat(c.current()).isEqualTo("ops");
     c.press(Key.Name.DOWN);
     assertThat(c.model.ui().editor().text()).isEmpty();
     c.press(Key.control('n'));

@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.model.Cmd;
@@ -17,21 +18,22 @@ class ListingTest {
   void numbers_stay_when_others_create_and_delete_rooms() {
     c.sentDirect("bob", "hello");
     c.happened(ChatEvent.Type.ROOM_ADD, "bob", "aardvark", "", "x");
-    assertThat(c.model.chat().names())
+    assertThat(c.model.chat().ids())
+        .map(ConversationId::key)
         .containsExactly("general", "docs", "ops", "aardvark", "@bob");
     c.enter("/4");
-    assertThat(c.model.chat().current()).isEqualTo("@bob");
+    assertThat(c.current()).isEqualTo("@bob");
     c.happened(ChatEvent.Type.ROOM_DELETE, "bob", "docs", "", "y");
     c.enter("/3");
-    assertThat(c.model.chat().current()).isEqualTo("ops");
+    assertThat(c.current()).isEqualTo("ops");
     c.press(Key.alt("5"));
-    assertThat(c.model.chat().current()).isEqualTo("aardvark");
+    assertThat(c.current()).isEqualTo("aardvark");
   }
 
   @Test
   void a_muted_room_neither_rings_nor_counts() {
     c.enter("/join ops").enter("/mute").enter("/join general");
-    assertThat(c.commands).contains(new Cmd.KeepName("muted", "ops", true));
+    assertThat(c.commands).contains(new Cmd.KeepName("muted", ConversationId.room("ops"), true));
     c.said("bob", "ops", "@ann look");
     assertThat(c.commands).doesNotContain(new Cmd.Bell());
     assertThat(c.statusLine()).doesNotContain("act:");
@@ -44,24 +46,32 @@ class ListingTest {
   @Test
   void a_closed_room_returns_when_somebody_mentions_the_reader_there() {
     c.enter("/join ops").enter("/close");
-    assertThat(c.commands).contains(new Cmd.KeepName("closed", "ops", true));
-    assertThat(c.model.chat().current()).isEqualTo("general");
-    assertThat(c.model.listing().names()).containsExactly("general", "docs");
+    assertThat(c.commands).contains(new Cmd.KeepName("closed", ConversationId.room("ops"), true));
+    assertThat(c.current()).isEqualTo("general");
+    assertThat(c.model.listing().ids()).map(ConversationId::key).containsExactly("general", "docs");
     c.said("bob", "ops", "anybody?");
-    assertThat(c.model.listing().names()).containsExactly("general", "docs");
+    assertThat(c.model.listing().ids()).map(ConversationId::key).containsExactly("general", "docs");
     c.said("bob", "ops", "@ann?");
-    assertThat(c.model.listing().names()).containsExactly("general", "docs", "ops");
+    assertThat(c.model.listing().ids())
+        .map(ConversationId::key)
+        .containsExactly("general", "docs", "ops");
     c.press(Key.Name.F4).enter("/join general");
-    assertThat(c.model.listing().names()).containsExactly("general", "docs", "ops");
-    assertThat(c.commands).contains(new Cmd.KeepName("closed", "ops", false));
+    assertThat(c.model.listing().ids())
+        .map(ConversationId::key)
+        .containsExactly("general", "docs", "ops");
+    assertThat(c.commands).contains(new Cmd.KeepName("closed", ConversationId.room("ops"), false));
   }
 
   @Test
   void a_closed_direct_conversation_returns_with_the_next_message() {
     c.sentDirect("bob", "hello");
     c.enter("/dm bob").enter("/close");
-    assertThat(c.model.listing().names()).containsExactly("general", "docs", "ops");
+    assertThat(c.model.listing().ids())
+        .map(ConversationId::key)
+        .containsExactly("general", "docs", "ops");
     c.sentDirect("bob", "one more thing");
-    assertThat(c.model.listing().names()).containsExactly("general", "docs", "ops", "@bob");
+    assertThat(c.model.listing().ids())
+        .map(ConversationId::key)
+        .containsExactly("general", "docs", "ops", "@bob");
   }
 }

@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
 import dchat.client.api.Session;
@@ -126,7 +127,7 @@ class OutboxTest {
   void editing_a_message_in_another_room_keeps_the_draft_there() {
     c.enter("/join ops").enter("one").type("draft in ops").press(Key.alt("1"));
     c.answered("id-1", new Outcome.Rejected("x", "no")).enter("/edit");
-    assertThat(c.model.chat().current()).isEqualTo("ops");
+    assertThat(c.current()).isEqualTo("ops");
     assertThat(c.model.ui().editor().text()).isEqualTo("one");
     c.press(Key.Name.UP);
     assertThat(c.model.ui().editor().text()).isEqualTo("draft in ops");
@@ -142,14 +143,14 @@ class OutboxTest {
     assertThat(c.model.outbox().pending())
         .extracting(Pending::command)
         .containsExactly(
-            Command.Change.edit("id-2", "ann", "general", "m1", "/old!?"),
-            new Command.Say("id-4", "ann", "general", "!?", Optional.of("m1")));
+            Command.Change.edit("id-2", "ann", ConversationId.GENERAL, "m1", "/old!?"),
+            new Command.Say("id-4", "ann", ConversationId.GENERAL, "!?", Optional.of("m1")));
   }
 
   @Test
   void a_change_of_a_message_that_is_not_loaded_keeps_waiting() {
-    Command reply = new Command.Say("1", "ann", "general", "yes", Optional.of("m1"));
-    Command edit = Command.Change.edit("2", "ann", "general", "m2", "better");
+    Command reply = new Command.Say("1", "ann", ConversationId.GENERAL, "yes", Optional.of("m1"));
+    Command edit = Command.Change.edit("2", "ann", ConversationId.GENERAL, "m2", "better");
     for (Command command : List.of(reply, edit)) {
       TestClient fresh = new TestClient(Optional.of("ann"), 80, 24);
       fresh.send(new Msg.Recalled(List.of(stored(command)), List.of(), true)).enter("/edit");
@@ -196,8 +197,9 @@ class OutboxTest {
   void edits_and_reactions_are_saved_like_messages() {
     List<Pending> lines =
         List.of(
-            stored(Command.Change.edit("1", "ann", "ops", "m1", "better")),
-            stored(Command.Change.react("2", "ann", "@bob", "m2", "👍", true)));
+            stored(Command.Change.edit("1", "ann", ConversationId.room("ops"), "m1", "better")),
+            stored(
+                Command.Change.react("2", "ann", ConversationId.direct("bob"), "m2", "👍", true)));
     c.send(new Msg.Recalled(lines, List.of(), true));
     assertThat(c.model.everything().kept()).extracting(Pending::command).hasSize(2);
     OutboxJson written =
@@ -245,7 +247,7 @@ class OutboxTest {
 
   private static Pending kept(String id, String text) {
     return Pending.kept(
-        new Command.Say(id, "ann", "general", text),
+        new Command.Say(id, "ann", ConversationId.GENERAL, text),
         Optional.empty(),
         id.endsWith("?"),
         Optional.empty());
@@ -295,7 +297,7 @@ class OutboxTest {
                     ChatEvent.Type.CHAT,
                     "ann",
                     "first",
-                    "general",
+                    ConversationId.GENERAL,
                     "old-1?",
                     TestClient.START))));
     fresh.connect();

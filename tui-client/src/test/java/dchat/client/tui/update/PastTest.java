@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Part;
@@ -30,13 +31,19 @@ class PastTest {
   }
 
   private static Cmd asked(Part part) {
-    return new Cmd.GetPart("general", part);
+    return new Cmd.GetPart(ConversationId.GENERAL, part);
   }
 
   private static ChatEvent line(long index) {
     String id = "of-bob-" + index;
     return new ChatEvent(
-        index, ChatEvent.Type.CHAT, "bob", "line " + index, "general", id, TestClient.START);
+        index,
+        ChatEvent.Type.CHAT,
+        "bob",
+        "line " + index,
+        ConversationId.GENERAL,
+        id,
+        TestClient.START);
   }
 
   private static List<ChatEvent> lines(long from, long to) {
@@ -51,7 +58,9 @@ class PastTest {
   }
 
   private void receive(Part part, long from, long to, boolean older) {
-    c.send(new Msg.PartCame("general", part, new PartOutcome.Page(lines(from, to), older, false)));
+    c.send(
+        new Msg.PartCame(
+            ConversationId.GENERAL, part, new PartOutcome.Page(lines(from, to), older, false)));
   }
 
   @Test
@@ -89,7 +98,9 @@ class PastTest {
     begin(c, 201, 300);
     c.press(Key.Name.HOME);
     Part older = new Part.Before(201);
-    c.send(new Msg.PartCame("general", older, new PartOutcome.Failed(false, "no node answers")));
+    c.send(
+        new Msg.PartCame(
+            ConversationId.GENERAL, older, new PartOutcome.Failed(false, "no node answers")));
     assertThat(requests()).containsExactly(asked(older));
     c.pass(Duration.ofSeconds(1));
     assertThat(requests()).containsExactly(asked(older), asked(older));
@@ -122,7 +133,9 @@ class PastTest {
     fresh.stream(new StreamEvent.Live(java.net.URI.create("http://127.0.0.1:9000")));
     fresh.send(
         new Msg.PartCame(
-            "general", new Part.Before(299), new PartOutcome.Page(lines(298, 298), false, false)));
+            ConversationId.GENERAL,
+            new Part.Before(299),
+            new PartOutcome.Page(lines(298, 298), false, false)));
     assertThat(fresh.texts("general"))
         .containsExactly("line 298", "line 299", "line 300", "the outbox is damaged");
   }

@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
@@ -39,14 +40,15 @@ class PickerTest {
   void a_reply_goes_to_the_selected_message_and_quotes_it() {
     c.press(Key.control('x')).type("k").type("r").type("yes").press(Key.Name.ENTER);
     assertThat(sent())
-        .isEqualTo(new Command.Say(sent().id(), "ann", "general", "yes", Optional.of("m1")));
+        .isEqualTo(
+            new Command.Say(sent().id(), "ann", ConversationId.GENERAL, "yes", Optional.of("m1")));
     stream(
         new ChatEvent(
             12,
             ChatEvent.Type.CHAT,
             "bob",
             "no",
-            "general",
+            ConversationId.GENERAL,
             "m3",
             c.model.now(),
             ChatEvent.Standing.MEMBER,
@@ -60,7 +62,8 @@ class PickerTest {
   @Test
   void a_command_is_never_posted_as_a_reply() {
     c.press(Key.control('x')).type("k").type("r").type("/msg bob secret").press(Key.Name.ENTER);
-    assertThat(sent()).isEqualTo(new Command.Say(sent().id(), "ann", "@bob", "secret"));
+    assertThat(sent())
+        .isEqualTo(new Command.Say(sent().id(), "ann", ConversationId.direct("bob"), "secret"));
 
     c.enter("/join general").press(Key.control('x')).type("k").type("r").type("//x");
     c.press(Key.Name.ENTER);
@@ -107,7 +110,8 @@ class PickerTest {
     c.press(Key.control('x')).type("d");
     assertThat(c.screen()).contains("you can only delete your own messages");
     c.press(Key.control('x')).type("k").type("d").enter("y");
-    assertThat(sent()).isEqualTo(Command.Change.delete(sent().id(), "ann", "general", "m1"));
+    assertThat(sent())
+        .isEqualTo(Command.Change.delete(sent().id(), "ann", ConversationId.GENERAL, "m1"));
   }
 
   @Test
@@ -116,7 +120,8 @@ class PickerTest {
     assertThat(c.screen()).contains("👍 1");
     c.press(Key.control('x')).type("1");
     assertThat(sent())
-        .isEqualTo(Command.Change.react(sent().id(), "ann", "general", "m2", "👍", true));
+        .isEqualTo(
+            Command.Change.react(sent().id(), "ann", ConversationId.GENERAL, "m2", "👍", true));
     change(ChatEvent.Type.REACTION_ADD, "ann", "m2", "👍");
     change(ChatEvent.Type.REACTION_ADD, "ann", "m2", "👍");
     assertThat(c.model.chat().currentRoom().message("m2").orElseThrow().details().reactions())
@@ -144,17 +149,18 @@ class PickerTest {
   @Test
   void the_pinned_messages_are_listed_and_enter_goes_to_one() {
     c.enter("/pins");
-    assertThat(c.commands).contains(new Cmd.GetPart("general", new Part.Flagged("pinned")));
+    assertThat(c.commands)
+        .contains(new Cmd.GetPart(ConversationId.GENERAL, new Part.Flagged("pinned")));
     List<ChatEvent> pins = List.of(hit(3, "general", "the rules"), hit(11, "general", "bobs"));
     PartOutcome page = new PartOutcome.Page(pins, false, false);
-    c.send(new Msg.PartCame("general", new Part.Flagged("pinned"), page));
+    c.send(new Msg.PartCame(ConversationId.GENERAL, new Part.Flagged("pinned"), page));
     assertThat(c.screen()).containsSubsequence("bobs", "the rules");
     c.press(Key.Name.DOWN).press(Key.Name.ENTER);
-    assertThat(c.commands).contains(new Cmd.GetPart("general", new Part.Around(3)));
+    assertThat(c.commands).contains(new Cmd.GetPart(ConversationId.GENERAL, new Part.Around(3)));
 
     c.enter("/pins");
     PartOutcome nothing = new PartOutcome.Page(List.of(), false, false);
-    c.send(new Msg.PartCame("general", new Part.Flagged("pinned"), nothing));
+    c.send(new Msg.PartCame(ConversationId.GENERAL, new Part.Flagged("pinned"), nothing));
     assertThat(c.screen()).contains("no message is pinned here");
   }
 
@@ -174,7 +180,7 @@ class PickerTest {
             ChatEvent.Type.MESSAGE_CHANGE,
             "ann",
             "",
-            "general",
+            ConversationId.GENERAL,
             message,
             c.model.now(),
             ChatEvent.Standing.MEMBER,
@@ -189,17 +195,18 @@ class PickerTest {
         .send(new Msg.Searched("fish", new SearchOutcome.Found(List.of(newer, hit))))
         .press(Key.Name.DOWN)
         .press(Key.Name.ENTER);
-    assertThat(c.model.chat().current()).isEqualTo("ops");
-    assertThat(c.commands).contains(new Cmd.GetPart("ops", new Part.Around(3)));
+    assertThat(c.current()).isEqualTo("ops");
+    assertThat(c.commands)
+        .contains(new Cmd.GetPart(ConversationId.room("ops"), new Part.Around(3)));
     part(new Part.Around(3), false, true, 2, 3, 4);
     assertThat(c.screen()).containsSubsequence("line 2", "line 3", "line 4").contains("r reply");
-    assertThat(c.commands).contains(new Cmd.GetPart("ops", new Part.After(4)));
+    assertThat(c.commands).contains(new Cmd.GetPart(ConversationId.room("ops"), new Part.After(4)));
     stream(hit(8, "ops", "line 8"));
     part(new Part.After(4), true, true, 5, 7);
     assertThat(c.screen()).contains("line 7").doesNotContain("line 8");
 
     c.press(Key.Name.ESCAPE);
-    assertThat(c.commands).contains(new Cmd.GetPart("ops", new Part.After(7)));
+    assertThat(c.commands).contains(new Cmd.GetPart(ConversationId.room("ops"), new Part.After(7)));
     part(new Part.After(7), true, false, 8);
     assertThat(c.texts("ops"))
         .containsExactly("line 2", "line 3", "line 4", "line 5", "line 7", "line 8");
@@ -217,7 +224,8 @@ class PickerTest {
     c.said("bob", "ops", "news").press(Key.Name.ESCAPE);
     assertThat(c.screen()).contains("line 3").doesNotContain("news");
     c.press(Key.Name.END);
-    assertThat(c.commands.getLast()).isEqualTo(new Cmd.GetPart("ops", new Part.Newest()));
+    assertThat(c.commands.getLast())
+        .isEqualTo(new Cmd.GetPart(ConversationId.room("ops"), new Part.Newest()));
     part(new Part.Newest(), false, false, 9);
     assertThat(c.screen()).contains("line 9").doesNotContain("line 3");
   }
@@ -247,7 +255,13 @@ class PickerTest {
 
   private ChatEvent hit(long index, String room, String text) {
     return new ChatEvent(
-        index, ChatEvent.Type.CHAT, "bob", text, room, "hit-" + index, c.model.now());
+        index,
+        ChatEvent.Type.CHAT,
+        "bob",
+        text,
+        ConversationId.parse(room),
+        "hit-" + index,
+        c.model.now());
   }
 
   private void part(Part part, boolean older, boolean newer, long... indexes) {
@@ -256,9 +270,17 @@ class PickerTest {
             .mapToObj(
                 i ->
                     new ChatEvent(
-                        i, ChatEvent.Type.CHAT, "bob", "line " + i, "ops", "o" + i, c.model.now()))
+                        i,
+                        ChatEvent.Type.CHAT,
+                        "bob",
+                        "line " + i,
+                        ConversationId.room("ops"),
+                        "o" + i,
+                        c.model.now()))
             .toList();
-    c.send(new Msg.PartCame("ops", part, new PartOutcome.Page(lines, older, newer)));
+    c.send(
+        new Msg.PartCame(
+            ConversationId.room("ops"), part, new PartOutcome.Page(lines, older, newer)));
   }
 
   private Command sent() {
@@ -276,7 +298,7 @@ class PickerTest {
             ChatEvent.Type.CHAT,
             user,
             text,
-            "general",
+            ConversationId.GENERAL,
             id,
             c.model.now(),
             ChatEvent.Standing.MEMBER));
@@ -284,7 +306,7 @@ class PickerTest {
 
   private void change(ChatEvent.Type type, String user, String message, String text) {
     long index = c.model.chat().lastIndex() + 1;
-    stream(new ChatEvent(index, type, user, text, "general", message, c.model.now()));
+    stream(new ChatEvent(index, type, user, text, ConversationId.GENERAL, message, c.model.now()));
   }
 
   private void stream(ChatEvent event) {

@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.events.StreamEvent;
@@ -34,14 +35,16 @@ class RoomsTest {
     assertThat(c.lastNote()).isEqualTo("#ops was deleted by bob. What you typed stays here");
     c.type("line").press(Key.Name.ENTER);
     assertThat(c.model.outbox().pending()).isEmpty();
-    assertThat(c.model.chat().current()).isEqualTo("ops");
+    assertThat(c.current()).isEqualTo("ops");
     assertThat(c.model.ui().editor().text()).isEqualTo("half a line");
 
     c.press(Key.control('n'));
-    assertThat(c.model.chat().current()).isEqualTo(Room.GENERAL);
+    assertThat(c.current()).isEqualTo(Room.GENERAL);
     assertThat(c.model.ui().editor().isEmpty()).isTrue();
     c.press(Key.control('p')).press(Key.control('u')).press(Key.control('p'));
-    assertThat(c.model.chat().has("ops")).as("without text, it disappears").isFalse();
+    assertThat(c.model.chat().has(ConversationId.room("ops")))
+        .as("without text, it disappears")
+        .isFalse();
     c.press(Key.control('y'));
     assertThat(c.model.ui().editor().text()).as("cut text moves along").isEqualTo("half a line");
   }
@@ -50,7 +53,7 @@ class RoomsTest {
   void a_draft_in_a_deleted_room_is_kept_while_the_reader_is_elsewhere() {
     c.enter("/join ops").type("half a line").press(Key.alt("1"));
     c.happened(ChatEvent.Type.ROOM_DELETE, "bob", "ops", "", "x");
-    assertThat(c.model.chat().current()).isEqualTo(Room.GENERAL);
+    assertThat(c.current()).isEqualTo(Room.GENERAL);
     c.press(Key.alt("2"));
     assertThat(c.model.ui().editor().text()).isEqualTo("half a line");
   }
@@ -80,14 +83,14 @@ class RoomsTest {
     c.happened(ChatEvent.Type.ROOM_ADD, "bob", "ops", "", "room 9").press(Key.Name.ENTER);
     assertThat(c.model.outbox().pending())
         .extracting(Pending::command)
-        .containsExactly(new Command.Say("id-1", "ann", "ops", "half a line"));
+        .containsExactly(new Command.Say("id-1", "ann", ConversationId.room("ops"), "half a line"));
   }
 
   @Test
   void readers_leave_a_room_that_they_have_deleted_themselves() {
     c.enter("/join ops").enter("/delete-room").enter("ops");
     c.happened(ChatEvent.Type.ROOM_DELETE, "ann", "ops", "", "id-1");
-    assertThat(c.model.chat().names()).containsExactly(Room.GENERAL);
+    assertThat(c.model.chat().ids()).map(ConversationId::key).containsExactly(Room.GENERAL);
   }
 
   @Test
@@ -103,40 +106,48 @@ class RoomsTest {
   @Test
   void the_room_of_the_command_line_is_found_whatever_its_capitals() {
     TestClient start = new TestClient(Optional.of("ann"), 80, 24);
-    start.model = start.model.chat(start.model.chat().withRoom("OPS").entering("OPS", Draft.EMPTY));
+    start.model =
+        start.model.chat(
+            start
+                .model
+                .chat()
+                .withRoom(ConversationId.room("OPS"))
+                .entering(ConversationId.room("OPS"), Draft.EMPTY));
     start.connect("ops");
-    assertThat(start.model.chat().current()).isEqualTo("ops");
-    assertThat(start.model.chat().names()).containsExactly("general", "ops");
+    assertThat(start.current()).isEqualTo("ops");
+    assertThat(start.model.chat().ids()).map(ConversationId::key).containsExactly("general", "ops");
   }
 
   @Test
   void a_new_room_is_opened_for_its_creator() {
     c.enter("/create lunch");
-    assertThat(c.model.chat().current()).isEqualTo(Room.GENERAL);
+    assertThat(c.current()).isEqualTo(Room.GENERAL);
     c.happened(ChatEvent.Type.ROOM_ADD, "ann", "lunch", "", "id-1");
-    assertThat(c.model.chat().current()).isEqualTo("lunch");
+    assertThat(c.current()).isEqualTo("lunch");
   }
 
   @Test
   void a_room_created_by_another_user_only_appears() {
     c.happened(ChatEvent.Type.ROOM_ADD, "bob", "lunch", "", "x");
-    assertThat(c.model.chat().names()).containsExactly("general", "ops", "lunch");
-    assertThat(c.model.chat().current()).isEqualTo(Room.GENERAL);
+    assertThat(c.model.chat().ids())
+        .map(ConversationId::key)
+        .containsExactly("general", "ops", "lunch");
+    assertThat(c.current()).isEqualTo(Room.GENERAL);
   }
 
   @Test
   void plus_and_minus_in_the_list_create_and_delete_rooms() {
     c.press(Key.Name.TAB).type("+").enter("lunch");
     assertThat(c.model.outbox().pending().getFirst().command())
-        .isEqualTo(new Command.AddRoom("id-1", "ann", "lunch"));
+        .isEqualTo(new Command.AddRoom("id-1", "ann", ConversationId.room("lunch")));
     c.answered("id-1", Examples.committed(5, false));
-    assertThat(c.model.chat().current()).isEqualTo("lunch");
+    assertThat(c.current()).isEqualTo("lunch");
 
     c.press(Key.Name.TAB).type("-");
     assertThat(c.screen()).contains("delete #lunch for everyone? Type its name:");
     c.enter("lunch");
     assertThat(c.model.outbox().pending().getFirst().command())
-        .isEqualTo(Command.Change.deleteRoom("id-2", "ann", "lunch"));
+        .isEqualTo(Command.Change.deleteRoom("id-2", "ann", ConversationId.room("lunch")));
   }
 
   @Test
@@ -153,7 +164,7 @@ class RoomsTest {
     }
     c.enter("#ops");
     assertThat(c.model.outbox().pending().getFirst().command())
-        .isEqualTo(Command.Change.deleteRoom("id-1", "ann", "ops"));
+        .isEqualTo(Command.Change.deleteRoom("id-1", "ann", ConversationId.room("ops")));
   }
 
   @Test
@@ -176,13 +187,13 @@ class RoomsTest {
   @Test
   void messages_in_other_rooms_are_counted_until_they_are_read() {
     c.said("bob", "ops", "one").said("bob", "ops", "@ann: two").said("ann", "ops", "own");
-    assertThat(c.model.chat().room("ops").unread()).isEqualTo(2);
-    assertThat(c.model.chat().room("ops").mentions()).isEqualTo(1);
+    assertThat(c.model.chat().room(ConversationId.room("ops")).unread()).isEqualTo(2);
+    assertThat(c.model.chat().room(ConversationId.room("ops")).mentions()).isEqualTo(1);
     assertThat(c.commands).contains(new Cmd.Bell());
     assertThat(c.statusLine()).contains("act: 2!2");
     c.press(Key.Name.F4);
-    assertThat(c.model.chat().current()).isEqualTo("ops");
-    assertThat(c.model.chat().room("ops").unread()).isZero();
+    assertThat(c.current()).isEqualTo("ops");
+    assertThat(c.model.chat().room(ConversationId.room("ops")).unread()).isZero();
     assertThat(c.screen()).contains("new since 14:00");
   }
 
@@ -190,28 +201,30 @@ class RoomsTest {
   void history_known_from_the_start_is_not_unread() {
     TestClient fresh = new TestClient(Optional.of("ann"), 80, 24);
     ChatEvent old =
-        new ChatEvent(4, ChatEvent.Type.CHAT, "bob", "hi", "ops", "x", TestClient.START);
+        new ChatEvent(
+            4, ChatEvent.Type.CHAT, "bob", "hi", ConversationId.room("ops"), "x", TestClient.START);
     fresh.stream(
         new StreamEvent.Snapshot(
             5,
             List.of(new Room("general", TestClient.START), new Room("ops", TestClient.START)),
             List.of(old)));
-    assertThat(fresh.model.chat().room("ops").lines()).hasSize(1);
-    assertThat(fresh.model.chat().room("ops").unread()).isZero();
+    assertThat(fresh.model.chat().room(ConversationId.room("ops")).lines()).hasSize(1);
+    assertThat(fresh.model.chat().room(ConversationId.room("ops")).unread()).isZero();
   }
 
   @Test
   void a_snapshot_after_a_gap_replaces_known_messages_and_drops_deleted_rooms() {
     c.said("bob", "general", "before").enter("/join ops");
     ChatEvent later =
-        new ChatEvent(40, ChatEvent.Type.CHAT, "bob", "after", "general", "x", TestClient.START);
+        new ChatEvent(
+            40, ChatEvent.Type.CHAT, "bob", "after", ConversationId.GENERAL, "x", TestClient.START);
     c.stream(
         new StreamEvent.Snapshot(
             41, List.of(new Room("general", TestClient.START)), List.of(later)));
     assertThat(c.texts("general")).containsExactly("after");
     assertThat(c.lastNote()).startsWith("#ops was deleted, or you were removed from it");
     c.press(Key.control('n'));
-    assertThat(c.model.chat().names()).containsExactly("general");
+    assertThat(c.model.chat().ids()).map(ConversationId::key).containsExactly("general");
   }
 
   @Test
@@ -229,7 +242,13 @@ class RoomsTest {
 
   private static ChatEvent again(Line line, String text) {
     return new ChatEvent(
-        line.index(), ChatEvent.Type.CHAT, line.user(), text, "general", line.id(), line.at());
+        line.index(),
+        ChatEvent.Type.CHAT,
+        line.user(),
+        text,
+        ConversationId.GENERAL,
+        line.id(),
+        line.at());
   }
 
   @Test
@@ -241,7 +260,9 @@ class RoomsTest {
         .contains("a different chat runs here now", "half a line", "#lunch")
         .contains("written for another chat")
         .doesNotContain("old news");
-    assertThat(c.model.chat().names()).containsExactly("ops (closed)", "general", "lunch");
+    assertThat(c.model.chat().ids())
+        .map(ConversationId::key)
+        .containsExactly("ops (closed)", "general", "lunch");
     c.press(Key.Name.ENTER);
     assertThat(c.model.outbox().waiting()).as("it isn't posted in the new chat").isZero();
     assertThat(c.commands)
@@ -277,7 +298,7 @@ class RoomsTest {
                 ChatEvent.Type.CHAT,
                 "bob",
                 "hi",
-                "general",
+                ConversationId.GENERAL,
                 "x",
                 TestClient.START.minus(Duration.ofHours(3)))));
     assertThat(ahead.screen()).contains("* ~bob");

@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.SignInOutcome;
@@ -187,7 +188,7 @@ class SigningInTest {
     ended(new SignInOutcome.SignedIn(SESSION));
     assertThat(c.model.outbox().pending())
         .extracting(Pending::command)
-        .containsExactly(new Command.Say("id-2", "ann", "general", "hello"));
+        .containsExactly(new Command.Say("id-2", "ann", ConversationId.GENERAL, "hello"));
     assertThat(c.model.toString()).doesNotContain(PASSWORD);
   }
 
@@ -318,7 +319,7 @@ class SigningInTest {
   void a_guest_finds_messages_from_earlier_if_nobody_owns_the_name() {
     Pending old =
         Pending.kept(
-            new Command.Say("old", "ann", "general", "from earlier"),
+            new Command.Say("old", "ann", ConversationId.GENERAL, "from earlier"),
             Optional.empty(),
             false,
             Optional.empty());
@@ -346,12 +347,12 @@ class SigningInTest {
     c.signedIn(SESSION).enter("/join ops").type("for us only");
     superseded();
     c.connect();
-    assertThat(c.model.chat().current()).isEqualTo("ops");
+    assertThat(c.current()).isEqualTo("ops");
     c.press(Key.Name.ENTER).press(Key.Name.ESCAPE);
     assertThat(c.screen()).containsPattern("~ you +for us only").contains("kept until you sign in");
     c.signedIn(SESSION).connect("ops");
     assertThat(last(Cmd.Send.class).command())
-        .isEqualTo(new Command.Say("id-1", "ann", "ops", "for us only"));
+        .isEqualTo(new Command.Say("id-1", "ann", ConversationId.room("ops"), "for us only"));
   }
 
   @Test
@@ -359,7 +360,7 @@ class SigningInTest {
     c.stream(new StreamEvent.Offline(List.of(), Duration.ofSeconds(9))).enter("hello");
     c.enter("/name bea").connect("ops");
     assertThat(last(Cmd.Send.class).command())
-        .isEqualTo(new Command.Say("id-1", "bea", "general", "hello"));
+        .isEqualTo(new Command.Say("id-1", "bea", ConversationId.GENERAL, "hello"));
   }
 
   @Test

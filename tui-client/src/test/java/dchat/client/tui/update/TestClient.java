@@ -1,5 +1,6 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.SignInOutcome;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,7 +96,9 @@ public final class TestClient {
   TestClient snapshot(Map<String, Integer> unread, String... rooms) {
     List<Room> all = new ArrayList<>(List.of(new Room(Room.GENERAL, START)));
     List.of(rooms).forEach(room -> all.add(new Room(room, START)));
-    return stream(new StreamEvent.Snapshot(index, all, List.of(), Optional.of(unread)));
+    Map<ConversationId, Integer> counts = new HashMap<>();
+    unread.forEach((key, count) -> counts.put(ConversationId.parse(key), count));
+    return stream(new StreamEvent.Snapshot(index, all, List.of(), Optional.of(counts)));
   }
 
   public TestClient heartbeat(Optional<String> leader) {
@@ -157,7 +161,8 @@ public final class TestClient {
     index += 2;
     return stream(
         new StreamEvent.Happened(
-            new ChatEvent(index, type, user, text, room, id, model.now(), standing)));
+            new ChatEvent(
+                index, type, user, text, ConversationId.parse(room), id, model.now(), standing)));
   }
 
   public TestClient answered(String id, Outcome outcome) {
@@ -225,11 +230,16 @@ public final class TestClient {
 
   /** Returns the texts of all lines in the room, including the client's own notes. */
   List<String> texts(String room) {
-    return model.chat().room(room).lines().stream().map(Line::text).toList();
+    return model.chat().room(ConversationId.parse(room)).lines().stream().map(Line::text).toList();
   }
 
   /** Returns the last line of the open room. */
   String lastNote() {
     return model.chat().currentRoom().lines().getLast().text();
+  }
+
+  /** Returns the key of the open conversation. */
+  String current() {
+    return model.chat().current().key();
   }
 }

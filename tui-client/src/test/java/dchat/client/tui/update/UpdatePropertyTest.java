@@ -2,10 +2,10 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
 import dchat.client.api.Session;
-import dchat.client.api.Talk;
 import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
@@ -84,15 +84,15 @@ class UpdatePropertyTest {
     private ChatEvent event(long index, Command command) {
       return switch (command) {
         case Command.Say say ->
-            event(index, ChatEvent.Type.CHAT, say, say.talk(), say.id(), say.text());
+            event(index, ChatEvent.Type.CHAT, say, say.conversation(), say.id(), say.text());
         case Command.AddRoom add ->
-            event(index, ChatEvent.Type.ROOM_ADD, add, add.talk(), add.id(), "");
+            event(index, ChatEvent.Type.ROOM_ADD, add, add.conversation(), add.id(), "");
         case Command.Change change -> changed(index, change);
       };
     }
 
     private ChatEvent changed(long index, Command.Change change) {
-      String talk = change.talk();
+      ConversationId talk = change.conversation();
       if (change.deletesRoom() || change.path().endsWith("/topic")) {
         var type = change.deletesRoom() ? ChatEvent.Type.ROOM_DELETE : ChatEvent.Type.ROOM_TOPIC;
         return event(
@@ -111,7 +111,12 @@ class UpdatePropertyTest {
     }
 
     private ChatEvent event(
-        long index, ChatEvent.Type type, Command command, String talk, String id, String text) {
+        long index,
+        ChatEvent.Type type,
+        Command command,
+        ConversationId talk,
+        String id,
+        String text) {
       return new ChatEvent(index, type, command.user(), text, talk, id, c.model.now());
     }
 
@@ -120,26 +125,27 @@ class UpdatePropertyTest {
       Set<String> gone = deletedIds();
       return log.stream()
           .map(Entry::event)
-          .filter(e -> !Talk.isDirect(e.talk()))
+          .filter(e -> !e.conversation().isDirect())
           .map(
               e ->
                   e.type() == ChatEvent.Type.CHAT && gone.contains(e.id())
-                      ? new ChatEvent(e.index(), e.type(), e.user(), "", e.talk(), e.id(), e.at())
+                      ? new ChatEvent(
+                          e.index(), e.type(), e.user(), "", e.conversation(), e.id(), e.at())
                       : e)
           .toList();
     }
 
     /** Returns the events of a conversation. */
-    List<ChatEvent> log(String talk) {
+    List<ChatEvent> log(ConversationId talk) {
       Set<String> gone = deletedIds();
-      return Talk.isDirect(talk)
+      return talk.isDirect()
           ? log.stream()
               .map(Entry::event)
-              .filter(e -> e.type() == ChatEvent.Type.CHAT && e.talk().equals(talk))
+              .filter(e -> e.type() == ChatEvent.Type.CHAT && e.conversation().equals(talk))
               .filter(e -> !gone.contains(e.id()))
               .toList()
           : chatLog().stream()
-              .filter(e -> e.talk().equals(talk))
+              .filter(e -> e.conversation().equals(talk))
               .filter(e -> e.type() == ChatEvent.Type.MESSAGE_DELETE || !e.type().changesMessage())
               .toList();
     }
@@ -158,7 +164,10 @@ class UpdatePropertyTest {
         if (cmd instanceof Cmd.Send(Command command)) {
           assertThat(inFlight)
               .as("only one command in flight in each conversation, except for committed ones")
-              .allMatch(f -> committed.containsKey(f.id()) || !f.talk().equals(command.talk()));
+              .allMatch(
+                  f ->
+                      committed.containsKey(f.id())
+                          || !f.conversation().equals(command.conversation()));
           assertThat(c.model.outbox().find(command.id()).map(Pending::isRejected))
               .as("a rejected command is sent only after a retry")
               .isNotEqualTo(Optional.of(true));
@@ -174,7 +183,7 @@ class UpdatePropertyTest {
     private void answer(Cmd cmd) {
       switch (cmd) {
         case Cmd.SignIn in -> c.send(new Msg.SignInEnded("ann", in.password(), signInOutcome()));
-        case Cmd.GetPart(String talk, Part part) ->
+        case Cmd.GetPart(ConversationId talk, Part part) ->
             c.send(
                 new Msg.PartCame(
                     talk,
@@ -182,7 +191,7 @@ class UpdatePropertyTest {
                     random.nextInt(4) == 0
                         ? new PartOutcome.Failed(false, "no node")
                         : page(talk, part)));
-        case Cmd.MarkRead(String talk, long index) ->
+        case Cmd.MarkRead(ConversationId talk, long index) ->
             c.send(new Msg.Marked(talk, index, random.nextBoolean()));
         // For another user, the stream begins with a new snapshot.
         case Cmd.Use use -> snapshot();
@@ -190,7 +199,7 @@ class UpdatePropertyTest {
       }
     }
 
-    private PartOutcome page(String talk, Part part) {
+    private PartOutcome page(ConversationId talk, Part part) {
       List<ChatEvent> all = log(talk);
       long index =
           switch (part) {
@@ -239,13 +248,16 @@ class UpdatePropertyTest {
         case 12 -> changeCluster();
         case 13 -> restart();
         case 14 -> session();
-        case 15 -> commit(new Command.Say("direct-" + log.size(), "bob", "@bob", "between us"));
+        case 15 ->
+            commit(
+                new Command.Say(
+                    "direct-" + log.size(), "bob", ConversationId.direct("bob"), "between us"));
         default ->
             commit(
                 new Command.Say(
                     "other-" + log.size(),
                     "bob",
-                    random.nextBoolean() ? "ops" : "general",
+                    ConversationId.room(random.nextBoolean() ? "ops" : "general"),
                     "hi @ann"));
       }
     }
@@ -258,8 +270,13 @@ class UpdatePropertyTest {
                 new StreamEvent.SessionOver(
                     c.model.identity().signedIn(), "session-superseded", "taken over"));
         case 1 -> c.stream(new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", ""));
-        case 2 -> c.stream(new StreamEvent.Read("ops", random.nextInt(10 + log.size())));
-        case 3 -> c.stream(new StreamEvent.Read("@bob", random.nextInt(10 + log.size())));
+        case 2 ->
+            c.stream(
+                new StreamEvent.Read(ConversationId.room("ops"), random.nextInt(10 + log.size())));
+        case 3 ->
+            c.stream(
+                new StreamEvent.Read(
+                    ConversationId.direct("bob"), random.nextInt(10 + log.size())));
         case 4 -> c.send(new Msg.NamesFound("ann", Cmd.Why.WELCOME, Optional.of(List.of("ann"))));
         default -> c.signedIn(SESSION);
       }
@@ -346,7 +363,9 @@ class UpdatePropertyTest {
           new StreamEvent.Snapshot(
               cursor,
               now.stream().map(r -> new Room(r, TestClient.START)).toList(),
-              now.stream().flatMap(room -> newest(log(room)).stream()).toList(),
+              now.stream()
+                  .flatMap(room -> newest(log(ConversationId.parse(room))).stream())
+                  .toList(),
               c.model.identity().signedIn().map(s -> unread())));
     }
 
@@ -354,21 +373,22 @@ class UpdatePropertyTest {
       return lines.subList(Math.max(0, lines.size() - PAGE), lines.size());
     }
 
-    private Map<String, Integer> unread() {
-      Map<String, Integer> unread = new LinkedHashMap<>();
-      unread.put("ops", random.nextInt(5));
-      unread.put("general", random.nextInt(5));
-      if (!log("@bob").isEmpty()) {
-        unread.put("@bob", random.nextInt(5));
+    private Map<ConversationId, Integer> unread() {
+      Map<ConversationId, Integer> unread = new LinkedHashMap<>();
+      unread.put(ConversationId.room("ops"), random.nextInt(5));
+      unread.put(ConversationId.GENERAL, random.nextInt(5));
+      if (!log(ConversationId.direct("bob")).isEmpty()) {
+        unread.put(ConversationId.direct("bob"), random.nextInt(5));
       }
       return unread;
     }
 
     private static void apply(Set<String> rooms, ChatEvent event) {
       if (event.type() == ChatEvent.Type.ROOM_ADD) {
-        rooms.add(event.talk());
-      } else if (event.type() == ChatEvent.Type.ROOM_DELETE && !event.talk().equals("general")) {
-        rooms.remove(event.talk());
+        rooms.add(event.conversation().name());
+      } else if (event.type() == ChatEvent.Type.ROOM_DELETE
+          && !event.conversation().equals(ConversationId.GENERAL)) {
+        rooms.remove(event.conversation().name());
       }
     }
 
@@ -483,13 +503,13 @@ class UpdatePropertyTest {
     long last = talk.loaded().live() ? Long.MAX_VALUE : shown.getLast().index();
     boolean known = !talk.loaded().older() || !shown.isEmpty();
     List<String> said =
-        cluster.log(talk.name()).stream()
+        cluster.log(talk.id()).stream()
             .filter(e -> e.type() == ChatEvent.Type.CHAT && known)
             .filter(e -> e.index() >= first && e.index() <= last)
             .map(e -> e.id() + e.text())
             .toList();
     assertThat(shown.stream().map(line -> line.id() + line.text()))
-        .as("seed %d: an unbroken part of %s", seed, talk.name())
+        .as("seed %d: an unbroken part of %s", seed, talk.id())
         .containsExactlyElementsOf(said);
   }
 
@@ -497,12 +517,12 @@ class UpdatePropertyTest {
     Outbox outbox = cluster.c.model.outbox();
     assertThat(outbox.waiting()).as("seed %d: still waiting", seed).isZero();
     Chat chat = cluster.c.model.chat();
-    for (String room : chat.names()) {
+    for (ConversationId room : chat.ids()) {
       List<Long> indexes =
           chat.room(room).lines().stream().filter(l -> !l.isLocal()).map(Line::index).toList();
       assertThat(indexes).as("seed %d: #%s", seed, room).isSorted().doesNotHaveDuplicates();
     }
-    for (String talk : List.of(Room.GENERAL, "@bob")) {
+    for (ConversationId talk : List.of(ConversationId.GENERAL, ConversationId.direct("bob"))) {
       if (chat.has(talk)) {
         checkUnbroken(cluster, chat.room(talk), seed);
       }

@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.SearchOutcome;
@@ -145,7 +146,7 @@ class UpdateTest {
                 ChatEvent.Type.CHAT,
                 "bob",
                 "@ann hello",
-                "ops",
+                ConversationId.room("ops"),
                 "m" + index,
                 c.model.now().minus(ago))));
   }
@@ -165,7 +166,7 @@ class UpdateTest {
     happened(52, Duration.ofSeconds(20));
     assertThat(c.commands).contains(new Cmd.Bell());
     c.pass(Duration.ofSeconds(1)).commands.clear();
-    c.stream(new StreamEvent.Read("ops", 54));
+    c.stream(new StreamEvent.Read(ConversationId.room("ops"), 54));
     happened(54, Duration.ofSeconds(10));
     assertThat(c.commands).as("read on another device").doesNotContain(new Cmd.Bell());
     happened(101, Duration.ofHours(3));
@@ -213,7 +214,13 @@ class UpdateTest {
             .map(
                 text ->
                     new ChatEvent(
-                        1, ChatEvent.Type.CHAT, "bob", text, "ops", "m1", TestClient.START))
+                        1,
+                        ChatEvent.Type.CHAT,
+                        "bob",
+                        text,
+                        ConversationId.room("ops"),
+                        "m1",
+                        TestClient.START))
             .toList());
   }
 

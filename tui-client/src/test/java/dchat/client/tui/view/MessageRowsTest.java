@@ -2,6 +2,7 @@ package dchat.client.tui.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.text.Row;
@@ -15,7 +16,15 @@ import org.junit.jupiter.api.Test;
 class MessageRowsTest {
   private static List<Row> rows(String text) {
     Line line =
-        Line.of(new ChatEvent(1, ChatEvent.Type.CHAT, "bob", text, "@bob", "id", Instant.EPOCH));
+        Line.of(
+            new ChatEvent(
+                1,
+                ChatEvent.Type.CHAT,
+                "bob",
+                text,
+                ConversationId.direct("bob"),
+                "id",
+                Instant.EPOCH));
     List<Row.Span> head = List.of(new Row.Span("bob ", Tone.NORMAL));
     return MessageRows.of(head, line, Tone.NORMAL, Optional.empty(), false, 30);
   }

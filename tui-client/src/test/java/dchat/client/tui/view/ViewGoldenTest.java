@@ -2,6 +2,7 @@ package dchat.client.tui.view;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.ActivePeople;
@@ -108,7 +109,9 @@ class ViewGoldenTest {
     c.enter("/dm bob")
         .send(
             new Msg.PartCame(
-                "@bob", new Part.Before(4), new PartOutcome.Page(List.of(), false, false)));
+                ConversationId.direct("bob"),
+                new Part.Before(4),
+                new PartOutcome.Page(List.of(), false, false)));
     c.enter("it is in the drawer").answered("id-1", Examples.committed(20, false));
     c.happened(ChatEvent.Type.CHAT, "eve", "general", "", "x");
     return c.enter("the left one");
@@ -239,7 +242,8 @@ class ViewGoldenTest {
   }
 
   private static ChatEvent hit(long index, String room, String user, String text, Instant at) {
-    return new ChatEvent(index, ChatEvent.Type.CHAT, user, text, room, "m" + index, at);
+    return new ChatEvent(
+        index, ChatEvent.Type.CHAT, user, text, ConversationId.parse(room), "m" + index, at);
   }
 
   @Test

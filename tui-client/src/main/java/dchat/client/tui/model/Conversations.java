@@ -1,0 +1,108 @@
+package dchat.client.tui.model;
+
+import dchat.client.api.ConversationId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * The conversations by id. Changing one copies only a short list, because there may be a thousand
+ * of them and thousands of events a second.
+ */
+final class Conversations {
+  /** The order in which conversations without a number get one. */
+  private static final Comparator<Conversation> AS_NUMBERED =
+      Comparator.comparing((Conversation c) -> c.id().isDirect())
+          .thenComparing((Conversation c) -> !c.id().equals(ConversationId.GENERAL))
+          .thenComparing((Conversation c) -> c.about().existed())
+          .thenComparing((Conversation c) -> c.id().name());
+
+  static final Conversations NONE = new Conversations(List.of(), Map.of(), List.of(), Map.of());
+
+  private final List<ConversationId> ids;
+  private final Map<ConversationId, Integer> places;
+  private final List<Conversation> states;
+  private final Map<ConversationId, Integer> numbers;
+
+  private Conversations(
+      List<ConversationId> ids,
+      Map<ConversationId, Integer> places,
+      List<Conversation> states,
+      Map<ConversationId, Integer> numbers) {
+    this.ids = ids;
+    this.places = places;
+    this.states = states;
+    this.numbers = numbers;
+  }
+
+  /** Returns the ids by their numbers, rooms before people. */
+  List<ConversationId> ids() {
+    return ids;
+  }
+
+  List<Conversation> all() {
+    return states;
+  }
+
+  int number(ConversationId id) {
+    return numbers.get(id);
+  }
+
+  Optional<Conversation> get(ConversationId id) {
+    return Optional.ofNullable(places.get(id)).map(states::get);
+  }
+
+  /** Replaces a conversation or adds it. */
+  Conversations with(Conversation conversation) {
+    Integer place = places.get(conversation.id());
+    if (place == null) {
+      List<Conversation> more = new ArrayList<>(states);
+      more.add(conversation);
+      return only(more);
+    }
+    if (states.get(place) == conversation) {
+      return this;
+    }
+    List<Conversation> changed = new ArrayList<>(states);
+    changed.set(place, conversation);
+    return new Conversations(ids, places, List.copyOf(changed), numbers);
+  }
+
+  Conversations without(ConversationId id) {
+    return only(states.stream().filter(conversation -> !conversation.id().equals(id)).toList());
+  }
+
+  /**
+   * Returns these conversations alone. Each keeps its number; new ones get the lowest free ones.
+   */
+  Conversations only(Collection<Conversation> conversations) {
+    Map<ConversationId, Integer> kept = new HashMap<>(numbers);
+    kept.keySet().retainAll(conversations.stream().map(Conversation::id).toList());
+    Set<Integer> taken = new HashSet<>(kept.values());
+    int next = 1;
+    for (Conversation conversation : conversations.stream().sorted(AS_NUMBERED).toList()) {
+      if (!kept.containsKey(conversation.id())) {
+        while (!taken.add(next)) {
+          next++;
+        }
+        kept.put(conversation.id(), next);
+      }
+    }
+    List<Conversation> inOrder =
+        conversations.stream()
+            .sorted(
+                Comparator.comparing((Conversation c) -> c.id().isDirect())
+                    .thenComparing(conversation -> kept.get(conversation.id())))
+            .toList();
+    Map<ConversationId, Integer> at = new HashMap<>();
+    IntStream.range(0, inOrder.size()).forEach(i -> at.put(inOrder.get(i).id(), i));
+    return new Conversations(inOrder.stream().map(Conversation::id).toList(), at, inOrder, kept);
+  }
+}
