@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 /** Waits until a condition holds that another thread or process fulfils. */
 public final class Await {
   private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
+  private static final long LONGEST_PAUSE_NANOS = Duration.ofMillis(150).toNanos();
 
   private Await() {}
 
@@ -24,13 +25,16 @@ public final class Await {
    * @throws AssertionError if there is no value within that time
    */
   static <T> T value(String what, Duration within, Supplier<Optional<T>> attempt) {
-    long end = System.nanoTime() + within.toNanos();
+    long start = System.nanoTime();
+    long end = start + within.toNanos();
     while (System.nanoTime() < end) {
       Optional<T> value = attempt.get();
       if (value.isPresent()) {
         return value.get();
       }
-      pause();
+      // In a long wait, frequent attempts would take processor time from what is awaited.
+      long waited = System.nanoTime() - start;
+      LockSupport.parkNanos(Math.clamp(waited / 20, PAUSE_NANOS, LONGEST_PAUSE_NANOS));
     }
     throw new AssertionError("timed out after " + within.toSeconds() + " s: " + what);
   }
