@@ -16,6 +16,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -74,6 +75,13 @@ public final class DataFolder implements NodeData {
    *     needs
    */
   public static DataFolder open(Path folder, Identity owner) {
+    return open(folder, owner, database -> database.prepare(owner));
+  }
+
+  /**
+   * @param prepare gives a database its owner and this version's schema
+   */
+  static DataFolder open(Path folder, Identity owner, Consumer<SqliteDatabase> prepare) {
     Path root = folder.toAbsolutePath().normalize();
     SqliteDatabase journal =
         new SqliteDatabase(root.resolve("journal.db"), Durability.EVERY_COMMIT);
@@ -92,9 +100,9 @@ public final class DataFolder implements NodeData {
       chat.refuseOtherThan(owner);
       renewIfDamaged(search, owner, () -> search.refuseOtherThan(owner));
       // Create the journal first, because a node refuses to start with a state but no journal.
-      journal.prepare(owner);
-      chat.prepare(owner);
-      renewIfDamaged(search, owner, () -> search.prepare(owner));
+      prepare.accept(journal);
+      prepare.accept(chat);
+      renewIfDamaged(search, owner, () -> prepare.accept(search));
       syncDirectory(root);
       // A folder with data that was set aside is mounted.
       if (wasEmpty && SetAside.foldersIn(root).isEmpty()) {

@@ -100,6 +100,10 @@ public final class SqliteDatabase implements Database {
     return Map.of("db.url", jdbcUrl());
   }
 
+  Path file() {
+    return file;
+  }
+
   boolean exists() {
     return Files.exists(file);
   }
@@ -180,6 +184,11 @@ public final class SqliteDatabase implements Database {
                 .target(schema),
             name + "/sqlite",
             file.toString());
+  }
+
+  /** Replaces {@link #prepare} for a copy of a database that was prepared already. */
+  void assumePrepared(String versionOfOriginal) {
+    schemaVersion = versionOfOriginal;
   }
 
   /**

@@ -5,63 +5,71 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The data folder of a new {@code node0} in cluster {@code test}. The databases are copied from a
- * template because creating them takes much longer.
+ * template, because creating them, and even validating their migrations, takes longer than most
+ * tests.
  */
 public final class NewData {
   private static final Identity OWNER = new Identity("node0", "test");
-  private static final Map<String, byte[]> DATABASES = createTemplate();
+
+  /** By file name. */
+  private static final Map<Path, Template> TEMPLATES = createTemplates();
+
+  private record Template(byte[] content, String schemaVersion) {}
 
   private NewData() {}
 
   /** Opens the databases in {@code folder}, or new ones if it has none. */
   public static DataFolder in(Path folder) {
+    Map<Path, Template> copied = new HashMap<>();
     try {
       Files.createDirectories(folder);
-      for (var database : DATABASES.entrySet()) {
-        Path file = folder.resolve(database.getKey());
+      for (var template : TEMPLATES.entrySet()) {
+        Path file = folder.resolve(template.getKey());
         if (!Files.exists(file)) {
-          Files.write(file, database.getValue());
+          Files.write(file, template.getValue().content());
+          copied.put(template.getKey(), template.getValue());
         }
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return DataFolder.open(folder, OWNER);
+    return DataFolder.open(
+        folder,
+        OWNER,
+        database -> {
+          Template original = copied.get(database.file().getFileName());
+          if (original == null) {
+            database.prepare(OWNER);
+          } else {
+            database.assumePrepared(original.schemaVersion());
+          }
+        });
   }
 
-  private static Map<String, byte[]> createTemplate() {
+  private static Map<Path, Template> createTemplates() {
     try {
       Path folder = Files.createTempDirectory("dchat-new-");
-      DataFolder.open(folder, OWNER).close();
-      try (Stream<Path> all = Files.walk(folder)) {
-        List<Path> files = all.sorted(Comparator.reverseOrder()).toList();
-        Map<String, byte[]> databases =
-            files.stream()
-                .filter(file -> file.toString().endsWith(".db"))
-                .collect(Collectors.toMap(file -> file.getFileName().toString(), bytes()));
-        files.forEach(file -> file.toFile().delete());
-        return databases;
+      DataFolder data = DataFolder.open(folder, OWNER);
+      data.close();
+      Map<Path, Template> templates = new HashMap<>();
+      for (SqliteDatabase database : List.of(data.journal(), data.chat(), data.search())) {
+        templates.put(
+            database.file().getFileName(),
+            new Template(Files.readAllBytes(database.file()), database.schemaVersion()));
       }
+      try (Stream<Path> files = Files.walk(folder)) {
+        files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+      }
+      return Map.copyOf(templates);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  private static Function<Path, byte[]> bytes() {
-    return file -> {
-      try {
-        return Files.readAllBytes(file);
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    };
   }
 }
