@@ -201,11 +201,11 @@ public final class PlainChat {
     return model.outbox().waiting() == 0
         && questions == 0
         && deletedRoom.filter(model.chat()::has).isEmpty()
-        && !(model.ui().mode() instanceof Mode.ClusterView);
+        && !(model.pane().mode() instanceof Mode.ClusterView);
   }
 
   private int exitCode() {
-    if (failed || isPipe() && model.ui().mode() instanceof Mode.Confirming) {
+    if (failed || isPipe() && model.pane().mode() instanceof Mode.Confirming) {
       return WRONG_USE;
     }
     boolean unsure = model.outbox().pending().stream().anyMatch(Pending::mayBeCommitted);
@@ -271,11 +271,11 @@ public final class PlainChat {
     ConversationId room = model.chat().current();
     int rejected = model.outbox().rejected();
     apply(msg, effects);
-    if (msg instanceof Msg.Polled && model.ui().mode() instanceof Mode.ClusterView) {
+    if (msg instanceof Msg.Polled && model.pane().mode() instanceof Mode.ClusterView) {
       ClusterPage.rows(model).forEach(this::printRow);
       model = model.mode(new Mode.Typing());
     }
-    if (model.ui().mode() instanceof Mode.Search search && search.outcome().isPresent()) {
+    if (model.pane().mode() instanceof Mode.Search search && search.outcome().isPresent()) {
       SearchPage.rows(view.timeline(), search, PLAIN_COLUMNS).forEach(this::printRow);
       model = model.mode(new Mode.Typing());
     }
@@ -288,7 +288,7 @@ public final class PlainChat {
 
   /** Prints a new question, which the next line answers. */
   private void printQuestion(Effects effects) {
-    Mode mode = model.ui().mode();
+    Mode mode = model.pane().mode();
     if (mode instanceof Mode.Asking asking) {
       if (!echo.isPossible()) {
         // Stop here, because the next line in the pipe may be the password, which must not be
@@ -305,7 +305,7 @@ public final class PlainChat {
     } else {
       echo.on();
       if (mode instanceof Mode.Confirming && !mode.equals(asked)) {
-        out.println("-- " + InputLine.prompt(model, Layout.of(model.ui())));
+        out.println("-- " + InputLine.prompt(model, Layout.of(model)));
       }
     }
     asked = mode;
@@ -313,24 +313,24 @@ public final class PlainChat {
 
   private void enter(String text, Effects effects) {
     inCommand = Slash.command(text).isPresent();
-    if (model.ui().mode() instanceof Mode.Asking) {
+    if (model.pane().mode() instanceof Mode.Asking) {
       apply(new Msg.Pressed(text.isEmpty() ? Key.of(Key.Name.ESCAPE) : Key.ofChar(text)), effects);
       apply(new Msg.Pressed(Key.of(Key.Name.ENTER)), effects);
       return;
     }
-    if (model.ui().mode() instanceof Mode.Confirming) {
+    if (model.pane().mode() instanceof Mode.Confirming) {
       inCommand = true;
       apply(new Msg.Pressed(Key.ofChar(text)), effects);
       apply(new Msg.Pressed(Key.of(Key.Name.ENTER)), effects);
-      if (!model.ui().editor().isEmpty()) {
+      if (!model.pane().editor().isEmpty()) {
         out.println("-- that isn't an answer, so it wasn't sent");
         failed = isPipe();
       }
       return;
     }
-    model = model.ui(model.ui().mode(new Mode.Typing()).draft(Draft.of(Editor.of(text))));
+    model = model.pane(model.pane().mode(new Mode.Typing()).draft(Draft.of(Editor.of(text))));
     apply(new Msg.Pressed(Key.of(Key.Name.ENTER)), effects);
-    if (model.ui().mode() instanceof Mode.Help) {
+    if (model.pane().mode() instanceof Mode.Help) {
       Help.rows(model.extras(), 80).forEach(this::printRow);
     }
   }

@@ -7,6 +7,7 @@ import dchat.client.api.rooms.Room;
 import dchat.client.tui.text.Mentions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,11 +20,10 @@ import java.util.stream.Stream;
  * The conversations and people, up to the last event that this client has received.
  *
  * @param conversations rooms and direct conversations by name; always contains {@code general} and
- *     the current one
+ *     those of the panes
  * @param lastIndex the last log index that was read
  */
-public record Chat(
-    Conversations conversations, ConversationId current, Presence presence, long lastIndex) {
+public record Chat(Conversations conversations, Panes panes, Presence presence, long lastIndex) {
   /** The ids of events by which the cluster itself adds a reader to a room or removes them. */
   private static final String OF_CLUSTER = "room ";
 
@@ -33,7 +33,7 @@ public record Chat(
   public static final Chat EMPTY =
       new Chat(
           Conversations.NONE.with(Conversation.empty(ConversationId.GENERAL)),
-          ConversationId.GENERAL,
+          Panes.of(Pane.of(ConversationId.GENERAL)),
           Presence.NOBODY,
           Line.LOCAL);
 
@@ -68,8 +68,30 @@ public record Chat(
     return conversations.get(name).orElseThrow();
   }
 
+  /** Returns the pane that has the keyboard. */
+  public Pane pane() {
+    return panes.focused();
+  }
+
+  Chat pane(Pane next) {
+    return panes(panes.change(current(), old -> next));
+  }
+
+  Chat panes(Panes next) {
+    return new Chat(conversations, next, presence, lastIndex);
+  }
+
+  /** Returns the conversation of the pane that has the keyboard. */
+  public ConversationId current() {
+    return pane().conversation();
+  }
+
   public Conversation currentRoom() {
-    return room(current);
+    return room(current());
+  }
+
+  private boolean isOpen(ConversationId id) {
+    return panes.showing(id).isPresent();
   }
 
   /** Returns what people are called. */
@@ -129,7 +151,7 @@ public record Chat(
     }
     // A node that lags behind sends the following events again.
     long upTo = unread.isPresent() ? snapshot.cursor() : Math.max(lastIndex, snapshot.cursor());
-    Chat next = new Chat(chat.conversations.only(all.values()), chat.current, after, upTo);
+    Chat next = new Chat(chat.conversations.only(all.values()), chat.panes, after, upTo);
     return unread.isPresent() ? next.update(next.currentRoom().entered()) : next;
   }
 
@@ -196,7 +218,7 @@ public record Chat(
 
   /** Adds a line that has just arrived. */
   private Chat with(ConversationId conversation, Line line) {
-    return change(conversation, t -> t.with(line, conversation.equals(current)));
+    return change(conversation, t -> t.with(line, isOpen(conversation)));
   }
 
   Chat withNote(ConversationId room, Line note) {
@@ -204,20 +226,31 @@ public record Chat(
   }
 
   public Chat presence(Presence next) {
-    return next == presence ? this : new Chat(conversations, current, next, lastIndex);
+    return next == presence ? this : new Chat(conversations, panes, next, lastIndex);
   }
 
-  /** Switches to another room and keeps the draft of the old one. */
-  public Chat entering(ConversationId room, Draft typed) {
-    if (!has(room) || room.equals(current)) {
-      return this;
+  /** Opens a conversation in the focused pane, or goes to the pane that has it. Drafts stay. */
+  public Chat entering(ConversationId id) {
+    if (!has(id) || isOpen(id)) {
+      return panes(panes.focusing(id));
     }
+    Draft typed = pane().draft();
     Conversation left = currentRoom().left(typed);
-    Conversations others =
-        left.gone().isPresent() && typed.isEmpty()
-            ? conversations.without(current)
-            : conversations.with(left);
-    return new Chat(others, room, presence, lastIndex).update(room(room).entered());
+    Draft there = room(id).draft();
+    Pane next =
+        pane()
+            .conversation(id)
+            .draft(new Draft(there.editor().withCutOf(typed.editor()), there.about()))
+            .scroll(0, 0);
+    Chat rest = left.gone().isPresent() && typed.isEmpty() ? removing(left.id()) : update(left);
+    return rest.pane(next).update(room(id).entered());
+  }
+
+  /** Opens a conversation in another pane, which gets the keyboard. */
+  public Chat opening(ConversationId id) {
+    return isOpen(id)
+        ? entering(id)
+        : panes(panes.adding(Pane.of(id).draft(room(id).draft()))).update(room(id).entered());
   }
 
   /** Removes a room, or only closes it if the reader is there or has typed something. */
@@ -238,11 +271,11 @@ public record Chat(
 
   /** Removes a conversation that isn't open. */
   Chat removing(ConversationId name) {
-    return new Chat(conversations.without(name), current, presence, lastIndex);
+    return new Chat(conversations.without(name), panes, presence, lastIndex);
   }
 
   private boolean isNeeded(Conversation conversation) {
-    return conversation.id().equals(current) || !conversation.draft().isEmpty();
+    return isOpen(conversation.id()) || !conversation.draft().isEmpty();
   }
 
   /**
@@ -265,39 +298,40 @@ public record Chat(
 
   /** Gives a conversation that is gone a name that no other can have. */
   private Chat aside(ConversationId name, String why) {
-    Conversation old = room(name);
-    Chat rest = new Chat(conversations.without(name), current, presence, lastIndex);
-    if (!isNeeded(old)) {
-      return rest;
+    if (!isNeeded(room(name))) {
+      return removing(name);
     }
     ConversationId free = ConversationId.parse(name.key() + CLOSED);
-    while (rest.has(free)) {
+    while (has(free)) {
       free = ConversationId.parse(free.key() + "*");
     }
-    return new Chat(
-        rest.conversations.with(old.id(free).gone(why)),
-        name.equals(current) ? free : current,
-        presence,
-        lastIndex);
+    return update(room(name).gone(why)).moved(name, free);
+  }
+
+  /** Gives a conversation an id that is free. Its pane follows. */
+  private Chat moved(ConversationId from, ConversationId to) {
+    return removing(from)
+        .update(room(from).id(to))
+        .panes(panes.change(from, pane -> pane.conversation(to)));
   }
 
   /**
    * Returns an empty chat for another cluster. Only conversations with something typed remain,
    * closed.
    */
-  public Chat afterMove(Draft typed) {
-    Chat chat = update(currentRoom().draft(typed));
+  public Chat afterMove() {
+    Chat chat = this;
+    for (Pane pane : panes.all()) {
+      chat = chat.change(pane.conversation(), room -> room.draft(pane.draft()));
+    }
+    chat = chat.panes(Panes.of(pane()));
     for (ConversationId name : ids()) {
       chat = chat.aside(name, "belongs to the previous chat");
     }
-    if (typed.isEmpty()) {
-      chat = chat.removing(chat.current);
-    }
-    return new Chat(
-        chat.conversations.with(Conversation.empty(ConversationId.GENERAL)),
-        typed.isEmpty() ? ConversationId.GENERAL : chat.current,
-        Presence.NOBODY,
-        Line.LOCAL);
+    chat =
+        new Chat(chat.conversations, chat.panes, Presence.NOBODY, Line.LOCAL)
+            .withRoom(ConversationId.GENERAL);
+    return pane().draft().isEmpty() ? chat.entering(ConversationId.GENERAL) : chat;
   }
 
   /** Removes the direct conversations, except those where the reader has typed something. */
@@ -311,14 +345,20 @@ public record Chat(
     return chat;
   }
 
-  /** Returns the drafts by conversation, except the one of the current conversation. */
+  /** Returns the drafts by conversation. */
   Map<ConversationId, Draft> drafts() {
-    Map<ConversationId, Draft> drafts = new LinkedHashMap<>();
-    conversations.all().stream()
-        .filter(
-            conversation -> !conversation.id().equals(current) && !conversation.draft().isEmpty())
-        .forEach(conversation -> drafts.put(conversation.id(), conversation.draft()));
+    Map<ConversationId, Draft> drafts = new HashMap<>();
+    conversations.all().forEach(room -> drafts.put(room.id(), room.draft()));
+    panes.all().forEach(pane -> drafts.put(pane.conversation(), pane.draft()));
+    drafts.values().removeIf(Draft::isEmpty);
     return drafts;
+  }
+
+  /** Puts a draft into its conversation, unless something has been typed there. */
+  Chat withDraft(ConversationId id, Draft draft) {
+    return withRoom(id)
+        .change(id, room -> room.draft().isEmpty() ? room.draft(draft) : room)
+        .panes(panes.change(id, pane -> pane.draft().isEmpty() ? pane.draft(draft) : pane));
   }
 
   /** Adds a room, unless it exists. */
@@ -343,7 +383,7 @@ public record Chat(
   /** Counts a message that the reader doesn't see at once. */
   private Conversation withUnread(Conversation conversation, ChatEvent event, Optional<String> me) {
     boolean ofOthers = event.type() == ChatEvent.Type.CHAT && !me.equals(Optional.of(event.user()));
-    boolean seen = conversation.id().equals(current) && conversation.loaded().live();
+    boolean seen = conversation.id().equals(current()) && conversation.loaded().live();
     return ofOthers && !event.isTakenBack() && !seen
         ? conversation.withUnread(event, me)
         : conversation;
@@ -355,7 +395,7 @@ public record Chat(
   }
 
   private Chat seenUpTo(long index) {
-    return index <= lastIndex ? this : new Chat(conversations, current, presence, index);
+    return index <= lastIndex ? this : new Chat(conversations, panes, presence, index);
   }
 
   /** Changes a room, if it exists. */
@@ -368,7 +408,7 @@ public record Chat(
 
   private Chat update(Conversation room) {
     Conversations changed = conversations.with(room);
-    return changed == conversations ? this : new Chat(changed, current, presence, lastIndex);
+    return changed == conversations ? this : new Chat(changed, panes, presence, lastIndex);
   }
 
   /** Returns all known people. */

@@ -97,7 +97,7 @@ public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since
   public static boolean isWatching(Model model, ConversationId conversation) {
     return conversation.equals(model.chat().current())
         && isAttentive(model)
-        && model.ui().scroll().back() == 0
+        && model.pane().scroll().back() == 0
         && model.chat().currentRoom().loaded().live();
   }
 

@@ -56,17 +56,17 @@ public record Model(
       int columns,
       int rows,
       Instant now) {
-    Ui ui = Ui.of(columns, rows, settings, now);
+
     Model model =
         new Model(
             me,
             session.<Identity>map(s -> new Identity.Member(s, now)).orElseGet(Identity.Guest::new),
             // If the room doesn't exist, the first snapshot switches to general.
-            room.map(r -> Chat.EMPTY.withRoom(r).entering(r, Draft.EMPTY)).orElse(Chat.EMPTY),
+            room.map(r -> Chat.EMPTY.withRoom(r).entering(r)).orElse(Chat.EMPTY),
             Outbox.EMPTY,
             Link.connecting(now),
             Marks.START,
-            me.isPresent() ? ui : ui.mode(new Mode.Naming("")),
+            Ui.of(columns, rows, settings, now),
             extras,
             Optional.empty(),
             Map.of(),
@@ -74,6 +74,7 @@ public record Model(
     return me.isPresent()
         ? model
         : model
+            .mode(new Mode.Naming(""))
             .note("Welcome to DChat. Which name should others see? Type it and press Enter.")
             .note(
                 "If you have an account, type its name; its password comes next. /users al lists"
@@ -113,8 +114,28 @@ public record Model(
     return new Model(me, identity, chat, outbox, link, marks, next, extras, loss, desks, now);
   }
 
+  /** Returns the pane that has the keyboard. */
+  public Pane pane() {
+    return chat.pane();
+  }
+
+  public Model pane(Pane next) {
+    return chat(chat.pane(next));
+  }
+
   public Model mode(Mode next) {
-    return ui(ui.mode(next));
+    return pane(pane().mode(next));
+  }
+
+  /** Moves the keyboard to the pane of a conversation, if it is open. */
+  public Model focus(ConversationId id) {
+    return chat(chat.panes(chat.panes().focusing(id)));
+  }
+
+  /** Applies a change with the focus on a conversation's pane, and then restores the focus. */
+  public Model inPaneOf(ConversationId id, UnaryOperator<Model> change) {
+    Model after = change.apply(focus(id));
+    return after.chat(after.chat.panes(new Panes(after.chat.panes().all(), chat.panes().focus())));
   }
 
   /** Changes a conversation, if it exists. */
@@ -139,17 +160,15 @@ public record Model(
    * somebody else may take the seat.
    */
   public Model away() {
-    Map<ConversationId, Draft> drafts = new HashMap<>(chat.drafts());
-    if (!ui.draft().isEmpty()) {
-      drafts.put(chat.current(), ui.draft());
-    }
+
     Map<String, Desk> more = new HashMap<>(desks);
-    more.merge(me.orElse(""), new Desk(drafts, ui.history(), outbox.pending()), Desk::and);
+    more.merge(
+        me.orElse(""), new Desk(chat.drafts(), pane().history(), outbox.pending()), Desk::and);
     return desks(more)
         .chat(Chat.EMPTY.presence(chat.presence()))
         .outbox(outbox.pending(List.of()))
         .marks(Marks.START)
-        .ui(ui.draft(Draft.EMPTY).history(History.EMPTY).scroll(0, 0));
+        .mode(pane().draft(Draft.EMPTY).mode());
   }
 
   /**
@@ -177,30 +196,24 @@ public record Model(
     others.remove(name);
     Model with =
         desks(others).me(name).drafts(desk.drafts()).outbox(outbox.recalled(desk.pending()));
-    return with.ui(with.ui.history(ui.history().after(desk.history())));
+    return with.pane(with.pane().history(pane().history().after(desk.history())));
   }
 
   /** Puts unfinished messages into their conversations, except where something has been typed. */
   public Model drafts(Map<ConversationId, Draft> drafts) {
     Chat there = chat;
     for (Map.Entry<ConversationId, Draft> draft : drafts.entrySet()) {
-      there =
-          there
-              .withRoom(draft.getKey())
-              .change(draft.getKey(), t -> t.draft().isEmpty() ? t.draft(draft.getValue()) : t);
+      there = there.withDraft(draft.getKey(), draft.getValue());
     }
-    Optional<Draft> here =
-        Optional.ofNullable(drafts.get(chat.current())).filter(d -> ui.draft().isEmpty());
-    return chat(there).ui(here.map(ui::draft).orElse(ui));
+    return chat(there);
   }
 
   /** Returns all unfinished messages to store, by user and conversation. Commands aren't stored. */
   public Map<String, Map<String, String>> unfinished() {
     Map<String, Map<String, String>> all = new HashMap<>();
     desks.forEach((name, desk) -> all.put(name, texts(desk.drafts())));
-    Map<ConversationId, Draft> mine = new HashMap<>(chat.drafts());
-    mine.put(chat.current(), ui.draft());
-    me.ifPresent(name -> all.put(name, texts(mine)));
+
+    me.ifPresent(name -> all.put(name, texts(chat.drafts())));
     return all;
   }
 

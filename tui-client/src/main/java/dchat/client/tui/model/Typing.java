@@ -56,7 +56,8 @@ public record Typing(List<Notice> notices, ConversationId reported, Instant next
     ConversationId conversation = after.chat().current();
     Typing typing = after.chat().presence().typing();
     boolean changed =
-        after.ui().editor() != before.ui().editor() && conversation.equals(before.chat().current());
+        after.pane().editor() != before.pane().editor()
+            && conversation.equals(before.chat().current());
     boolean due = !typing.reported.equals(conversation) || !typing.nextReport.isAfter(after.now());
     if (!changed || !due || !isMessage(after) || !mayReport(after, conversation)) {
       return Step.of(after);
@@ -68,8 +69,8 @@ public record Typing(List<Notice> notices, ConversationId reported, Instant next
   }
 
   private static boolean isMessage(Model model) {
-    String text = model.ui().editor().text();
-    return model.ui().mode() instanceof Mode.Typing
+    String text = model.pane().editor().text();
+    return model.pane().mode() instanceof Mode.Typing
         && !text.isBlank()
         && Slash.command(text).isEmpty();
   }

@@ -29,16 +29,16 @@ final class Attachments {
 
   /** Completes the name of a local file. Returns empty if the reader isn't typing one. */
   static Optional<Step> complete(Model model) {
-    String before = model.ui().editor().before();
+    String before = model.pane().editor().before();
     return before.startsWith(UPLOAD)
         ? Optional.of(Step.of(model, new Cmd.FindPaths(before, before.substring(UPLOAD.length()))))
         : Optional.empty();
   }
 
   static Model onPaths(Model model, Msg.PathsFound found) {
-    boolean stillThere = model.ui().editor().before().equals(found.before());
+    boolean stillThere = model.pane().editor().before().equals(found.before());
     return stillThere && !found.names().isEmpty()
-        ? model.ui(model.ui().completing(new Completion(found.head(), found.names(), 0)))
+        ? model.pane(model.pane().completing(new Completion(found.head(), found.names(), 0)))
         : model;
   }
 

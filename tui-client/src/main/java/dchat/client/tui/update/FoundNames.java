@@ -29,7 +29,7 @@ final class FoundNames {
     if (ended
         && model.me().filter(found.prefix()::equals).isPresent()
         && registered.equals(Optional.of(false))) {
-      boolean asks = model.ui().mode() instanceof Mode.Asking(Form.SignIn signIn, Secret typed);
+      boolean asks = model.pane().mode() instanceof Mode.Asking(Form.SignIn signIn, Secret typed);
       Identity.Why why = Identity.Why.DELETED;
       return Step.of(
           (asks ? Prompts.back(model) : model)

@@ -12,6 +12,7 @@ import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Slash;
 import dchat.client.tui.model.Step;
@@ -68,14 +69,14 @@ public final class Keys {
       return Step.of(model, new Cmd.Suspend());
     }
     boolean isWheel = key.name() == Key.Name.WHEEL_UP || key.name() == Key.Name.WHEEL_DOWN;
-    if (isWheel && !(isPage(model.ui().mode()))) {
+    if (isWheel && !(isPage(model.pane().mode()))) {
       return Step.of(scroll(model, key.name() == Key.Name.WHEEL_UP ? WHEEL_ROWS : -WHEEL_ROWS));
     }
-    if (isPage(model.ui().mode()) && key.isPlainChar()) {
+    if (isPage(model.pane().mode()) && key.isPlainChar()) {
       // What is typed goes to the input.
       return typing(Prompts.back(model), key);
     }
-    return switch (model.ui().mode()) {
+    return switch (model.pane().mode()) {
       case Mode.Typing t -> typing(model, key);
       case Mode.Naming n -> prompts.naming(model, key);
       case Mode.Asking asking -> prompts.asking(model, asking, key);
@@ -98,7 +99,7 @@ public final class Keys {
   }
 
   Step paste(Model before, String text) {
-    if (before.ui().mode() instanceof Mode.Asking asking) {
+    if (before.pane().mode() instanceof Mode.Asking asking) {
       return Step.of(Prompts.pasted(before, asking, text));
     }
     String stripped = text.stripTrailing();
@@ -106,7 +107,7 @@ public final class Keys {
       return Step.of(before);
     }
     Model model =
-        switch (before.ui().mode()) {
+        switch (before.pane().mode()) {
           case Mode.Naming n -> before;
           case Mode.NewRoom n -> before;
           case Mode.Confirming c -> before;
@@ -115,26 +116,26 @@ public final class Keys {
         };
     boolean large =
         stripped.lines().count() > LARGE_PASTE_LINES || stripped.length() > LARGE_PASTE_CHARS;
-    Mode mode = model.ui().mode();
+    Mode mode = model.pane().mode();
     if (mode instanceof Mode.Naming || mode instanceof Mode.NewRoom) {
-      return Step.of(edit(model, model.ui().editor().insert(Sanitizer.line(stripped))));
+      return Step.of(edit(model, model.pane().editor().insert(Sanitizer.line(stripped))));
     }
-    if (large && mode instanceof Mode.Typing && model.ui().about().isEmpty()) {
+    if (large && mode instanceof Mode.Typing && model.pane().about().isEmpty()) {
       boolean asFile =
           TextSplitter.isTooLong(stripped) && model.identity() instanceof Identity.Member;
       return Step.of(
           Prompts.ask(
               model, asFile ? new Question.AsFile(stripped) : new Question.Paste(stripped)));
     }
-    Editor longer = model.ui().editor().insert(stripped);
+    Editor longer = model.pane().editor().insert(stripped);
     return Step.of(
-        longer == model.ui().editor()
+        longer == model.pane().editor()
             ? model.error("the pasted text is too long")
             : edit(model, longer));
   }
 
   private Step typing(Model model, Key key) {
-    Ui ui = model.ui();
+    Pane pane = model.pane();
     if (key.control()) {
       return control(model, key);
     }
@@ -147,28 +148,26 @@ public final class Keys {
       case BACK_TAB -> tab(model, -1);
       case UP ->
           Step.of(
-              ui.editor()
+              pane.editor()
                   .toLine(-1)
                   .map(moved -> edit(model, moved))
-                  .orElseGet(() -> history(model, ui.history().back(ui.editor().text()))));
+                  .orElseGet(() -> history(model, pane.history().back(pane.editor().text()))));
       case DOWN ->
           Step.of(
-              ui.editor()
+              pane.editor()
                   .toLine(1)
                   .map(moved -> edit(model, moved))
-                  .orElseGet(() -> history(model, ui.history().forward(ui.editor().text()))));
+                  .orElseGet(() -> history(model, pane.history().forward(pane.editor().text()))));
       case PAGE_UP -> Step.of(scroll(model, page(model)));
       case PAGE_DOWN -> Step.of(scroll(model, -page(model)));
       case HOME ->
           Step.of(
-              ui.editor().isEmpty() ? scroll(model, Integer.MAX_VALUE / 2) : edited(model, key));
-      case END -> Step.of(ui.editor().isEmpty() ? toNow(model) : edited(model, key));
-      case F1 -> Step.of(model.ui(ui.mode(new Mode.Help(0))));
+              pane.editor().isEmpty() ? scroll(model, Integer.MAX_VALUE / 2) : edited(model, key));
+      case END -> Step.of(pane.editor().isEmpty() ? toNow(model) : edited(model, key));
+      case F1 -> Step.of(model.pane(pane.mode(new Mode.Help(0))));
       case F4 -> Step.of(nextUnread(model));
-      case F7 ->
-          Step.of(model.ui(ui.panes(new Ui.Panes(!ui.panes().rooms(), ui.panes().people()))));
-      case F8 ->
-          Step.of(model.ui(ui.panes(new Ui.Panes(ui.panes().rooms(), !ui.panes().people()))));
+      case F7 -> Step.of(toggle(model, true, false));
+      case F8 -> Step.of(toggle(model, false, true));
       case ESCAPE -> Step.of(toNow(Prompts.withoutAbout(model)));
       case CHAR, BACKSPACE, DELETE, LEFT, RIGHT -> Step.of(edited(model, key));
       case WHEEL_UP, WHEEL_DOWN -> Step.of(model);
@@ -176,18 +175,18 @@ public final class Keys {
   }
 
   private Step control(Model model, Key key) {
-    Ui ui = model.ui();
+    Pane pane = model.pane();
     return switch (key.name() == Key.Name.CHAR ? key.text() : key.name().name()) {
       case "c" ->
-          ui.editor().isEmpty()
+          pane.editor().isEmpty()
               ? Leaving.leave(model)
               // The Up key brings it back, because many people press this to copy something.
               : Step.of(
-                  model.ui(
-                      ui.history(Prompts.remembering(model, ui.editor()))
-                          .editor(ui.editor().cleared())));
+                  model.pane(
+                      pane.history(Prompts.remembering(model, pane.editor()))
+                          .editor(pane.editor().cleared())));
       case "d" ->
-          ui.editor().isEmpty() ? Leaving.leaveUnlessPending(model) : Step.of(edited(model, key));
+          pane.editor().isEmpty() ? Leaving.leaveUnlessPending(model) : Step.of(edited(model, key));
       case "r" -> Step.of(Prompts.startRecalling(model));
       case "o" -> openLink(model);
       case "x" -> Step.of(picker.open(Prompts.withoutAbout(model)));
@@ -208,9 +207,9 @@ public final class Keys {
   }
 
   private Step alt(Model model, Key key) {
-    Ui ui = model.ui();
+    Pane pane = model.pane();
     if (key.name() == Key.Name.ENTER) {
-      return Step.of(edit(model, ui.editor().insert("\n")));
+      return Step.of(edit(model, pane.editor().insert("\n")));
     }
     return switch (key.text()) {
       case "a" -> Step.of(nextUnread(model));
@@ -226,11 +225,11 @@ public final class Keys {
   }
 
   private Step enter(Model model) {
-    String text = model.ui().editor().text();
+    String text = model.pane().editor().text();
     if (text.isBlank()) {
-      return Step.of(toNow(edit(model, model.ui().editor().cleared())));
+      return Step.of(toNow(edit(model, model.pane().editor().cleared())));
     }
-    Optional<Mode.About> about = model.ui().about();
+    Optional<Mode.About> about = model.pane().about();
     boolean edits = about.filter(message -> message.act() == Mode.Act.EDIT).isPresent();
     Optional<String> command = edits ? Optional.empty() : Slash.command(text);
     if (command.isPresent()) {
@@ -271,35 +270,35 @@ public final class Keys {
 
   /** Takes a line out of the input. The Up key brings it back. */
   private static Model entered(Model model, String text) {
-    Ui ui = model.ui().history(model.ui().history().add(text));
-    return toNow(model.ui(ui.editor(ui.editor().cleared())));
+    Pane pane = model.pane().history(model.pane().history().add(text));
+    return toNow(model.pane(pane.editor(pane.editor().cleared())));
   }
 
   private Step tab(Model model, int step) {
-    Ui ui = model.ui();
-    if (ui.editor().isEmpty()) {
-      return Step.of(model.ui(ui.mode(new Mode.Browsing(model.chat().current()))));
+    Pane pane = model.pane();
+    if (pane.editor().isEmpty()) {
+      return Step.of(model.pane(pane.mode(new Mode.Browsing(model.chat().current()))));
     }
-    if (step > 0 && ui.editor().before().matches("(?s).*\n\\s*")) {
-      return Step.of(edit(model, ui.editor().insert("\t")));
+    if (step > 0 && pane.editor().before().matches("(?s).*\n\\s*")) {
+      return Step.of(edit(model, pane.editor().insert("\t")));
     }
-    boolean cycles = ui.input().completion().filter(c -> c.candidates().size() > 1).isPresent();
+    boolean cycles = pane.input().completion().filter(c -> c.candidates().size() > 1).isPresent();
     Optional<Step> path = cycles ? Optional.empty() : Attachments.complete(model);
     if (path.isPresent()) {
       return path.get();
     }
     Optional<Completion> next =
-        ui.input()
+        pane.input()
             .completion()
             .map(c -> c.next(step))
-            .or(() -> Completion.of(ui.editor().before(), model.chat(), commands.names(model)));
-    return Step.of(next.map(c -> model.ui(ui.completing(c))).orElse(model));
+            .or(() -> Completion.of(pane.editor().before(), model.chat(), commands.names(model)));
+    return Step.of(next.map(c -> model.pane(pane.completing(c))).orElse(model));
   }
 
   private static Model history(Model model, Optional<History> next) {
-    Ui ui = model.ui();
+    Pane pane = model.pane();
     return next.map(
-            h -> model.ui(ui.editor(Editor.of(h.shown()).withCutOf(ui.editor())).history(h)))
+            h -> model.pane(pane.editor(Editor.of(h.shown()).withCutOf(pane.editor())).history(h)))
         .orElse(model);
   }
 
@@ -334,8 +333,8 @@ public final class Keys {
   }
 
   private static Model askForRoom(Model model) {
-    Ui ui = model.ui();
-    return model.ui(ui.draft(Draft.EMPTY).mode(new Mode.NewRoom(ui.draft())));
+    Pane pane = model.pane();
+    return model.pane(pane.draft(Draft.EMPTY).mode(new Mode.NewRoom(pane.draft())));
   }
 
   private static Model nextUnread(Model model) {
@@ -343,23 +342,28 @@ public final class Keys {
   }
 
   static Model edit(Model model, Editor next) {
-    return model.ui(model.ui().editor(next));
+    return model.pane(model.pane().editor(next));
   }
 
   static Model edited(Model model, Key key) {
-    return edit(model, EditKeys.press(model.ui().editor(), key));
+    return edit(model, EditKeys.press(model.pane().editor(), key));
+  }
+
+  private static Model toggle(Model model, boolean rooms, boolean people) {
+    Ui.Sidebars shown = model.ui().sidebars();
+    return model.ui(
+        model.ui().sidebars(new Ui.Sidebars(shown.rooms() ^ rooms, shown.people() ^ people)));
   }
 
   private static int page(Model model) {
-    return Math.max(1, Layout.of(model.ui()).height() - 2);
+    return Math.max(1, Layout.of(model).height() - 2);
   }
 
   /** Returns to the newest messages. */
   static Model toNow(Model model) {
-    ConversationId current = model.chat().current();
     return model
-        .ui(model.ui().scroll(0, 0))
-        .chat(model.chat().change(current, Conversation::atNow));
+        .pane(model.pane().scroll(0, 0))
+        .change(model.chat().current(), Conversation::atNow);
   }
 
   /**
@@ -367,13 +371,13 @@ public final class Keys {
    * requested.
    */
   private Model scroll(Model model, int rows) {
-    Layout layout = Layout.of(model.ui());
-    int wanted = Math.max(0, model.ui().scroll().back() + rows);
+    Layout layout = Layout.of(model);
+    int wanted = Math.max(0, model.pane().scroll().back() + rows);
     int all =
         timeline.committed(model, layout.timelineWidth() - 1, wanted + 2 * layout.height()).size();
     int furthest = Math.max(0, all - layout.height());
     Model scrolled =
-        model.ui(model.ui().scroll(Math.min(wanted, furthest), model.ui().scroll().below()));
+        model.pane(model.pane().scroll(Math.min(wanted, furthest), model.pane().scroll().below()));
     boolean nearTheTop = rows > 0 && wanted + layout.height() > furthest;
     return nearTheTop ? wantOlder(scrolled) : scrolled;
   }

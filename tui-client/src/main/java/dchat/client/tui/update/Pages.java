@@ -50,7 +50,7 @@ final class Pages {
   private Model choose(Model model, Mode.Search search, int chosen) {
     int first = SearchPage.firstRow(timeline, search, chosen, pageWidth(model));
     int next = SearchPage.firstRow(timeline, search, chosen + 1, pageWidth(model));
-    int lowest = Math.max(0, next - Layout.of(model.ui()).height());
+    int lowest = Math.max(0, next - Layout.of(model).height());
     int scroll = chosen == 0 ? 0 : Math.clamp(search.scroll(), Math.min(lowest, first), first);
     return showing(model, new Mode.Search(search.words(), search.outcome(), scroll, chosen));
   }
@@ -61,7 +61,7 @@ final class Pages {
 
   /** A key that doesn't scroll closes the page. */
   private static Step page(Model model, Key key, int scroll, int rows, IntFunction<Mode> at) {
-    int height = Layout.of(model.ui()).height();
+    int height = Layout.of(model).height();
     int last = Math.max(0, rows - height);
     return Step.of(
         switch (key.name()) {

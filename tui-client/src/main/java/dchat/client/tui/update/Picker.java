@@ -15,8 +15,8 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Step;
-import dchat.client.tui.model.Ui;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.Timeline;
 import java.util.List;
@@ -51,12 +51,12 @@ final class Picker {
     }
     Model there = Rooms.enter(model.chat(model.chat().withRoom(conversation)), conversation);
     // Somebody has looked for words in it.
-    return seek(there.ui(there.ui().mode(new Mode.Picking(index)).unfolded(index, true)));
+    return seek(there.pane(there.pane().mode(new Mode.Picking(index)).unfolded(index, true)));
   }
 
   /** Shows the chosen message. If it isn't loaded, the part of the conversation around it is. */
   Model seek(Model model) {
-    if (!(model.ui().mode() instanceof Mode.Picking(long index))) {
+    if (!(model.pane().mode() instanceof Mode.Picking(long index))) {
       return model;
     }
     Conversation room = model.chat().currentRoom();
@@ -108,16 +108,16 @@ final class Picker {
 
   /** Scrolls back by the rows that were added below, if the reader isn't at the end. */
   Model inPlace(Model before, Model after) {
-    Ui.Scroll scroll = before.ui().scroll();
+    Pane.Scroll scroll = before.pane().scroll();
     Optional<Line> last = before.chat().currentRoom().loaded().last();
     if (last.isEmpty()) {
       return after;
     }
-    int width = Layout.of(after.ui()).timelineWidth() - 1;
+    int width = Layout.of(after).timelineWidth() - 1;
     int added =
         timeline.rowsBelow(after, last.get().index(), width)
             - timeline.rowsBelow(before, last.get().index(), width);
-    return after.ui(after.ui().scroll(scroll.back() + added, scroll.below()));
+    return after.pane(after.pane().scroll(scroll.back() + added, scroll.below()));
   }
 
   Step press(Model model, long index, Key key) {
@@ -166,8 +166,8 @@ final class Picker {
 
   /** Shows a long message as a whole, or only its beginning. */
   private Model fold(Model model, Line line) {
-    boolean whole = model.ui().unfolded().contains(line.index());
-    return show(model.ui(model.ui().unfolded(line.index(), !whole)), line.index());
+    boolean whole = model.pane().unfolded().contains(line.index());
+    return show(model.pane(model.pane().unfolded(line.index(), !whole)), line.index());
   }
 
   private static List<Line> messages(Model model) {
@@ -186,13 +186,13 @@ final class Picker {
   /** Chooses a loaded message and scrolls if it isn't on the screen. */
   private Model show(Model model, long index) {
     Model picking = model.mode(new Mode.Picking(index));
-    Ui ui = picking.ui();
-    int height = Layout.of(ui).height();
-    int below = timeline.rowsBelow(picking, index, Layout.of(ui).timelineWidth() - 1);
-    boolean visible = below >= ui.scroll().back() && below < ui.scroll().back() + height - 2;
+    Pane pane = picking.pane();
+    int height = Layout.of(picking).height();
+    int below = timeline.rowsBelow(picking, index, Layout.of(picking).timelineWidth() - 1);
+    boolean visible = below >= pane.scroll().back() && below < pane.scroll().back() + height - 2;
     return visible
         ? picking
-        : picking.ui(ui.scroll(Math.max(0, below - height / 2), ui.scroll().below()));
+        : picking.pane(pane.scroll(Math.max(0, below - height / 2), pane.scroll().below()));
   }
 
   /**
@@ -203,7 +203,7 @@ final class Picker {
     if (obstacle.isPresent()) {
       return Prompts.back(model).error(obstacle.get());
     }
-    Editor draft = model.ui().draft().editor();
+    Editor draft = model.pane().draft().editor();
     Editor input =
         switch (act) {
           case REPLY -> draft;
@@ -214,9 +214,9 @@ final class Picker {
           case REACTION -> Editor.EMPTY;
         };
     Editor kept = act == Mode.Act.REPLY ? Editor.EMPTY : draft;
-    return model.ui(
+    return model.pane(
         model
-            .ui()
+            .pane()
             .mode(new Mode.Typing())
             .draft(new Draft(input, Optional.of(new Mode.About(act, line, kept)))));
   }
@@ -251,7 +251,7 @@ final class Picker {
 
   /** Sends what was written about an earlier message. */
   Step send(Model model, Mode.About about, String text) {
-    Model typing = Keys.toNow(model.ui(model.ui().draft(Draft.of(about.kept()))));
+    Model typing = Keys.toNow(model.pane(model.pane().draft(Draft.of(about.kept()))));
     ConversationId conversation = model.chat().current();
     String id = about.line().id();
     return switch (about.act()) {

@@ -10,12 +10,12 @@ import dchat.client.tui.model.History;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Secret;
 import dchat.client.tui.model.Slash;
 import dchat.client.tui.model.Step;
-import dchat.client.tui.model.Ui;
 import dchat.client.tui.text.TextSplitter;
 import java.util.List;
 import java.util.Optional;
@@ -34,14 +34,14 @@ final class Prompts {
   }
 
   Step naming(Model model, Key key) {
-    String typed = model.ui().editor().text().strip();
+    String typed = model.pane().editor().text().strip();
     if (key.equals(Key.control('c')) || key.equals(Key.control('d')) && typed.isEmpty()) {
       return Step.of(model, new Cmd.Quit());
     }
     if (key.name() != Key.Name.ENTER) {
       return Step.of(Keys.edited(model, key));
     }
-    Model cleared = model.ui(model.ui().editor(Editor.EMPTY));
+    Model cleared = model.pane(model.pane().editor(Editor.EMPTY));
     if (typed.startsWith("/users")) {
       return DirectMessages.find(cleared, typed.substring("/users".length()).strip());
     }
@@ -52,7 +52,7 @@ final class Prompts {
       String problem = typed.isEmpty() ? "" : "letters, digits, . _ - only, at most 32";
       return Step.of(model.mode(new Mode.Naming(problem)));
     }
-    Model named = cleared.me(typed).ui(cleared.ui().mode(new Mode.Typing()));
+    Model named = cleared.me(typed).mode(new Mode.Typing());
     return new Step(
         named,
         List.of(
@@ -92,8 +92,8 @@ final class Prompts {
 
   /** Opens a question. The draft is kept until it is answered. */
   static Model ask(Model model, Question question) {
-    Ui ui = model.ui();
-    return model.ui(ui.draft(Draft.EMPTY).mode(new Mode.Confirming(question, ui.draft())));
+    Pane pane = model.pane();
+    return model.pane(pane.draft(Draft.EMPTY).mode(new Mode.Confirming(question, pane.draft())));
   }
 
   /**
@@ -105,13 +105,13 @@ final class Prompts {
     if (key.name() != Key.Name.ENTER && !isLeaving(key)) {
       return Step.of(Keys.edited(model, key));
     }
-    String typed = model.ui().editor().text();
+    String typed = model.pane().editor().text();
     Model typing = back(model);
     return switch (question.answer(typed)) {
       case YES -> isLeaving(key) ? Step.of(refused(typing, question)) : agreed(typing, question);
       case NO -> Step.of(refused(typing, question));
       case NEITHER ->
-          Step.of(refused(Keys.edit(typing, typing.ui().editor().insert(typed)), question));
+          Step.of(refused(Keys.edit(typing, typing.pane().editor().insert(typed)), question));
     };
   }
 
@@ -150,16 +150,16 @@ final class Prompts {
     if (key.name() != Key.Name.ENTER) {
       return Step.of(Keys.edited(model, key));
     }
-    String name = model.ui().editor().text().strip();
+    String name = model.pane().editor().text().strip();
     return name.isEmpty() ? Step.of(closed) : commands.create(closed, name);
   }
 
   /** Sends a typed or a pasted text. A typed one leaves the input, where the Up key finds it. */
   private Step sendAsFile(Model typing, String text) {
-    Editor typed = typing.ui().editor();
+    Editor typed = typing.pane().editor();
     Model cleared =
         Slash.message(typed.text()).equals(text)
-            ? typing.ui(typing.ui().history(remembering(typing, typed)).editor(typed.cleared()))
+            ? typing.pane(typing.pane().history(remembering(typing, typed)).editor(typed.cleared()))
             : typing;
     return Attachments.sendAsFile(cleared, newId.get(), text);
   }
@@ -170,12 +170,12 @@ final class Prompts {
    */
   private Step insert(Model typing, String text) {
     if (text.length() <= TextSplitter.LONGEST_MESSAGE) {
-      return Step.of(Keys.edit(typing, typing.ui().editor().insert(text)));
+      return Step.of(Keys.edit(typing, typing.pane().editor().insert(text)));
     }
     ConversationId conversation = typing.chat().current();
     Optional<String> obstacle = DirectMessages.obstacle(typing, conversation);
     if (obstacle.isPresent()) {
-      return Step.of(Keys.edit(typing, typing.ui().editor().insert(text)).error(obstacle.get()));
+      return Step.of(Keys.edit(typing, typing.pane().editor().insert(text)).error(obstacle.get()));
     }
     Step step = Step.of(typing);
     for (String portion : TextSplitter.of(text)) {
@@ -186,7 +186,7 @@ final class Prompts {
 
   /** {@code ^R}: finds the newest earlier line that contains the present input. */
   static Model startRecalling(Model model) {
-    History history = model.ui().history();
+    History history = model.pane().history();
     return model.mode(new Mode.Recalling("", Optional.empty(), history.lines().size()));
   }
 
@@ -196,14 +196,14 @@ final class Prompts {
     }
     if (key.isPlainChar()) {
       String query = recalling.query() + key.text();
-      return Step.of(look(model, query, model.ui().history().lines().size()));
+      return Step.of(look(model, query, model.pane().history().lines().size()));
     }
     if (key.equals(Key.control('r'))) {
       return Step.of(look(model, recalling.query(), recalling.at()));
     }
     if (key.name() == Key.Name.BACKSPACE) {
       String query = Secret.EMPTY.typed(recalling.query()).backspace().text();
-      return Step.of(look(model, query, model.ui().history().lines().size()));
+      return Step.of(look(model, query, model.pane().history().lines().size()));
     }
     // Any other key puts the line into the input.
     Model typing = back(model);
@@ -212,16 +212,16 @@ final class Prompts {
             .found()
             .map(
                 line ->
-                    typing.ui(
+                    typing.pane(
                         typing
-                            .ui()
-                            .history(remembering(typing, typing.ui().editor()))
+                            .pane()
+                            .history(remembering(typing, typing.pane().editor()))
                             .editor(Editor.of(line))))
             .orElse(typing));
   }
 
   private static Model look(Model model, String query, int before) {
-    List<String> lines = model.ui().history().lines();
+    List<String> lines = model.pane().history().lines();
     int at = before - 1;
     while (at >= 0 && !lines.get(at).contains(query)) {
       at--;
@@ -245,26 +245,26 @@ final class Prompts {
    * the Up key finds other text.
    */
   static Model withoutAbout(Model model) {
-    Optional<Mode.About> about = model.ui().about();
+    Optional<Mode.About> about = model.pane().about();
     if (about.isEmpty()) {
       return model;
     }
-    Editor typed = model.ui().editor();
+    Editor typed = model.pane().editor();
     return about.get().act() == Mode.Act.REPLY
-        ? model.ui(model.ui().draft(Draft.of(typed)))
-        : model.ui(
-            model.ui().draft(Draft.of(about.get().kept())).history(remembering(model, typed)));
+        ? model.pane(model.pane().draft(Draft.of(typed)))
+        : model.pane(
+            model.pane().draft(Draft.of(about.get().kept())).history(remembering(model, typed)));
   }
 
   /** Returns the history with a text that is about to leave the input. */
   static History remembering(Model model, Editor typed) {
-    History history = model.ui().history();
+    History history = model.pane().history();
     return typed.text().isBlank() ? history : history.add(typed.text());
   }
 
   /** Returns to the draft. */
   static Model back(Model model) {
-    Ui ui = model.ui();
-    return model.ui(ui.mode(new Mode.Typing()).draft(ui.draft()));
+    Pane pane = model.pane();
+    return model.pane(pane.mode(new Mode.Typing()).draft(pane.draft()));
   }
 }

@@ -10,10 +10,10 @@ import dchat.client.tui.model.History;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Presence;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Settings;
-import dchat.client.tui.model.Ui;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -28,31 +28,23 @@ final class Rooms {
     if (!chat.has(room) || room.equals(chat.current())) {
       return model;
     }
-    Ui before = withoutEarlierLine(model.ui());
-    Draft left = before.draft();
-    Chat entered = chat.entering(room, left);
-    Draft there = entered.currentRoom().draft();
-    Ui ui =
-        before
-            .draft(new Draft(there.editor().withCutOf(left.editor()), there.about()))
-            .scroll(0, 0);
-    Settings settings = ui.settings();
+    Settings settings = model.ui().settings();
     boolean news = chat.room(room).unread() > 0;
     return model
-        .chat(entered)
+        .chat(model.pane(withoutEarlierLine(model.pane())).chat().entering(room))
         .marks(news ? model.marks().hurried() : model.marks())
-        .ui(ui.settings(settings.closed(Settings.with(settings.closed(), room, false))));
+        .ui(model.ui().settings(settings.closed(Settings.with(settings.closed(), room, false))));
   }
 
   /** An earlier line that is only shown isn't a draft. The text before it belongs to this room. */
-  private static Ui withoutEarlierLine(Ui ui) {
-    History history = ui.history();
+  private static Pane withoutEarlierLine(Pane pane) {
+    History history = pane.history();
     if (history.isAtEnd()) {
-      return ui;
+      return pane;
     }
-    return history.shows(ui.editor().text())
-        ? ui.editor(Editor.of(history.draft()).withCutOf(ui.editor())).history(history.atEnd())
-        : ui.history(history.draft().isBlank() ? history.atEnd() : history.add(history.draft()));
+    return history.shows(pane.editor().text())
+        ? pane.editor(Editor.of(history.draft()).withCutOf(pane.editor())).history(history.atEnd())
+        : pane.history(history.draft().isBlank() ? history.atEnd() : history.add(history.draft()));
   }
 
   /** {@code /close}: takes the current conversation off the list. */
@@ -99,10 +91,10 @@ final class Rooms {
     boolean own = deletion.filter(d -> free.me().equals(Optional.of(d.user()))).isPresent();
     boolean starting = before.chat().lastIndex() == Line.LOCAL;
     Optional<ConversationId> meant = free.chat().roomNamed(room.id().key());
-    if (starting && meant.isPresent() && free.ui().draft().isEmpty()) {
+    if (starting && meant.isPresent() && free.pane().draft().isEmpty()) {
       return enter(free, meant.get());
     }
-    if ((own || starting) && free.ui().draft().isEmpty()) {
+    if ((own || starting) && free.pane().draft().isEmpty()) {
       return enter(free, ConversationId.GENERAL)
           .note(
               own ? Line.Kind.NOTE : Line.Kind.WARNING,
@@ -111,7 +103,7 @@ final class Rooms {
     return free.warning(
         what
             + room.gone().get()
-            + (free.ui().draft().isEmpty()
+            + (free.pane().draft().isEmpty()
                 ? "; ^N goes to another room"
                 : ". What you typed stays here"));
   }
@@ -132,7 +124,7 @@ final class Rooms {
   /** A question about a deleted room is obsolete. */
   private static Model dropStaleMode(Model model) {
     boolean stale =
-        switch (model.ui().mode()) {
+        switch (model.pane().mode()) {
           case Mode.Browsing(ConversationId room) -> !model.chat().has(room);
           case Mode.Confirming(Question.DeleteRoom(ConversationId room), Draft kept) ->
               !model.chat().has(room) || model.chat().room(room).gone().isPresent();

@@ -201,7 +201,7 @@ final class SigningIn {
     if (lines.isEmpty()) {
       return model;
     }
-    Model clean = model.ui(model.ui().history(model.ui().history().without(password.text())));
+    Model clean = model.pane(model.pane().history(model.pane().history().without(password.text())));
     for (String id : lines) {
       clean = clean.outbox(clean.outbox().without(id));
     }
@@ -232,7 +232,7 @@ final class SigningIn {
   }
 
   private static Model elsewhere(Model model, Msg.SignInEnded ended) {
-    return model.ui().mode() instanceof Mode.Typing
+    return model.pane().mode() instanceof Mode.Typing
         ? Prompts.ask(model, new Question.TakeOver(ended.name(), ended.password()))
         : model.error(ended.name() + " is signed in on another device; /login to take over");
   }
@@ -271,7 +271,7 @@ final class SigningIn {
                 + node
                 + " is not encrypted: others on the network could read your password. Addresses"
                 + " that begin with https:// are safe");
-    return model.ui().mode() instanceof Mode.Typing
+    return model.pane().mode() instanceof Mode.Typing
         ? Prompts.ask(told, new Question.SendUnencrypted(exposed.command(), node))
         : told.note("the password was not sent; try again to be asked");
   }
@@ -323,6 +323,6 @@ final class SigningIn {
   }
 
   private static boolean isFree(Model model) {
-    return model.ui().mode() instanceof Mode.Typing && model.ui().editor().isEmpty();
+    return model.pane().mode() instanceof Mode.Typing && model.pane().editor().isEmpty();
   }
 }

@@ -19,12 +19,12 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Outbox;
+import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Presence;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Typing;
-import dchat.client.tui.model.Ui;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.View;
@@ -69,12 +69,16 @@ public final class Update {
   }
 
   public Step apply(Model model, Msg msg) {
-    return react(model, msg)
-        .then(m -> Step.of(asksForPasswords ? SigningIn.askWhenDue(m) : m))
-        .then(Marks::update)
-        .then(after -> Typing.report(model, after))
-        .then(after -> Preferences.keepList(model, after))
-        .then(Update::load);
+    Step step =
+        react(model, msg)
+            .then(m -> Step.of(asksForPasswords ? SigningIn.askWhenDue(m) : m))
+            .then(Marks::update)
+            .then(after -> Typing.report(model, after))
+            .then(after -> Preferences.keepList(model, after));
+    for (Pane pane : step.model().chat().panes().all()) {
+      step = step.then(m -> load(m, pane));
+    }
+    return step;
   }
 
   private Step react(Model model, Msg msg) {
@@ -106,7 +110,8 @@ public final class Update {
       case Msg.Exposed exposed -> Step.of(SigningIn.onExposed(model, exposed));
       case Msg.AccountChanged changed -> SigningIn.onAccountChanged(model, changed);
       case Msg.NamesFound found -> FoundNames.onNames(model, found);
-      case Msg.PartCame came -> Step.of(picker.onPart(model, came));
+      case Msg.PartCame came ->
+          Step.of(model.inPaneOf(came.conversation(), m -> picker.onPart(m, came)));
       case Msg.Marked marked -> Step.of(Marks.onMarked(model, marked));
       case Msg.PeopleCame(ActivePeople people) ->
           Step.of(model.chat(model.chat().presence(model.chat().presence().with(people))));
@@ -126,10 +131,10 @@ public final class Update {
   }
 
   private Step onTick(Model model, Instant now) {
-    Model later =
-        model
-            .now(now)
-            .chat(model.chat().change(model.chat().current(), Conversation::wantingAgain));
+    Model later = model.now(now);
+    for (Pane pane : model.chat().panes().all()) {
+      later = later.change(pane.conversation(), Conversation::wantingAgain);
+    }
     if (isOver(model, now, Link.LONG_ELECTION)) {
       later =
           later.warning("no leader for 3 s; your messages wait here and are sent automatically");
@@ -219,7 +224,7 @@ public final class Update {
   private static Step onOtherChat(Model model) {
     Model other =
         model
-            .chat(model.chat().afterMove(model.ui().draft()))
+            .chat(model.chat().afterMove())
             .identity(new Identity.Guest())
             .marks(Marks.START)
             .outbox(model.outbox().heldBack(Outbox.OTHER_CHAT));
@@ -263,10 +268,11 @@ public final class Update {
                   .outbox()
                   .heldBack(conversation, conversation.label() + " was closed meanwhile"));
     }
-    after = Rooms.settle(model, after, Optional.of(event));
-    if (!event.type().changesMessage()) {
-      after = keepPlace(model, after, conversation);
-    }
+    Model before = model.focus(conversation);
+    after =
+        after.inPaneOf(
+            conversation,
+            m -> keepPlace(before, Rooms.settle(before, m, Optional.of(event)), event));
     if (own && event.type() == ChatEvent.Type.ROOM_ADD) {
       after = Rooms.enter(after, conversation);
     }
@@ -348,10 +354,12 @@ public final class Update {
   }
 
   /** Keeps the text in place when new lines arrive while the reader has scrolled back. */
-  private Model keepPlace(Model before, Model after, ConversationId conversation) {
-    Ui.Scroll scroll = before.ui().scroll();
+  private Model keepPlace(Model before, Model after, ChatEvent event) {
+    ConversationId conversation = event.conversation();
+    Pane.Scroll scroll = before.pane().scroll();
     boolean moves =
         scroll.back() > 0
+            && !event.type().changesMessage()
             && conversation.equals(before.chat().current())
             && conversation.equals(after.chat().current())
             && before.chat().currentRoom().loaded().live();
@@ -359,25 +367,25 @@ public final class Update {
       return after;
     }
     Model kept = picker.inPlace(before, after);
-    return kept.ui(kept.ui().scroll(kept.ui().scroll().back(), scroll.below() + 1));
+    return kept.pane(kept.pane().scroll(kept.pane().scroll().back(), scroll.below() + 1));
   }
 
   /**
-   * Requests what the reader needs next of the open conversation, if a node can answer. Not before
-   * the stream has begun, because it sends the newer messages.
+   * Requests what the reader needs next in a pane, if a node can answer. Not before the stream has
+   * begun, because it sends the newer messages.
    */
-  private static Step load(Model model) {
-    Conversation conversation = model.chat().currentRoom();
+  private static Step load(Model model, Pane pane) {
+    Conversation conversation = model.chat().room(pane.conversation());
     boolean mayRead = !conversation.id().isDirect() || model.identity() instanceof Identity.Member;
     boolean possible =
         mayRead
             && conversation.gone().isEmpty()
             && model.link().isConnected()
             && model.chat().lastIndex() != Line.LOCAL;
-    int height = Layout.of(model.ui()).height();
+    int height = Layout.of(model).height();
     return Optional.of(conversation.loaded())
         .filter(loaded -> possible)
-        .flatMap(loaded -> loaded.due(height, model.ui().scroll().back() < height))
+        .flatMap(loaded -> loaded.due(height, pane.scroll().back() < height))
         .map(
             part ->
                 Step.of(
@@ -388,7 +396,8 @@ public final class Update {
 
   /** Shows the results, unless the reader has already closed the search. */
   private static Model onSearched(Model model, String words, SearchOutcome outcome) {
-    boolean waits = model.ui().mode() instanceof Mode.Search search && search.words().equals(words);
+    boolean waits =
+        model.pane().mode() instanceof Mode.Search search && search.words().equals(words);
     return waits ? model.mode(new Mode.Search(words, Optional.of(outcome), 0)) : model;
   }
 

@@ -7,9 +7,9 @@ import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Editor;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Pending;
 import dchat.client.tui.model.Step;
-import dchat.client.tui.model.Ui;
 import dchat.client.tui.model.Upload;
 import dchat.client.tui.view.Timeline;
 import java.util.List;
@@ -109,8 +109,8 @@ final class Waiting {
   private static Model typing(Model model, ConversationId conversation, Draft draft) {
     Model there = Prompts.withoutAbout(Rooms.enter(model, conversation));
     // Keep the draft of the message's room in the history, where the Up key finds it.
-    Ui kept = there.ui().history(Prompts.remembering(there, there.ui().editor()));
-    return there.ui(kept.draft(draft));
+    Pane kept = there.pane().history(Prompts.remembering(there, there.pane().editor()));
+    return there.pane(kept.draft(draft));
   }
 
   private static Step giveUp(Model model, Pending line) {

@@ -28,20 +28,20 @@ public final class InputLine {
 
   static void draw(Canvas canvas, Model model, Layout layout) {
     int row = layout.inputRow();
-    String prompt = fitting(prompt(model, layout), model.ui().mode(), layout.columns() - 1);
-    int start = canvas.put(row, 1, layout.columns(), prompt, promptTone(model.ui().mode()));
-    if (!hasEditor(model.ui().mode())) {
+    String prompt = fitting(prompt(model, layout), model.pane().mode(), layout.columns() - 1);
+    int start = canvas.put(row, 1, layout.columns(), prompt, promptTone(model.pane().mode()));
+    if (!hasEditor(model.pane().mode())) {
       canvas.cursor(row, start);
       return;
     }
     if (layout.inputRows() > 1) {
-      drawLines(canvas, model.ui().editor(), layout, start);
+      drawLines(canvas, model.pane().editor(), layout, start);
       return;
     }
     int space = layout.columns() - start - 1;
     List<Grapheme> clusters =
-        model.ui().editor().clusters().stream().map(InputLine::shown).toList();
-    int cursor = model.ui().editor().cursor();
+        model.pane().editor().clusters().stream().map(InputLine::shown).toList();
+    int cursor = model.pane().editor().cursor();
     int first = firstShown(clusters, cursor, space);
     int at = start;
     for (int i = first; i < clusters.size(); i++) {
@@ -105,8 +105,9 @@ public final class InputLine {
   public static String prompt(Model model, Layout layout) {
     boolean gone = model.chat().currentRoom().gone().isPresent();
     String room = model.chat().current().label() + (gone ? " x" : "");
-    return switch (model.ui().mode()) {
-      case Mode.Typing t when model.ui().about().isPresent() -> prompt(model.ui().about().get());
+    return switch (model.pane().mode()) {
+      case Mode.Typing t when model.pane().about().isPresent() ->
+          prompt(model.pane().about().get());
       case Mode.Typing t ->
           layout.isNarrow() ? room + "> " : "[" + room + "] " + model.me().orElse("?") + "> ";
       case Mode.Naming(String problem) ->

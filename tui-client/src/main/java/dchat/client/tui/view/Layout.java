@@ -1,6 +1,7 @@
 package dchat.client.tui.view;
 
 import dchat.client.tui.model.Mode;
+import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Ui;
 
 /**
@@ -22,16 +23,19 @@ public record Layout(int columns, int rows, int roomsWidth, int peopleWidth, int
   private static final int ROOMS_WIDTH = 18;
   private static final int PEOPLE_WIDTH = 17;
 
-  public static Layout of(Ui ui) {
+  public static Layout of(Model model) {
+    Ui ui = model.ui();
     int columns = ui.size().columns();
     return new Layout(
         columns,
         ui.size().rows(),
-        columns >= COLUMNS_FOR_ROOMS && ui.panes().rooms() ? ROOMS_WIDTH : 0,
-        columns >= COLUMNS_FOR_PEOPLE && ui.panes().people() ? PEOPLE_WIDTH : 0,
-        ui.mode() instanceof Mode.Typing
+        columns >= COLUMNS_FOR_ROOMS && ui.sidebars().rooms() ? ROOMS_WIDTH : 0,
+        columns >= COLUMNS_FOR_PEOPLE && ui.sidebars().people() ? PEOPLE_WIDTH : 0,
+        model.pane().mode() instanceof Mode.Typing
             ? Math.clamp(
-                ui.editor().lines().size(), 1, Math.max(1, ui.size().rows() / MOST_OF_SCREEN))
+                model.pane().editor().lines().size(),
+                1,
+                Math.max(1, ui.size().rows() / MOST_OF_SCREEN))
             : 1);
   }
 

@@ -60,7 +60,7 @@ public final class Timeline {
     for (int i = room.lines().size() - 1; i >= 0 && upwards.size() < enough; i--) {
       addUpwards(upwards, model, room, i, width);
     }
-    if (upwards.size() < enough && model.ui().scroll().back() > 0) {
+    if (upwards.size() < enough && model.pane().scroll().back() > 0) {
       upwards.add(rule(aboveTheFirst(room), width, Tone.QUIET));
     }
     Collections.reverse(upwards);
@@ -116,7 +116,7 @@ public final class Timeline {
         String column = guest || gone ? user : names.brief(line.user());
         String name = gone ? user + " (deleted)" : own ? "you" : column;
         boolean picked =
-            model.ui().mode() instanceof Mode.Picking(long index) && index == line.index();
+            model.pane().mode() instanceof Mode.Picking(long index) && index == line.index();
         Tone nick =
             picked ? Tone.SELECTED : gone ? Tone.QUIET : own ? Tone.OWN : Tone.of(line.user());
         if (line.isTakenBack()) {
@@ -130,7 +130,7 @@ public final class Timeline {
             !own && model.me().filter(me -> Chat.mentions(line.text(), me)).isPresent();
         List<Row.Span> head = head(model, line.at(), name, nick);
         Tone tone = mention ? Tone.MENTION : Tone.NORMAL;
-        boolean whole = model.ui().unfolded().contains(line.index());
+        boolean whole = model.pane().unfolded().contains(line.index());
         yield MessageRows.of(head, quoting(line, names), tone, model.me(), whole, width);
       }
       case EVENT, NOTE -> remark(model, line, Tone.NOTICE, width);
@@ -154,7 +154,7 @@ public final class Timeline {
 
   /** Returns the width of the author's column, where display names need more room. */
   private static int nickWidth(Model model) {
-    Layout layout = Layout.of(model.ui());
+    Layout layout = Layout.of(model);
     return model.chat().displayNames().byAccount().isEmpty() || layout.isNarrow()
         ? layout.nickWidth()
         : Math.clamp(layout.timelineWidth() / 5, layout.nickWidth(), LONGEST_NAME);

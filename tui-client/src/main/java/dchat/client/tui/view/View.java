@@ -32,14 +32,14 @@ public final class View {
 
   /** Returns the screen. */
   public Frame draw(Model model) {
-    Layout layout = Layout.of(model.ui());
+    Layout layout = Layout.of(model);
     Canvas canvas = new Canvas(layout.columns(), layout.rows());
     if (layout.isTooSmall()) {
       canvas.put(0, 0, "needs " + Layout.leastSize(), Tone.WARNING);
       return canvas.frame();
     }
     title(canvas, model, layout);
-    switch (model.ui().mode()) {
+    switch (model.pane().mode()) {
       case Mode.Help(int scroll) ->
           page(canvas, layout, Help.rows(model.extras(), layout.columns() - 2), scroll);
       case Mode.Search search ->
@@ -97,12 +97,12 @@ public final class View {
       return;
     }
     int end = layout.roomsWidth() - 1;
-    boolean browsing = model.ui().mode() instanceof Mode.Browsing;
+    boolean browsing = model.pane().mode() instanceof Mode.Browsing;
     canvas.put(layout.top(), 1, "ROOMS", browsing ? Tone.SELECTED : Tone.HEADING);
     canvas.putBefore(layout.top(), end, "[+] [-]", Tone.QUIET);
     List<ConversationId> names = model.listing().ids();
     ConversationId marked =
-        model.ui().mode() instanceof Mode.Browsing(ConversationId room)
+        model.pane().mode() instanceof Mode.Browsing(ConversationId room)
             ? room
             : model.chat().current();
     // The first person is preceded by a heading.
@@ -124,7 +124,7 @@ public final class View {
 
   private static void room(
       Canvas canvas, Model model, int row, ConversationId name, ConversationId marked) {
-    int end = Layout.of(model.ui()).roomsWidth() - 1;
+    int end = Layout.of(model).roomsWidth() - 1;
     Conversation room = model.chat().room(name);
     boolean here = name.equals(model.chat().current());
     Tone tone =
@@ -181,7 +181,7 @@ public final class View {
     List<Row> tray = timeline.tray(model, width);
     int trayHeight = Math.min(tray.size(), Math.max(1, layout.height() / 2));
     int height = layout.height() - trayHeight;
-    int back = model.ui().scroll().back();
+    int back = model.pane().scroll().back();
     List<Row> rows = timeline.committed(model, width, height + back);
     int end = Math.max(Math.min(height, rows.size()), rows.size() - back);
     int start = Math.max(0, end - height);
@@ -199,7 +199,7 @@ public final class View {
     }
     boolean earlier = !model.chat().currentRoom().loaded().live();
     if ((end < rows.size() || earlier) && height > 0) {
-      int below = model.ui().scroll().below();
+      int below = model.pane().scroll().below();
       String hint = below == 0 ? " v older lines, End " : " v " + below + " more below, End ";
       canvas.putBefore(layout.top() + height - 1, layout.timelineEnd() - 1, hint, Tone.SELECTED);
     }

@@ -94,11 +94,11 @@ class AttachmentsTest {
     c.type("/upload a").press(Key.Name.TAB);
     assertThat(c.commands).contains(new Cmd.FindPaths("/upload a", "a"));
     c.send(new Msg.PathsFound("/upload a", "/upload ", List.of("a.log ", "a.txt ")));
-    assertThat(c.model.ui().editor().text()).isEqualTo("/upload a.log ");
+    assertThat(c.model.pane().editor().text()).isEqualTo("/upload a.log ");
     c.press(Key.Name.TAB);
-    assertThat(c.model.ui().editor().text()).isEqualTo("/upload a.txt ");
+    assertThat(c.model.pane().editor().text()).isEqualTo("/upload a.txt ");
     c.send(new Msg.PathsFound("/upload a", "/upload ", List.of("late ")));
-    assertThat(c.model.ui().editor().text()).isEqualTo("/upload a.txt ");
+    assertThat(c.model.pane().editor().text()).isEqualTo("/upload a.txt ");
   }
 
   @Test
@@ -128,16 +128,16 @@ class AttachmentsTest {
     c.enter(text);
     assertThat(c.screen()).contains("too long for a message; send it as a file? y/n");
     c.enter("n");
-    assertThat(c.model.ui().editor().text()).isEqualTo(text);
+    assertThat(c.model.pane().editor().text()).isEqualTo(text);
     c.press(Key.Name.ENTER).enter("y");
-    assertThat(c.model.ui().editor().isEmpty()).isTrue();
+    assertThat(c.model.pane().editor().isEmpty()).isTrue();
     assertThat(c.commands.getLast())
         .isInstanceOfSatisfying(
             Cmd.UploadText.class, cmd -> assertThat(cmd.text()).isEqualTo(text));
 
     c.type("draft").send(new Msg.Pasted(text + "\n")).enter("y");
     assertThat(c.commands.getLast()).isInstanceOf(Cmd.UploadText.class);
-    assertThat(c.model.ui().editor().text()).isEqualTo("draft");
+    assertThat(c.model.pane().editor().text()).isEqualTo("draft");
     assertThat(c.sent()).isEmpty();
   }
 }

@@ -98,7 +98,7 @@ class DirectMessagesTest {
         .contains("There is no account bobb.");
     c.enter("/edit");
     assertThat(c.current()).isEqualTo("@bobb");
-    assertThat(c.model.ui().editor().text()).isEqualTo("psst");
+    assertThat(c.model.pane().editor().text()).isEqualTo("psst");
   }
 
   @Test
@@ -281,7 +281,7 @@ class DirectMessagesTest {
     c.press(Key.control('r'));
     assertThat(c.screen()).contains("search fish: first fish");
     c.press(Key.Name.ENTER);
-    assertThat(c.model.ui().editor().text()).isEqualTo("first fish");
+    assertThat(c.model.pane().editor().text()).isEqualTo("first fish");
   }
 
   @Test

@@ -28,10 +28,10 @@ class InputTest {
     c.send(new Msg.SignInEnded("ann", Secret.EMPTY, new SignInOutcome.Elsewhere()));
     assertThat(c.screen()).contains("Take over? y/n");
     c.type("ry, back in five");
-    assertThat(c.model.ui().mode()).isInstanceOf(Mode.Confirming.class);
+    assertThat(c.model.pane().mode()).isInstanceOf(Mode.Confirming.class);
     c.press(Key.Name.ENTER);
-    assertThat(c.model.ui().mode()).isEqualTo(new Mode.Typing());
-    assertThat(c.model.ui().editor().text()).isEqualTo("sorry, back in five");
+    assertThat(c.model.pane().mode()).isEqualTo(new Mode.Typing());
+    assertThat(c.model.pane().editor().text()).isEqualTo("sorry, back in five");
     assertThat(c.commands).noneMatch(Cmd.SignIn.class::isInstance);
     assertThat(c.sent()).isEmpty();
   }
@@ -42,7 +42,7 @@ class InputTest {
       c.press(Key.control('u')).type("half a line");
       c.send(new Msg.SignInEnded("ann", Secret.EMPTY, new SignInOutcome.Elsewhere()));
       c.enter(answer);
-      assertThat(c.model.ui().editor().text()).as(answer).isEqualTo("half a line");
+      assertThat(c.model.pane().editor().text()).as(answer).isEqualTo("half a line");
     }
     assertThat(c.commands.stream().filter(Cmd.SignIn.class::isInstance)).hasSize(1);
   }
@@ -50,20 +50,20 @@ class InputTest {
   @Test
   void a_paste_that_waits_for_confirmation_never_goes_to_another_room() {
     c.enter("/join ops").send(new Msg.Pasted("secret\n".repeat(2_000)));
-    assertThat(c.model.ui().mode()).isInstanceOf(Mode.Confirming.class);
+    assertThat(c.model.pane().mode()).isInstanceOf(Mode.Confirming.class);
     c.happened(ChatEvent.Type.ROOM_DELETE, "bob", "ops", "", "x").enter("y");
     assertThat(c.model.outbox().pending()).isEmpty();
-    assertThat(c.model.ui().editor().text()).startsWith("secret\nsecret");
+    assertThat(c.model.pane().editor().text()).startsWith("secret\nsecret");
   }
 
   @Test
   void tab_writes_emoji_for_their_names() {
     c.type("well :smile:").press(Key.Name.TAB);
-    assertThat(c.model.ui().editor().text()).isEqualTo("well 😄");
+    assertThat(c.model.pane().editor().text()).isEqualTo("well 😄");
     c.press(Key.control('u')).type("(:thumbsu").press(Key.Name.TAB).type(")");
-    assertThat(c.model.ui().editor().text()).isEqualTo("(👍)");
+    assertThat(c.model.pane().editor().text()).isEqualTo("(👍)");
     c.press(Key.control('u')).type("at 10:30").press(Key.Name.TAB);
-    assertThat(c.model.ui().editor().text()).isEqualTo("at 10:30");
+    assertThat(c.model.pane().editor().text()).isEqualTo("at 10:30");
   }
 
   @Test
@@ -84,9 +84,9 @@ class InputTest {
     assertThat(c.sent()).isEmpty();
     c.enter("/frobnicate now");
     assertThat(c.texts("general")).singleElement().asString().contains("no command /frobnicate");
-    assertThat(c.model.ui().editor().isEmpty()).as("it isn't in the way").isTrue();
+    assertThat(c.model.pane().editor().isEmpty()).as("it isn't in the way").isTrue();
     c.press(Key.Name.UP);
-    assertThat(c.model.ui().editor().text()).isEqualTo("/frobnicate now");
+    assertThat(c.model.pane().editor().text()).isEqualTo("/frobnicate now");
     c.press(Key.control('u')).enter("//slash");
     assertThat(c.model.outbox().pending().getFirst().command())
         .isEqualTo(new Command.Say("id-1", "ann", ConversationId.GENERAL, "/slash"));
@@ -95,9 +95,9 @@ class InputTest {
   @Test
   void the_first_control_c_clears_the_input_and_two_more_quit() {
     c.type("draft").press(Key.control('c'));
-    assertThat(c.model.ui().editor().isEmpty()).isTrue();
+    assertThat(c.model.pane().editor().isEmpty()).isTrue();
     c.press(Key.Name.UP);
-    assertThat(c.model.ui().editor().text()).as("the text isn't lost").isEqualTo("draft");
+    assertThat(c.model.pane().editor().text()).as("the text isn't lost").isEqualTo("draft");
     c.press(Key.control('c'));
     c.press(Key.control('c')).pass(Duration.ofSeconds(20)).press(Key.control('c'));
     assertThat(c.commands).doesNotContain(new Cmd.Quit());
@@ -129,7 +129,7 @@ class InputTest {
         .enter("y()");
     c.answered("id-1", Examples.committed(9, false));
     c.press(Key.control('x')).type("e");
-    assertThat(c.model.ui().editor().text()).isEqualTo("if x:\n\ty()");
+    assertThat(c.model.pane().editor().text()).isEqualTo("if x:\n\ty()");
   }
 
   @Test
@@ -138,21 +138,21 @@ class InputTest {
       c.said("bob", "general", "line " + i + ".");
     }
     c.enter("/who").type("half a line").press(Key.Name.WHEEL_UP).press(Key.Name.WHEEL_UP);
-    assertThat(c.model.ui().scroll().back()).isEqualTo(6);
-    assertThat(c.model.ui().editor().text()).isEqualTo("half a line");
+    assertThat(c.model.pane().scroll().back()).isEqualTo(6);
+    assertThat(c.model.pane().editor().text()).isEqualTo("half a line");
     c.press(Key.Name.WHEEL_DOWN).press(Key.Name.WHEEL_DOWN).press(Key.Name.WHEEL_DOWN);
-    assertThat(c.model.ui().scroll().back()).isZero();
+    assertThat(c.model.pane().scroll().back()).isZero();
     c.press(Key.control('u')).enter("/help").press(Key.Name.WHEEL_DOWN);
-    assertThat(c.model.ui().mode()).isEqualTo(new Mode.Help(3));
+    assertThat(c.model.pane().mode()).isEqualTo(new Mode.Help(3));
   }
 
   @Test
   void typing_and_pasting_go_to_the_input_while_a_page_is_open() {
     for (String page : List.of("/help", "/cluster", "/search fish")) {
       c.enter(page).type("hel").type("lo");
-      assertThat(c.model.ui().editor().text()).as(page).isEqualTo("hello");
+      assertThat(c.model.pane().editor().text()).as(page).isEqualTo("hello");
       c.press(Key.control('u')).enter(page).send(new Msg.Pasted("pasted"));
-      assertThat(c.model.ui().editor().text()).as(page).isEqualTo("pasted");
+      assertThat(c.model.pane().editor().text()).as(page).isEqualTo("pasted");
       c.press(Key.control('u'));
     }
   }
@@ -167,7 +167,7 @@ class InputTest {
     c.press(Key.Name.ENTER);
     assertThat(c.model.outbox().pending().getLast().command()).isInstanceOf(Command.Change.class);
     c.press(Key.control('x')).type("r").type("but").press(Key.Name.ESCAPE);
-    assertThat(c.model.ui().editor().text()).isEqualTo("but");
+    assertThat(c.model.pane().editor().text()).isEqualTo("but");
   }
 
   @Test
@@ -184,9 +184,9 @@ class InputTest {
     c.send(new Msg.Pasted("line\n".repeat(500)));
     assertThat(c.screen()).contains("insert 500 pasted lines as one message? y/n");
     c.enter("n");
-    assertThat(c.model.ui().editor().isEmpty()).isTrue();
+    assertThat(c.model.pane().editor().isEmpty()).isTrue();
     c.send(new Msg.Pasted("a\nb\n"));
-    assertThat(c.model.ui().editor().text()).isEqualTo("a\nb");
+    assertThat(c.model.pane().editor().text()).isEqualTo("a\nb");
     assertThat(c.sent()).isEmpty();
   }
 
@@ -206,37 +206,37 @@ class InputTest {
   @Test
   void a_draft_stays_in_its_room() {
     c.type("for general").press(Key.alt("2"));
-    assertThat(c.model.ui().editor().isEmpty()).isTrue();
+    assertThat(c.model.pane().editor().isEmpty()).isTrue();
     c.type("for ops").press(Key.control('n'));
-    assertThat(c.model.ui().editor().text()).isEqualTo("for general");
+    assertThat(c.model.pane().editor().text()).isEqualTo("for general");
   }
 
   @Test
   void names_commands_and_rooms_are_completed() {
     c.said("bobby", "general", "hi").said("bert", "general", "hi");
     c.type("b").press(Key.Name.TAB);
-    assertThat(c.model.ui().editor().text()).isEqualTo("bert: ");
+    assertThat(c.model.pane().editor().text()).isEqualTo("bert: ");
     c.press(Key.Name.TAB);
-    assertThat(c.model.ui().editor().text()).isEqualTo("bobby: ");
+    assertThat(c.model.pane().editor().text()).isEqualTo("bobby: ");
     c.press(Key.control('u')).type("/jo").press(Key.Name.TAB).type("o").press(Key.Name.TAB);
-    assertThat(c.model.ui().editor().text()).isEqualTo("/join ops");
+    assertThat(c.model.pane().editor().text()).isEqualTo("/join ops");
   }
 
   @Test
   void the_input_history_returns_earlier_lines_and_the_draft() {
     c.enter("one").enter("two").type("dra");
     c.press(Key.Name.UP).press(Key.Name.UP).press(Key.Name.UP);
-    assertThat(c.model.ui().editor().text()).isEqualTo("one");
+    assertThat(c.model.pane().editor().text()).isEqualTo("one");
     c.press(Key.Name.DOWN).press(Key.Name.DOWN).press(Key.Name.DOWN);
-    assertThat(c.model.ui().editor().text()).isEqualTo("dra");
+    assertThat(c.model.pane().editor().text()).isEqualTo("dra");
   }
 
   @Test
   void a_changed_earlier_line_is_not_lost() {
     c.enter("one").enter("two").press(Key.Name.UP).type("!").press(Key.Name.UP);
-    assertThat(c.model.ui().editor().text()).isEqualTo("one");
+    assertThat(c.model.pane().editor().text()).isEqualTo("one");
     c.press(Key.Name.DOWN).press(Key.Name.DOWN);
-    assertThat(c.model.ui().editor().text()).isEqualTo("two!");
+    assertThat(c.model.pane().editor().text()).isEqualTo("two!");
   }
 
   @Test
@@ -244,9 +244,9 @@ class InputTest {
     c.enter("one").type("only here").press(Key.Name.UP).press(Key.control('n'));
     assertThat(c.current()).isEqualTo("ops");
     c.press(Key.Name.DOWN);
-    assertThat(c.model.ui().editor().text()).isEmpty();
+    assertThat(c.model.pane().editor().text()).isEmpty();
     c.press(Key.control('n'));
-    assertThat(c.model.ui().editor().text()).isEqualTo("only here");
+    assertThat(c.model.pane().editor().text()).isEqualTo("only here");
   }
 
   @Test

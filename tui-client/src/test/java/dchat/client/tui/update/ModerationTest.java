@@ -139,9 +139,9 @@ class ModerationTest {
   @Test
   void rules_and_roles_are_completed() {
     c.type("/policy reg").press(Key.Name.TAB).press(Key.Name.TAB);
-    assertThat(c.model.ui().editor().text()).isEqualTo("/policy registration=invite");
+    assertThat(c.model.pane().editor().text()).isEqualTo("/policy registration=invite");
     c.press(Key.Name.ENTER).type("/mod bob mo").press(Key.Name.TAB);
-    assertThat(c.model.ui().editor().text()).isEqualTo("/mod bob moderator");
+    assertThat(c.model.pane().editor().text()).isEqualTo("/mod bob moderator");
   }
 
   @ParameterizedTest

@@ -85,7 +85,7 @@ class OutboxTest {
         .contains("1 pending 1 failed");
 
     c.enter("/edit");
-    assertThat(c.model.ui().editor().text()).isEqualTo("one");
+    assertThat(c.model.pane().editor().text()).isEqualTo("one");
     assertThat(c.model.outbox().rejected()).isZero();
   }
 
@@ -102,7 +102,7 @@ class OutboxTest {
   void a_waiting_message_can_be_edited_and_dropped() {
     c.stream(OFFLINE).enter("one").enter("two").enter("//three");
     c.enter("/edit");
-    assertThat(c.model.ui().editor().text()).isEqualTo("//three");
+    assertThat(c.model.pane().editor().text()).isEqualTo("//three");
     c.press(Key.control('u')).enter("/drop");
     assertThat(c.screen()).containsPattern("~ you +one").doesNotContain("two");
     c.enter("two").enter("/drop all").enter("/drop");
@@ -128,9 +128,9 @@ class OutboxTest {
     c.enter("/join ops").enter("one").type("draft in ops").press(Key.alt("1"));
     c.answered("id-1", new Outcome.Rejected("x", "no")).enter("/edit");
     assertThat(c.current()).isEqualTo("ops");
-    assertThat(c.model.ui().editor().text()).isEqualTo("one");
+    assertThat(c.model.pane().editor().text()).isEqualTo("one");
     c.press(Key.Name.UP);
-    assertThat(c.model.ui().editor().text()).isEqualTo("draft in ops");
+    assertThat(c.model.pane().editor().text()).isEqualTo("draft in ops");
   }
 
   @Test
@@ -214,9 +214,9 @@ class OutboxTest {
     assertThat(c.model.unfinished()).isEqualTo(Map.of("ann", typed));
     TestClient next = new TestClient(Optional.of("ann"), 80, 24);
     next.send(new Msg.Recalled(List.of(), List.of(), true, typed)).connect("ops");
-    assertThat(next.model.ui().editor().text()).isEqualTo("for general");
+    assertThat(next.model.pane().editor().text()).isEqualTo("for general");
     next.press(Key.alt("2"));
-    assertThat(next.model.ui().editor().text()).isEqualTo("for ops");
+    assertThat(next.model.pane().editor().text()).isEqualTo("for ops");
   }
 
   private static Pending stored(Command command) {

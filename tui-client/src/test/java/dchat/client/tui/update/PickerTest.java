@@ -82,7 +82,7 @@ class PickerTest {
               assertThat(edit.path()).isEqualTo("/v1/rooms/general/messages/m1");
               assertThat(edit.body()).isEqualTo(Map.of("text", "mine!"));
             });
-    assertThat(c.model.ui().editor().text()).isEqualTo("later");
+    assertThat(c.model.pane().editor().text()).isEqualTo("later");
   }
 
   @Test
@@ -98,7 +98,7 @@ class PickerTest {
   @Test
   void escape_cancels_an_edit() {
     c.press(Key.control('x')).type("k").type("e").type("!").press(Key.Name.ESCAPE);
-    assertThat(c.model.ui().editor().text()).isEmpty();
+    assertThat(c.model.pane().editor().text()).isEmpty();
     c.enter("hello");
     assertThat(((Command.Say) sent()).replyTo()).isEmpty();
   }
@@ -249,7 +249,7 @@ class PickerTest {
     assertThat(c.commands).contains(new Cmd.Open("https://example.org/2"));
     Key lineBreak = new Key(Key.Name.ENTER, "", false, true);
     c.type("one").press(lineBreak).type("two").press(Key.Name.UP).type("!");
-    assertThat(c.model.ui().editor().text()).isEqualTo("one!\ntwo");
+    assertThat(c.model.pane().editor().text()).isEqualTo("one!\ntwo");
     assertThat(c.screen()).containsPattern("ann> one!\\R +two");
   }
 

@@ -13,7 +13,6 @@ import dchat.client.fake.Examples;
 import dchat.client.text.Loss;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
-import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Pending;
@@ -36,17 +35,17 @@ class RoomsTest {
     c.type("line").press(Key.Name.ENTER);
     assertThat(c.model.outbox().pending()).isEmpty();
     assertThat(c.current()).isEqualTo("ops");
-    assertThat(c.model.ui().editor().text()).isEqualTo("half a line");
+    assertThat(c.model.pane().editor().text()).isEqualTo("half a line");
 
     c.press(Key.control('n'));
     assertThat(c.current()).isEqualTo(Room.GENERAL);
-    assertThat(c.model.ui().editor().isEmpty()).isTrue();
+    assertThat(c.model.pane().editor().isEmpty()).isTrue();
     c.press(Key.control('p')).press(Key.control('u')).press(Key.control('p'));
     assertThat(c.model.chat().has(ConversationId.room("ops")))
         .as("without text, it disappears")
         .isFalse();
     c.press(Key.control('y'));
-    assertThat(c.model.ui().editor().text()).as("cut text moves along").isEqualTo("half a line");
+    assertThat(c.model.pane().editor().text()).as("cut text moves along").isEqualTo("half a line");
   }
 
   @Test
@@ -55,7 +54,7 @@ class RoomsTest {
     c.happened(ChatEvent.Type.ROOM_DELETE, "bob", "ops", "", "x");
     assertThat(c.current()).isEqualTo(Room.GENERAL);
     c.press(Key.alt("2"));
-    assertThat(c.model.ui().editor().text()).isEqualTo("half a line");
+    assertThat(c.model.pane().editor().text()).isEqualTo("half a line");
   }
 
   @Test
@@ -71,7 +70,7 @@ class RoomsTest {
         .as("nothing is requested for it")
         .isSubsetOf(new Cmd.Poll(), new Cmd.ReadDisplayNames());
     c.press(Key.control('u')).enter("/topic").enter("/join ops");
-    assertThat(c.model.ui().editor().isEmpty()).isTrue();
+    assertThat(c.model.pane().editor().isEmpty()).isTrue();
     assertThat(c.screen()).contains("#ops").doesNotContain("a secret");
   }
 
@@ -112,7 +111,7 @@ class RoomsTest {
                 .model
                 .chat()
                 .withRoom(ConversationId.room("OPS"))
-                .entering(ConversationId.room("OPS"), Draft.EMPTY));
+                .entering(ConversationId.room("OPS")));
     start.connect("ops");
     assertThat(start.current()).isEqualTo("ops");
     assertThat(start.model.chat().ids()).map(ConversationId::key).containsExactly("general", "ops");
@@ -153,7 +152,7 @@ class RoomsTest {
   @Test
   void deleting_a_room_needs_its_name_as_confirmation() {
     c.type("/del").press(Key.Name.TAB).press(Key.Name.TAB).press(Key.Name.TAB);
-    assertThat(c.model.ui().editor().text()).isEqualTo("/delete-room ");
+    assertThat(c.model.pane().editor().text()).isEqualTo("/delete-room ");
     c.type("ops").press(Key.Name.ENTER);
     assertThat(c.screen()).contains("delete #ops for everyone? Type its name:");
     for (String answer : List.of("", "y", "no", "op")) {
@@ -285,7 +284,7 @@ class RoomsTest {
         .containsPattern("14:00 \\* +~eve waves")
         .contains("* ~you", "* carol");
     wide.type("yo").press(Key.Name.TAB);
-    assertThat(wide.model.ui().editor().text()).isEqualTo("you: ");
+    assertThat(wide.model.pane().editor().text()).isEqualTo("you: ");
   }
 
   @Test

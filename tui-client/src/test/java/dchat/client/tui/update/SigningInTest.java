@@ -58,17 +58,17 @@ class SigningInTest {
     assertThat(asked.password().password()).isEqualTo(PASSWORD);
     assertThat(asked.toString()).doesNotContain("horse");
     assertThat(c.model.toString()).doesNotContain("horse");
-    assertThat(c.model.ui().history().lines()).containsExactly("/login");
+    assertThat(c.model.pane().history().lines()).containsExactly("/login");
     c.press(Key.Name.UP).press(Key.control('y'));
-    assertThat(c.model.ui().editor().text()).isEqualTo("/login");
+    assertThat(c.model.pane().editor().text()).isEqualTo("/login");
   }
 
   @Test
   void the_password_prompt_does_not_interrupt_typing() {
     c.type("half a line");
     c.send(new Msg.NamesFound("ann", Cmd.Why.WELCOME, Optional.of(List.of("ann", "anna"))));
-    assertThat(c.model.ui().mode()).isEqualTo(new Mode.Typing());
-    assertThat(c.model.ui().editor().text()).isEqualTo("half a line");
+    assertThat(c.model.pane().mode()).isEqualTo(new Mode.Typing());
+    assertThat(c.model.pane().editor().text()).isEqualTo("half a line");
     assertThat(c.statusLine()).contains("NAME IS REGISTERED");
   }
 
@@ -143,7 +143,7 @@ class SigningInTest {
     superseded();
     assertThat(c.statusLine()).startsWith(" SESSION TAKEN OVER");
     assertThat(c.commands).contains(new Cmd.Use("ann", Optional.empty()));
-    assertThat(c.model.ui().editor().text()).isEqualTo("half a line");
+    assertThat(c.model.pane().editor().text()).isEqualTo("half a line");
 
     c.answered("id-1", new Outcome.Rejected("session-superseded", "taken over"));
     c.press(Key.Name.ENTER).pass(Duration.ofSeconds(10));
@@ -172,11 +172,11 @@ class SigningInTest {
   void the_password_prompt_waits_for_the_end_of_the_line_and_opens_once() {
     c.signedIn(SESSION).type("half a line");
     superseded();
-    assertThat(c.model.ui().mode()).isEqualTo(new Mode.Typing());
+    assertThat(c.model.pane().mode()).isEqualTo(new Mode.Typing());
     c.press(Key.Name.ENTER);
     assertThat(c.screen()).contains("password of ann>").containsPattern("~ you +half a line");
     c.press(Key.Name.ESCAPE).enter("kept").enter("/drop");
-    assertThat(c.model.ui().mode()).isEqualTo(new Mode.Typing());
+    assertThat(c.model.pane().mode()).isEqualTo(new Mode.Typing());
     assertThat(c.model.outbox().pending()).hasSize(1);
   }
 
@@ -301,7 +301,7 @@ class SigningInTest {
     c.enter("/logout");
     assertThat(c.screen()).doesNotContain("unsent").doesNotContain("bob");
     c.enter("/name eve").press(Key.Name.UP).press(Key.Name.UP);
-    assertThat(c.model.ui().editor().isEmpty()).as("input history").isTrue();
+    assertThat(c.model.pane().editor().isEmpty()).as("input history").isTrue();
     c.press(Key.control('u')).connect("ops");
     assertThat(c.sent()).isEmpty();
     assertThat(c.model.everything().kept()).as("still stored").hasSize(1);
@@ -312,7 +312,7 @@ class SigningInTest {
     c.signedIn(SESSION).connect("ops");
     assertThat(c.sent()).contains("id-1");
     c.enter("/dm bob");
-    assertThat(c.model.ui().editor().text()).isEqualTo("dear bob");
+    assertThat(c.model.pane().editor().text()).isEqualTo("dear bob");
   }
 
   @Test

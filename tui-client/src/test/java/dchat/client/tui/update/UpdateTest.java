@@ -232,15 +232,15 @@ class UpdateTest {
     c.send(new Msg.Searched("red fish", found("a red fish")));
     assertThat(c.screen()).contains("one message").contains("#ops bob").contains("  a red fish");
     c.press(Key.Name.ESCAPE);
-    assertThat(c.model.ui().mode()).isEqualTo(new Mode.Typing());
+    assertThat(c.model.pane().mode()).isEqualTo(new Mode.Typing());
   }
 
   @Test
   void search_results_do_not_interrupt_typing() {
     c.enter("/search fish").type("hello");
     c.send(new Msg.Searched("fish", found("fish")));
-    assertThat(c.model.ui().mode()).isEqualTo(new Mode.Typing());
-    assertThat(c.model.ui().editor().text()).isEqualTo("hello");
+    assertThat(c.model.pane().mode()).isEqualTo(new Mode.Typing());
+    assertThat(c.model.pane().editor().text()).isEqualTo("hello");
   }
 
   @Test
