@@ -330,8 +330,8 @@ public final class PlainChat {
     }
     model = model.pane(model.pane().mode(new Mode.Typing()).draft(Draft.of(Editor.of(text))));
     apply(new Msg.Pressed(Key.of(Key.Name.ENTER)), effects);
-    if (model.pane().mode() instanceof Mode.Help) {
-      Help.rows(model.extras(), 80).forEach(this::printRow);
+    if (model.pane().mode() instanceof Mode.Help help) {
+      Help.rows(help.commands(), 80).forEach(this::printRow);
     }
   }
 

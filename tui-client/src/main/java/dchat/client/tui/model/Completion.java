@@ -44,7 +44,7 @@ public record Completion(String head, List<String> candidates, int at) {
   }
 
   /** Returns the possible completions of the text before the cursor, with the first one chosen. */
-  public static Optional<Completion> of(String before, Chat chat, List<String> commands) {
+  public static Optional<Completion> of(String before, Chat chat, List<Usage> commands) {
     Matcher emoji = EMOJI.matcher(before);
     if (emoji.find()) {
       List<String> named = Emoji.named(emoji.group(1));
@@ -64,24 +64,26 @@ public record Completion(String head, List<String> candidates, int at) {
   }
 
   private static Stream<String> words(
-      String before, int start, String word, Chat chat, List<String> commands) {
+      String before, int start, String word, Chat chat, List<Usage> commands) {
     if (start == 0 && word.startsWith("/")) {
-      return fitting(commands.stream(), "/", word, " ");
+      return fitting(commands.stream().map(Usage::name), "/", word, " ");
     }
-    boolean wantsRoom =
-        before.startsWith("/join ") || before.startsWith("/room ") || before.startsWith("/delete");
-    if (before.startsWith("/dm ") || before.startsWith("/msg ")) {
-      return people(chat, word.startsWith("@") ? "@" : "", word, " ");
-    }
-    if (before.startsWith("/policy ")) {
-      return fitting(POLICY.stream(), "", word, "");
-    }
-    if (before.matches("/mod \\S+ \\S*")) {
-      return fitting(ROLES.stream(), "", word, "");
-    }
-    if (wantsRoom) {
-      return fitting(chat.roomNames().stream(), word.startsWith("#") ? "#" : "", word, "");
-    }
+    String[] typed = before.split(" +");
+    String parameter =
+        commands.stream()
+            .filter(usage -> usage.name().equals(typed[0]))
+            .map(usage -> usage.parameter(typed.length - 1))
+            .findFirst()
+            .orElse("");
+    return switch (parameter) {
+      case "KEY=VALUE..." -> fitting(POLICY.stream(), "", word, "");
+      case "ROLE" -> fitting(ROLES.stream(), "", word, "");
+      case "ROOM" -> fitting(chat.roomNames().stream(), word.startsWith("#") ? "#" : "", word, "");
+      default -> inText(start, word, chat);
+    };
+  }
+
+  private static Stream<String> inText(int start, String word, Chat chat) {
     if (word.startsWith("#")) {
       return fitting(chat.roomNames().stream(), "#", word, " ");
     }

@@ -61,7 +61,7 @@ public sealed interface Mode {
   record NewRoom(Draft kept) implements Mode {}
 
   /** Reading the help. */
-  record Help(int scroll) implements Mode {}
+  record Help(List<Usage> commands, int scroll) implements Mode {}
 
   /**
    * Reading the results of a search.

@@ -37,8 +37,12 @@ final class DirectMessages {
     return Optional.empty();
   }
 
-  /** {@code /dm NAME}. */
-  static Model open(Model model, String argument) {
+  /** {@code /dm NAME}, or {@code /dm NAME text}. */
+  Step openOrSay(Model model, String argument) {
+    return argument.contains(" ") ? say(model, argument) : Step.of(open(model, argument));
+  }
+
+  private static Model open(Model model, String argument) {
     String person = known(model, bare(argument));
     ConversationId conversation = ConversationId.direct(person);
     if (!Names.isValid(person)) {

@@ -57,7 +57,7 @@ public final class Keys {
     this.pages = new Pages(timeline, picker);
     this.timeline = timeline;
     this.commands = commands;
-    this.prompts = new Prompts(commands, signingIn, newId);
+    this.prompts = new Prompts(new RoomCommands(newId), signingIn, newId);
     this.newId = newId;
   }
 
@@ -85,7 +85,7 @@ public final class Keys {
       case Mode.Browsing(ConversationId room) -> browsing(model, room, key);
       case Mode.Picking(long index) -> picker.press(model, index, key);
       case Mode.NewRoom n -> prompts.newRoom(model, key);
-      case Mode.Help(int scroll) -> pages.help(model, scroll, key);
+      case Mode.Help help -> pages.help(model, help, key);
       case Mode.Search search -> pages.search(model, search, key);
       case Mode.ClusterView c ->
           Prompts.isLeaving(key) ? Step.of(Prompts.back(model)) : Step.of(model);
@@ -164,7 +164,7 @@ public final class Keys {
           Step.of(
               pane.editor().isEmpty() ? scroll(model, Integer.MAX_VALUE / 2) : edited(model, key));
       case END -> Step.of(pane.editor().isEmpty() ? toNow(model) : edited(model, key));
-      case F1 -> Step.of(model.pane(pane.mode(new Mode.Help(0))));
+      case F1 -> Step.of(commands.help(model));
       case F4 -> Step.of(nextUnread(model));
       case F7 -> Step.of(toggle(model, true, false));
       case F8 -> Step.of(toggle(model, false, true));
@@ -214,7 +214,7 @@ public final class Keys {
     return switch (key.text()) {
       case "a" -> Step.of(nextUnread(model));
       case "+", "=" -> Step.of(askForRoom(model));
-      case "-" -> SlashCommands.askToDelete(model, model.chat().current().key());
+      case "-" -> RoomCommands.askToDelete(model, model.chat().current().key());
       case "1", "2", "3", "4", "5", "6", "7", "8", "9" -> {
         int number = Integer.parseInt(key.text());
         yield Step.of(
@@ -259,13 +259,15 @@ public final class Keys {
 
   private Step command(Model model, String text) {
     Model cleared = entered(model, text);
-    return commands.knows(model, text)
-        ? commands.run(cleared, text)
-        : Step.of(
-            cleared.hint(
-                "there is no command "
-                    + text.split("\\s", 2)[0]
-                    + "; F1 lists all. To send it as text, press Up and begin with //"));
+    return commands
+        .run(cleared, text)
+        .orElseGet(
+            () ->
+                Step.of(
+                    cleared.hint(
+                        "there is no command "
+                            + text.split("\\s", 2)[0]
+                            + "; F1 lists all. To send it as text, press Up and begin with //")));
   }
 
   /** Takes a line out of the input. The Up key brings it back. */
@@ -291,7 +293,7 @@ public final class Keys {
         pane.input()
             .completion()
             .map(c -> c.next(step))
-            .or(() -> Completion.of(pane.editor().before(), model.chat(), commands.names(model)));
+            .or(() -> Completion.of(pane.editor().before(), model.chat(), commands.usages(model)));
     return Step.of(next.map(c -> model.pane(pane.completing(c))).orElse(model));
   }
 
@@ -314,11 +316,11 @@ public final class Keys {
       case HOME -> Step.of(browse(model, names.getFirst()));
       case END -> Step.of(browse(model, names.getLast()));
       case ENTER -> Step.of(Rooms.enter(Prompts.back(model), room));
-      case DELETE -> SlashCommands.askToDelete(Prompts.back(model), room.key());
+      case DELETE -> RoomCommands.askToDelete(Prompts.back(model), room.key());
       case CHAR ->
           switch (key.text()) {
             case "+" -> Step.of(askForRoom(model));
-            case "-" -> SlashCommands.askToDelete(Prompts.back(model), room.key());
+            case "-" -> RoomCommands.askToDelete(Prompts.back(model), room.key());
             case "k" -> Step.of(browse(model, names.get(Math.floorMod(at - 1, names.size()))));
             case "j" -> Step.of(browse(model, names.get((at + 1) % names.size())));
             // Other keys close the list and go to the input.

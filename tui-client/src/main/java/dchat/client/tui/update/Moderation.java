@@ -17,25 +17,6 @@ import java.util.function.Supplier;
 
 /** The slash commands for moderators, and for reports and the reader's own devices. */
 final class Moderation {
-  static final List<String> NAMES =
-      List.of(
-          "/mod",
-          "/ban",
-          "/unban",
-          "/mute",
-          "/unmute",
-          "/kick",
-          "/reset",
-          "/invite",
-          "/private",
-          "/slow",
-          "/restore",
-          "/report",
-          "/reports",
-          "/devices",
-          "/policy",
-          "/audit");
-
   private static final int SHORT_ID = 8;
   private static final int AUDIT_LINES = 20;
   private static final int LONGEST_SLOW_MODE = 3_600;
@@ -47,36 +28,21 @@ final class Moderation {
     this.newId = newId;
   }
 
-  Step run(Model model, String command, String argument) {
-    boolean onlyReads = command.equals("/policy") && argument.isEmpty();
-    if (!(model.identity() instanceof Identity.Member) && !onlyReads) {
-      return error(model, "sign in first: /login or /register");
-    }
-    return switch (command) {
-      case "/mod" -> mod(model, argument);
-      case "/ban", "/mute", "/kick" -> restrict(model, command.substring(1), argument);
-      case "/unban", "/unmute" -> lift(model, command.substring(3), argument);
-      case "/reset" -> reset(model, argument);
-      case "/invite" -> invite(model, argument);
-      case "/private" -> makePrivate(model);
-      case "/slow" -> slow(model, argument);
-      case "/restore" -> restore(model, argument);
-      case "/report" -> report(model, argument);
-      case "/reports" ->
-          ask(
-              model,
-              argument.isEmpty() ? PeopleRequest.reports() : PeopleRequest.closeReport(argument));
-      case "/devices" ->
-          ask(
-              model,
-              argument.isEmpty() ? PeopleRequest.devices() : PeopleRequest.endDevice(argument));
-      case "/policy" -> policy(model, argument);
-      case "/audit" -> ask(model, PeopleRequest.audit(AUDIT_LINES));
-      default -> throw new IllegalArgumentException(command);
-    };
+  static Step reports(Model model, String argument) {
+    return ask(
+        model, argument.isEmpty() ? PeopleRequest.reports() : PeopleRequest.closeReport(argument));
   }
 
-  private static Step mod(Model model, String argument) {
+  static Step devices(Model model, String argument) {
+    return ask(
+        model, argument.isEmpty() ? PeopleRequest.devices() : PeopleRequest.endDevice(argument));
+  }
+
+  static Step audit(Model model, String argument) {
+    return ask(model, PeopleRequest.audit(AUDIT_LINES));
+  }
+
+  static Step mod(Model model, String argument) {
     if (argument.isEmpty()) {
       return ask(model, PeopleRequest.restrictions());
     }
@@ -87,7 +53,7 @@ final class Moderation {
         : error(model, "/mod NAME makes a moderator; /mod NAME member removes the role");
   }
 
-  private static Step restrict(Model model, String kind, String argument) {
+  static Step restrict(Model model, String kind, String argument) {
     return of(model, kind, argument)
         .map(restriction -> restrict(model, restriction))
         .orElseGet(() -> error(model, usage(kind)));
@@ -103,7 +69,7 @@ final class Moderation {
         .orElseGet(() -> ask(model, PeopleRequest.restrict(restriction)));
   }
 
-  private static Step lift(Model model, String kind, String argument) {
+  static Step lift(Model model, String kind, String argument) {
     return of(model, kind, argument)
         // A mistyped "here" would lift it in all rooms.
         .filter(restriction -> restriction.reason().isEmpty() && restriction.duration().isEmpty())
@@ -126,13 +92,13 @@ final class Moderation {
   }
 
   /** Helps somebody who has lost their password. */
-  private static Step reset(Model model, String name) {
+  static Step reset(Model model, String name) {
     return Names.isValid(name)
         ? ask(model, PeopleRequest.resetPassword(name))
         : error(model, "/reset NAME creates a code for somebody who has lost the password");
   }
 
-  private static Step restore(Model model, String argument) {
+  static Step restore(Model model, String argument) {
     String[] words = argument.replaceFirst("^#", "").split("\\s+", 2);
     if (words[0].isEmpty()) {
       return ask(model, PeopleRequest.deletedRooms());
@@ -147,7 +113,7 @@ final class Moderation {
   }
 
   /** Adds someone to this room, or creates an invitation to the chat. */
-  private static Step invite(Model model, String argument) {
+  static Step invite(Model model, String argument) {
     if (argument.isEmpty()) {
       return ask(model, PeopleRequest.invite(1, "7d"));
     }
@@ -172,13 +138,13 @@ final class Moderation {
             "/leave ends your membership in a private room; /close takes any room off your list");
   }
 
-  private static Step makePrivate(Model model) {
+  static Step makePrivate(Model model) {
     return isRoom(model)
         ? weigh(model, Loss.ACCESS, PeopleRequest.makePrivate(model.chat().current().name()))
         : error(model, "only rooms can be private; direct messages always are");
   }
 
-  private static Step slow(Model model, String argument) {
+  static Step slow(Model model, String argument) {
     if (!isRoom(model)) {
       return error(model, "only rooms have a slow mode");
     }
@@ -192,7 +158,7 @@ final class Moderation {
   }
 
   /** Reports the last message of a person in this room. */
-  private Step report(Model model, String argument) {
+  Step report(Model model, String argument) {
     String[] words = argument.split("\\s+", 2);
     String name = words[0].startsWith("~") ? words[0].substring(1) : words[0];
     if (name.isEmpty() || !isRoom(model)) {
@@ -219,7 +185,7 @@ final class Moderation {
     return id.substring(Math.max(0, id.length() - SHORT_ID));
   }
 
-  private static Step policy(Model model, String argument) {
+  static Step policy(Model model, String argument) {
     if (argument.isEmpty()) {
       return ask(model, PeopleRequest.policy());
     }

@@ -22,9 +22,9 @@ final class Pages {
     this.picker = picker;
   }
 
-  Step help(Model model, int scroll, Key key) {
-    int rows = Help.rows(model.extras(), pageWidth(model)).size();
-    return page(model, key, scroll, rows, Mode.Help::new);
+  Step help(Model model, Mode.Help help, Key key) {
+    int rows = Help.rows(help.commands(), pageWidth(model)).size();
+    return page(model, key, help.scroll(), rows, scroll -> new Mode.Help(help.commands(), scroll));
   }
 
   Step search(Model model, Mode.Search search, Key key) {

@@ -23,12 +23,12 @@ import java.util.function.Supplier;
 
 /** Handles keys in modes with a prompt: for a name, a password, an answer or an earlier line. */
 final class Prompts {
-  private final SlashCommands commands;
+  private final RoomCommands rooms;
   private final SigningIn signingIn;
   private final Supplier<String> newId;
 
-  Prompts(SlashCommands commands, SigningIn signingIn, Supplier<String> newId) {
-    this.commands = commands;
+  Prompts(RoomCommands rooms, SigningIn signingIn, Supplier<String> newId) {
+    this.rooms = rooms;
     this.signingIn = signingIn;
     this.newId = newId;
   }
@@ -120,7 +120,7 @@ final class Prompts {
       case Question.TakeOver(String name, Secret password) ->
           signingIn.takeOver(model, name, password);
       case Question.TakeBack(Command command, String text) -> Outgoing.add(model, command);
-      case Question.DeleteRoom(ConversationId room) -> commands.delete(model, room);
+      case Question.DeleteRoom(ConversationId room) -> rooms.delete(model, room);
       case Question.GoOn(PeopleRequest change) -> Step.of(model, new Cmd.Ask(change));
       case Question.Paste(String text) -> insert(model, text);
       case Question.AsFile(String text) -> sendAsFile(model, text);
@@ -151,7 +151,7 @@ final class Prompts {
       return Step.of(Keys.edited(model, key));
     }
     String name = model.pane().editor().text().strip();
-    return name.isEmpty() ? Step.of(closed) : commands.create(closed, name);
+    return name.isEmpty() ? Step.of(closed) : rooms.create(closed, name);
   }
 
   /** Sends a typed or a pasted text. A typed one leaves the input, where the Up key finds it. */

@@ -4,265 +4,214 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
-import dchat.client.api.messages.Command;
-import dchat.client.api.messages.Part;
-import dchat.client.text.Loss;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.PeopleRequest;
-import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.Usage;
 import dchat.client.tui.view.Timeline;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** The slash commands. */
+/** The table of slash commands. Parsing, completion and the help all come from it. */
 final class SlashCommands {
-  private static final List<String> NAMES =
-      List.of(
-          "/help",
-          "/join",
-          "/room",
-          "/close",
-          "/leave",
-          "/create",
-          "/delete-room",
-          "/topic",
-          "/rooms",
-          "/dm",
-          "/msg",
-          "/me",
-          "/who",
-          "/users",
-          "/unread",
-          "/search",
-          "/pins",
-          "/upload",
-          "/save",
-          "/del",
-          "/retry",
-          "/edit",
-          "/drop",
-          "/login",
-          "/register",
-          "/logout",
-          "/passwd",
-          "/delete-account",
-          "/name",
-          "/cluster",
-          "/node",
-          "/reconnect",
-          "/notify",
-          "/theme",
-          "/set",
-          "/quit");
+  private static final String COMMANDS = "COMMANDS";
+  private static final String PEOPLE = "PEOPLE";
 
-  /** What people know from IRC. */
-  private static final Map<String, String> ALIASES =
-      Map.of(
-          "/query", "/dm",
-          "/names", "/who",
-          "/part", "/close",
-          "/nick", "/name",
-          "/whois", "/users");
-
-  /** These act in the current room, even without "here" as an argument. */
-  private static final Set<String> IN_ROOM =
-      Set.of("/upload", "/topic", "/me", "/del", "/leave", "/private", "/slow", "/report");
+  /** Runs a command with the text that follows its name. */
+  private interface Handler {
+    Step run(Model model, String argument);
+  }
 
   private final Supplier<String> newId;
-  private final DirectMessages directs;
-  private final Moderation moderation;
+  private final List<Usage> usages = new ArrayList<>();
+  private final Map<String, Handler> handlers = new HashMap<>();
 
   SlashCommands(Supplier<String> newId) {
     this.newId = newId;
-    this.directs = new DirectMessages(newId);
-    this.moderation = new Moderation(newId);
+    addConversations(new RoomCommands(newId), new DirectMessages(newId));
+    addClient();
+    addPeople(new Moderation(newId));
+    // What people know from IRC.
+    Map.of(
+            "/query", "/dm", "/names", "/who", "/part", "/close", "/nick", "/name", "/whois",
+            "/users")
+        .forEach((alias, name) -> handlers.put(alias, handlers.get(name)));
+    handlers.put("/away", note(m -> "others see who is here; you needn't say that you are away"));
   }
 
-  /** Returns all commands, for completion. */
-  List<String> names(Model model) {
-    List<String> names = new ArrayList<>(NAMES);
-    names.addAll(Moderation.NAMES);
-    model.extras().forEach(extra -> names.add("/" + extra.name()));
-    return names;
+  private void addConversations(RoomCommands rooms, DirectMessages directs) {
+    add("/join ROOM", "go to a room", local(RoomCommands::join));
+    add("/room ROOM", "the same; also by number: /room 2 or /2", local(RoomCommands::join));
+    add(
+        "/rooms",
+        "list the rooms",
+        note(m -> "rooms: #" + String.join(" #", m.chat().roomNames())));
+    add("/unread", "list unread messages", note(DirectMessages::unread));
+    add("/close", "take a room off the list (also /part)", (m, a) -> Step.of(Rooms.close(m)));
+    add("/leave", "leave a private room", inRoom((m, a) -> Moderation.leave(m)));
+    add("/mute", "silence this conversation", muteOr(true, restrict("mute")));
+    add("/unmute", "let it ring again", muteOr(false, lift("mute")));
+    add("/create NEW", "create a public room", rooms::create);
+    add("/delete-room [ROOM]", "delete a room for everyone", RoomCommands::askToDelete);
+    add("/topic [TEXT]", "set the room's topic", inRoom(rooms::topic));
+    add("/dm NAME", "open a direct conversation (also /query)", directs::openOrSay);
+    add("/msg NAME TEXT", "send one direct message", directs::say);
+    add("/ignore NAME", "silence someone's direct messages", local(DirectMessages::ignore));
+    add("/me TEXT", "describe an action", inRoom(this::act));
+    add("/who", "who is online (also /names)", note(Rooms::who));
+    add("/users PREFIX", "find registered names (also /whois)", DirectMessages::find);
+    add("/search WORDS", "search all rooms and direct messages", SlashCommands::search);
+    add("/upload FILE", "send files", inRoom((m, a) -> Attachments.upload(m, newId.get(), a)));
+    add("/save [FILE]", "save the last file of this conversation", Attachments::save);
+    add("/pins [WHO]", "list pins; let moderators or members pin here", RoomCommands::pins);
+    add("/del", "delete your last message here", inRoom((m, a) -> directs.askToTakeBack(m)));
+    add("/retry", "send rejected messages again", (m, a) -> Waiting.retry(m));
+    add("/edit", "edit a waiting message", (m, a) -> Waiting.edit(m));
+    add("/drop [all]", "discard a waiting message", Waiting::drop);
   }
 
-  boolean knows(Model model, String text) {
-    String name = text.strip().split("\\s+", 2)[0];
-    return names(model).contains(name)
-        || ALIASES.containsKey(name)
-        || List.of("/away", "/ignore").contains(name)
-        || name.matches("/\\d{1,4}");
+  private void addClient() {
+    add("/login [NAME [CODE]]", "sign in; with a code, choose a new password", SigningIn::login);
+    add("/register [NAME [CODE]]", "register, with an invitation's code", SigningIn::register);
+    add("/logout", "sign out", (m, a) -> SigningIn.logout(m));
+    add("/devices [ID]", "list your devices; sign one out", member(Moderation::devices));
+    add("/passwd", "change your password", (m, a) -> SigningIn.changePassword(m));
+    add("/delete-account", "delete your account", (m, a) -> SigningIn.deleteAccount(m));
+    add("/name NAME", "change the name that others see (also /nick)", SlashCommands::rename);
+    add(
+        "/cluster",
+        "show the nodes",
+        (m, a) -> Step.of(m.mode(new Mode.ClusterView()), new Cmd.Poll()));
+    add("/node [NODE]", "connect to a node", SlashCommands::node);
+    add(
+        "/reconnect",
+        "use the next node",
+        (m, a) -> Step.of(m, new Cmd.Reconnect(Optional.empty())));
+    add("/notify [WHEN]", "when to ring", Preferences::bell);
+    add("/theme [THEME]", "choose colours", Preferences::theme);
+    add("/set [KEY VALUE]", "show or change settings", Preferences::set);
+    add("/help", "show this page", (m, a) -> Step.of(help(m)));
+    add("/quit", "leave", (m, a) -> Leaving.leaveUnlessPending(m));
   }
 
-  /** Runs a known command. */
-  Step run(Model model, String text) {
+  private void addPeople(Moderation moderation) {
+    people("/report NAME [REASON]", "report a last message", inRoom(member(moderation::report)));
+    people(
+        "/invite [N or NAME]",
+        "invite N people; add someone to this private room",
+        member(Moderation::invite));
+    people(
+        "/private", "make this room private", inRoom(member((m, a) -> Moderation.makePrivate(m))));
+    people("/slow N", "allow one message in N seconds", inRoom(member(Moderation::slow)));
+    people("/ban NAME", "ban someone: add [here] [1h] [REASON]", restrict("ban"));
+    people("/kick NAME", "the same for a kick; /mute NAME for a mute", restrict("kick"));
+    people("/unban NAME [here]", "end a ban; /unmute NAME ends a mute", lift("ban"));
+    people("/reports [ID]", "list reports; close one", member(Moderation::reports));
+    people("/reset NAME", "help with a lost password", member(Moderation::reset));
+    people("/restore [DELETED]", "restore a deleted room", member(Moderation::restore));
+    people("/audit", "show who did what", member(Moderation::audit));
+    people("/mod [NAME [ROLE]]", "list bans and mutes; change a role", member(Moderation::mod));
+    people(
+        "/policy [KEY=VALUE...]",
+        "show or change the rules of this chat",
+        (m, a) -> a.isEmpty() ? Moderation.policy(m, a) : member(Moderation::policy).run(m, a));
+  }
+
+  private void add(String syntax, String help, Handler handler) {
+    add(COMMANDS, syntax, help, handler);
+  }
+
+  private void people(String syntax, String help, Handler handler) {
+    add(PEOPLE, syntax, help, handler);
+  }
+
+  private void add(String section, String syntax, String help, Handler handler) {
+    String name = syntax.split(" ")[0];
+    usages.add(new Usage(section, name, syntax, help));
+    handlers.put(name, handler);
+  }
+
+  /** Returns all commands, those of the surrounding program first. */
+  List<Usage> usages(Model model) {
+    Stream<Usage> extras =
+        model.extras().stream()
+            .map(e -> new Usage("THIS CLUSTER", "/" + e.name(), e.usage(), e.help()));
+    return Stream.concat(extras, usages.stream()).toList();
+  }
+
+  Model help(Model model) {
+    return model.mode(new Mode.Help(usages(model), 0));
+  }
+
+  /** Runs a command. Returns empty if there is none of that name. */
+  Optional<Step> run(Model model, String text) {
     String[] parts = text.strip().split("\\s+", 2);
-    parts[0] = ALIASES.getOrDefault(parts[0], parts[0]);
+    String name = parts[0].substring(1);
     String argument = parts.length > 1 ? parts[1].strip() : "";
-    boolean here =
-        Moderation.NAMES.contains(parts[0]) && List.of(argument.split("\\s+")).contains("here");
-    boolean inRoom = here || IN_ROOM.contains(parts[0]);
-    Optional<String> gone = Rooms.obstacle(model, model.chat().current());
-    if (inRoom && gone.isPresent()) {
-      return Step.of(model.error(gone.get()));
+    if (name.matches("\\d{1,4}")) {
+      return Optional.of(Step.of(RoomCommands.join(model, name)));
     }
-    if (argument.isEmpty() && (parts[0].equals("/mute") || parts[0].equals("/unmute"))) {
-      return Step.of(Preferences.mute(model, model.chat().current(), parts[0].equals("/mute")));
-    }
-    if (Moderation.NAMES.contains(parts[0])) {
-      return moderation.run(model, parts[0], argument);
-    }
-    return switch (parts[0]) {
-      case "/help" -> Step.of(model.mode(new Mode.Help(0)));
-      case "/join", "/room" -> Step.of(join(model, argument));
-      case "/close" -> Step.of(Rooms.close(model));
-      case "/leave" -> Moderation.leave(model);
-      case "/create" -> create(model, argument);
-      case "/delete-room" ->
-          askToDelete(model, argument.isEmpty() ? model.chat().current().key() : argument);
-      case "/topic" -> topic(model, argument);
-      case "/rooms" ->
-          Step.of(model.note("rooms: #" + String.join(" #", model.chat().roomNames())));
-      case "/dm" ->
-          argument.contains(" ")
-              ? directs.say(model, argument)
-              : Step.of(DirectMessages.open(model, argument));
-      case "/ignore" -> Step.of(DirectMessages.ignore(model, argument));
-      case "/away" ->
-          Step.of(model.note("others see who is here; you needn't say that you are away"));
-      case "/msg" -> directs.say(model, argument);
-      case "/me" -> act(model, argument);
-      case "/users" -> DirectMessages.find(model, argument);
-      case "/unread" -> Step.of(model.note(DirectMessages.unread(model)));
-      case "/del" -> directs.askToTakeBack(model);
-      case "/login" -> SigningIn.login(model, argument);
-      case "/register" -> SigningIn.register(model, argument);
-      case "/logout" -> SigningIn.logout(model);
-      case "/passwd" -> SigningIn.changePassword(model);
-      case "/delete-account" -> SigningIn.deleteAccount(model);
-      case "/notify" -> Preferences.bell(model, argument);
-      case "/theme" -> Preferences.theme(model, argument);
-      case "/set" -> Preferences.set(model, argument);
-      case "/who" -> Step.of(model.note(Rooms.who(model)));
-      case "/search" -> search(model, argument);
-      case "/upload" -> Attachments.upload(model, newId.get(), argument);
-      case "/save" -> Attachments.save(model, argument);
-      case "/pins" -> pins(model, argument);
-      case "/cluster" -> Step.of(model.mode(new Mode.ClusterView()), new Cmd.Poll());
-      case "/node" -> node(model, argument);
-      case "/reconnect" -> Step.of(model, new Cmd.Reconnect(Optional.empty()));
-      case "/retry" -> Outgoing.pump(model.outbox(model.outbox().retryRejected()));
-      case "/edit" -> Waiting.edit(model);
-      case "/drop" -> Waiting.drop(model, argument);
-      case "/name" -> rename(model, argument);
-      case "/quit" -> Leaving.leaveUnlessPending(model);
-      default ->
-          parts[0].matches("/\\d{1,4}")
-              ? Step.of(join(model, parts[0].substring(1)))
-              : Step.of(model, new Cmd.Extra(parts[0].substring(1), argument));
-    };
-  }
-
-  Step create(Model model, String argument) {
-    String room = bare(argument);
-    if (!Names.isValid(room)) {
-      return Step.of(
-          model.error("a room's name has 1 to 32 letters, digits, dots, dashes, underscores"));
-    }
-    Optional<ConversationId> known = model.chat().roomNamed(room);
-    if (known.isPresent()) {
-      return Step.of(Rooms.enter(model, known.get()).note(known.get().label() + " already exists"));
-    }
-    return Outgoing.add(
-        model, new Command.AddRoom(newId.get(), model.me().orElse(""), ConversationId.room(room)));
-  }
-
-  /** Asks whether to delete a room for everybody. */
-  static Step askToDelete(Model model, String argument) {
-    ConversationId room =
-        model.chat().roomNamed(bare(argument)).orElse(ConversationId.parse(argument));
-    if (room.isDirect()) {
-      return Step.of(model.error("only rooms can be deleted"));
-    }
-    if (room.equals(ConversationId.GENERAL)) {
-      return Step.of(model.error("#general can't be deleted"));
-    }
-    if (!model.chat().has(room) || model.chat().room(room).gone().isPresent()) {
-      return Step.of(model.error("there is no room " + room.label()));
-    }
-    Model asked = Prompts.ask(model, new Question.DeleteRoom(room));
-    return model.identity() instanceof Identity.Member
-        ? Step.of(asked, new Cmd.Count(PeopleRequest.previewRoom(room.name()), Loss.ROOM))
-        : Step.of(asked);
-  }
-
-  Step delete(Model model, ConversationId room) {
-    return Outgoing.add(model, Command.Change.deleteRoom(newId.get(), model.me().orElse(""), room));
-  }
-
-  private static Model join(Model model, String argument) {
-    String room = bare(argument);
-    ConversationId meant = model.chat().roomNamed(room).orElse(ConversationId.parse(room));
-    if (model.chat().has(meant)) {
-      return Rooms.enter(model, meant);
-    }
-    if (room.matches("\\d{1,4}")) {
-      int number = Integer.parseInt(room);
-      return model
-          .listing()
-          .numbered(number)
-          .map(name -> Rooms.enter(model, name))
-          .orElseGet(() -> model.error("there is no room number " + number));
-    }
-    return model.error(
-        room.isEmpty()
-            ? "add a room; /rooms lists them"
-            : "there is no room #" + room + "; /create " + room + " makes it");
-  }
-
-  private Step topic(Model model, String topic) {
-    ConversationId room = model.chat().current();
-    if (room.isDirect()) {
-      return Step.of(model.error("only rooms have topics"));
-    }
-    if (topic.isEmpty()) {
-      String known = model.chat().currentRoom().topic();
-      return Step.of(model.note(known.isEmpty() ? room.label() + " has no topic" : known));
-    }
-    if (model.identity() instanceof Identity.Guest) {
-      return Step.of(model.error("sign in to set a topic"));
-    }
-    return Outgoing.add(
-        model, Command.Change.topic(newId.get(), model.me().orElse(""), room, topic));
-  }
-
-  /** Lists the pinned messages, or decides who may pin. */
-  private static Step pins(Model model, String who) {
-    ConversationId conversation = model.chat().current();
-    if (who.isEmpty()) {
-      return Step.of(model, new Cmd.GetPart(conversation, new Part.Flagged("pinned")));
-    }
-    if (!(model.identity() instanceof Identity.Member)) {
-      return Step.of(model.error("sign in first: /login or /register"));
-    }
-    if (conversation.isDirect()) {
-      return Step.of(model.error("only rooms can restrict pinning"));
-    }
-    return PeopleRequest.pinning(conversation.name(), who)
-        .map(request -> Step.of(model, new Cmd.Ask(request)))
-        .orElseGet(
+    return Optional.ofNullable(handlers.get(parts[0]))
+        .map(handler -> handler.run(model, argument))
+        .or(
             () ->
-                Step.of(
-                    model.error(
-                        "/pins moderators restricts pinning; /pins members allows it again")));
+                model.extras().stream()
+                    .filter(extra -> extra.name().equals(name))
+                    .findFirst()
+                    .map(extra -> Step.of(model, new Cmd.Extra(name, argument))));
+  }
+
+  private static Handler local(BiFunction<Model, String, Model> change) {
+    return (model, argument) -> Step.of(change.apply(model, argument));
+  }
+
+  private static Handler note(Function<Model, String> text) {
+    return (model, argument) -> Step.of(model.note(text.apply(model)));
+  }
+
+  /** Refuses a command that acts in the current room if that room is gone. */
+  private static Handler inRoom(Handler handler) {
+    return (model, argument) ->
+        Rooms.obstacle(model, model.chat().current())
+            .map(why -> Step.of(model.error(why)))
+            .orElseGet(() -> handler.run(model, argument));
+  }
+
+  private static Handler member(Handler handler) {
+    return (model, argument) ->
+        model.identity() instanceof Identity.Member
+            ? handler.run(model, argument)
+            : Step.of(model.error("sign in first: /login or /register"));
+  }
+
+  /** With "here" among its arguments, a command acts in the current room. */
+  private static Handler here(Handler handler) {
+    return (m, a) ->
+        (List.of(a.split("\\s+")).contains("here") ? inRoom(handler) : handler).run(m, a);
+  }
+
+  private static Handler restrict(String kind) {
+    return here(member((m, a) -> Moderation.restrict(m, kind, a)));
+  }
+
+  private static Handler lift(String kind) {
+    return here(member((m, a) -> Moderation.lift(m, kind, a)));
+  }
+
+  /** Without a name, {@code /mute} and {@code /unmute} are about the reader's notifications. */
+  private static Handler muteOr(boolean muted, Handler withName) {
+    return (m, a) ->
+        a.isEmpty() ? Step.of(Preferences.mute(m, m.chat().current(), muted)) : withName.run(m, a);
   }
 
   /** Sends an action as text, which is also readable in clients without this convention. */
@@ -334,9 +283,5 @@ final class SlashCommands {
     return model.identity() instanceof Identity.Locked
         ? renamed.then(m -> Step.of(m, new Cmd.Use(name, Optional.empty())))
         : renamed;
-  }
-
-  private static String bare(String room) {
-    return room.startsWith("#") ? room.substring(1) : room;
   }
 }

@@ -43,6 +43,10 @@ final class Waiting {
     return step.then(Outgoing::pump);
   }
 
+  static Step retry(Model model) {
+    return Outgoing.pump(model.outbox(model.outbox().retryRejected()));
+  }
+
   /** {@code /edit} puts a waiting message of this room back into the input. */
   static Step edit(Model model) {
     List<Pending> here = here(model).stream().filter(p -> text(p.command()).isPresent()).toList();

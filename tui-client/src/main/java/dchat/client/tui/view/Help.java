@@ -1,63 +1,21 @@
 package dchat.client.tui.view;
 
-import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Usage;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 
 /** The list of keys and commands. */
 public final class Help {
   private record Entry(String what, String does) {}
 
-  private static final List<Entry> COMMANDS =
-      List.of(
-          new Entry("/join ROOM, /room N, /N", "go to a room by its name or number"),
-          new Entry("/mute, /unmute", "silence this conversation; let it ring again"),
-          new Entry("/close, /leave", "take a room off the list; leave a private room"),
-          new Entry("/create ROOM", "create a public room"),
-          new Entry("/delete-room [ROOM]", "delete a room for everyone"),
-          new Entry("/topic [TEXT]", "set the room's topic"),
-          new Entry("/rooms, /unread", "list rooms; list unread messages"),
-          new Entry("/dm NAME, /msg NAME text", "open a direct conversation; send one message"),
-          new Entry("/ignore NAME", "silence someone's direct messages"),
-          new Entry("/me TEXT", "describe an action"),
-          new Entry("/who, /users PREFIX", "who is online; find registered names"),
-          new Entry("/search WORDS", "search all rooms and direct messages"),
-          new Entry("/upload FILE", "send files, such as ~/log.txt"),
-          new Entry("/save [FILE]", "save the last file of this conversation"),
-          new Entry("/pins", "list the pinned messages of this conversation"),
-          new Entry("/del", "delete your last message here"),
-          new Entry(
-              "/retry, /edit, /drop", "waiting messages: send again, edit, discard (/drop all)"),
-          new Entry("/login [NAME [CODE]]", "sign in; with a code, choose a new password"),
-          new Entry("/register [NAME [CODE]]", "register a name, with an invitation's code"),
-          new Entry("/logout, /devices [ID]", "sign out; list your devices, sign one out"),
-          new Entry("/passwd, /delete-account", "change your password; delete your account"),
-          new Entry("/name NAME", "change the name that others see"),
-          new Entry("/cluster, /node [NAME]", "show the nodes; connect to one"),
-          new Entry("/reconnect", "connect to the next node"),
-          new Entry("/notify, /theme, /set", "when to ring; colours; all settings"),
-          new Entry("/quit", "leave"),
-          new Entry("//text", "send text that begins with a slash"),
-          new Entry("/query /names /part /nick", "work as in IRC"));
-
-  private static final List<Entry> PEOPLE =
-      List.of(
-          new Entry("/report NAME [REASON]", "report someone's last message to the moderators"),
-          new Entry("/invite [N or NAME]", "invite N people; add someone to this private room"),
-          new Entry("/private, /slow N", "make this room private; one message in N seconds"),
-          new Entry("/pins moderators", "restrict pinning here; /pins members undoes it"),
-          new Entry("/mute, /kick, /ban NAME", "[here] [1h] [REASON]; /unmute, /unban"),
-          new Entry(
-              "/reports [ID], /reset NAME", "list or close reports; help with a lost password"),
-          new Entry("/restore [ROOM], /audit", "restore a deleted room; show who did what"),
-          new Entry("/mod [NAME [ROLE]]", "list bans and mutes; change someone's role"),
-          new Entry("/policy [KEY=VALUE]", "show or change the rules of this chat"));
-
   private static final List<Entry> KEYS =
       List.of(
           new Entry("Enter, Alt-Enter or ^J", "send; start a new line"),
+          new Entry("//text", "send text that begins with a slash"),
           new Entry("^X", "choose a message: reply, edit, delete, pin, react, save, v view all"),
           new Entry("^O", "open the last link"),
           new Entry(
@@ -85,20 +43,18 @@ public final class Help {
 
   private Help() {}
 
-  public static List<Row> rows(List<Model.ExtraCommand> extras, int width) {
+  public static List<Row> rows(List<Usage> commands, int width) {
     List<Row> rows = new ArrayList<>();
-    if (!extras.isEmpty()) {
-      section(rows, "THIS CLUSTER", entries(extras), width);
+    Map<String, List<Entry>> sections = new LinkedHashMap<>();
+    for (Usage usage : commands) {
+      sections
+          .computeIfAbsent(usage.section(), title -> new ArrayList<>())
+          .add(new Entry(usage.syntax(), usage.help()));
     }
-    section(rows, "COMMANDS", COMMANDS, width);
-    section(rows, "PEOPLE", PEOPLE, width);
+    sections.forEach((title, entries) -> section(rows, title, entries, width));
     section(rows, "KEYS", KEYS, width);
     section(rows, "SIGNS", SIGNS, width);
     return rows;
-  }
-
-  private static List<Entry> entries(List<Model.ExtraCommand> extras) {
-    return extras.stream().map(e -> new Entry(e.usage(), e.help())).toList();
   }
 
   private static void section(List<Row> rows, String title, List<Entry> entries, int width) {

@@ -40,8 +40,8 @@ public final class View {
     }
     title(canvas, model, layout);
     switch (model.pane().mode()) {
-      case Mode.Help(int scroll) ->
-          page(canvas, layout, Help.rows(model.extras(), layout.columns() - 2), scroll);
+      case Mode.Help help ->
+          page(canvas, layout, Help.rows(help.commands(), layout.columns() - 2), help.scroll());
       case Mode.Search search ->
           page(
               canvas,

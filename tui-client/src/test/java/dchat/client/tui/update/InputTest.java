@@ -143,7 +143,8 @@ class InputTest {
     c.press(Key.Name.WHEEL_DOWN).press(Key.Name.WHEEL_DOWN).press(Key.Name.WHEEL_DOWN);
     assertThat(c.model.pane().scroll().back()).isZero();
     c.press(Key.control('u')).enter("/help").press(Key.Name.WHEEL_DOWN);
-    assertThat(c.model.pane().mode()).isEqualTo(new Mode.Help(3));
+    assertThat(c.model.pane().mode())
+        .isInstanceOfSatisfying(Mode.Help.class, help -> assertThat(help.scroll()).isEqualTo(3));
   }
 
   @Test
