@@ -33,6 +33,8 @@ class ArchitectureTest {
           TUI + ".update",
           TUI + ".view",
           TUI + ".model",
+          TUI + ".outbox",
+          TUI + ".input",
           TUI + ".text",
           "dchat.client.text",
           "dchat.client.local",
@@ -76,7 +78,8 @@ class ArchitectureTest {
   static final ArchRule MODEL_UPDATE_AND_VIEW_USE_NO_CLOCK_AND_NO_THREADS =
       noClasses()
           .that()
-          .resideInAnyPackage(TUI + ".model", TUI + ".update", TUI + ".view")
+          .resideInAnyPackage(
+              TUI + ".model", TUI + ".outbox", TUI + ".input", TUI + ".update", TUI + ".view")
           .should()
           .callMethod(java.time.Instant.class, "now")
           .orShould()

@@ -5,7 +5,7 @@ import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
 import dchat.client.tui.files.SettingsFile;
-import dchat.client.tui.model.Key;
+import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.update.Update;

@@ -5,7 +5,7 @@ import dchat.client.local.PrivateFile;
 import dchat.client.tui.files.OutboxFolder;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
-import dchat.client.tui.model.Pending;
+import dchat.client.tui.outbox.Pending;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

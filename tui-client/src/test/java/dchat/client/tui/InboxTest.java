@@ -2,7 +2,7 @@ package dchat.client.tui;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.tui.model.Key;
+import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Msg;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -16,7 +16,7 @@ import dchat.client.fake.FakeNode.Behavior;
 import dchat.client.local.NameFile;
 import dchat.client.tui.files.OutboxFolder;
 import dchat.client.tui.files.SettingsFile;
-import dchat.client.tui.model.Pending;
+import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.text.Theme;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

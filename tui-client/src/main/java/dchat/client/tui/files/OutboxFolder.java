@@ -1,7 +1,7 @@
 package dchat.client.tui.files;
 
 import dchat.client.local.PrivateFile;
-import dchat.client.tui.model.Pending;
+import dchat.client.tui.outbox.Pending;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;

@@ -9,7 +9,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
-import dchat.client.tui.model.Pending;
+import dchat.client.tui.outbox.Pending;
 import dchat.client.unicode.Sanitizer;
 import java.net.URI;
 import java.util.ArrayList;

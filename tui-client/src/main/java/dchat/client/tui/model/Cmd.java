@@ -6,6 +6,8 @@ import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.Part;
 import dchat.client.text.Loss;
+import dchat.client.tui.input.Enrolment;
+import dchat.client.tui.input.Secret;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,8 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
+import dchat.client.tui.input.History;
+import dchat.client.tui.outbox.Pending;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

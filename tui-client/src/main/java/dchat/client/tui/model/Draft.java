@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.tui.input.Editor;
 import java.util.Optional;
 
 /**

@@ -2,6 +2,10 @@ package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
+import dchat.client.tui.input.History;
+import dchat.client.tui.input.Slash;
+import dchat.client.tui.outbox.Outbox;
+import dchat.client.tui.outbox.Pending;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,8 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
+import dchat.client.tui.input.Editor;
+import dchat.client.tui.input.History;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

@@ -2,6 +2,7 @@ package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
+import dchat.client.tui.input.Secret;
 import dchat.client.tui.text.TextSplitter;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;

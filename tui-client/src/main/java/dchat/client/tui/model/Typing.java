@@ -1,6 +1,7 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
+import dchat.client.tui.input.Slash;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dchat.client.tui.terminal;
 
-import dchat.client.tui.model.Key;
+import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Msg;
 import dchat.client.unicode.Sanitizer;
 import java.io.ByteArrayOutputStream;

@@ -10,7 +10,7 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Step;
-import dchat.client.tui.model.Upload;
+import dchat.client.tui.outbox.Upload;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dchat.client.tui.update;
 
-import dchat.client.tui.model.Editor;
-import dchat.client.tui.model.Key;
+import dchat.client.tui.input.Editor;
+import dchat.client.tui.input.Key;
 
 /** The keys that edit the input. Other keys don't change it. */
 public final class EditKeys {

@@ -1,12 +1,12 @@
 package dchat.client.tui.update;
 
+import dchat.client.tui.input.Form;
+import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.Cmd;
-import dchat.client.tui.model.Form;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
-import dchat.client.tui.model.Secret;
 import dchat.client.tui.model.Step;
 import java.util.List;
 import java.util.Optional;

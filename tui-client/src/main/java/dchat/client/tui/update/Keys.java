@@ -1,20 +1,20 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
+import dchat.client.tui.input.Editor;
+import dchat.client.tui.input.History;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.input.Slash;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Completion;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Draft;
-import dchat.client.tui.model.Editor;
-import dchat.client.tui.model.History;
 import dchat.client.tui.model.Identity;
-import dchat.client.tui.model.Key;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Question;
-import dchat.client.tui.model.Slash;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Ui;
 import dchat.client.tui.text.Emoji;

@@ -1,7 +1,7 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.messages.ChatEvent;
-import dchat.client.tui.model.Key;
+import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Step;

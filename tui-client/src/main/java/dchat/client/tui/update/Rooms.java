@@ -2,11 +2,11 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.tui.input.Editor;
+import dchat.client.tui.input.History;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Draft;
-import dchat.client.tui.model.Editor;
-import dchat.client.tui.model.History;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;

@@ -2,15 +2,15 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
+import dchat.client.tui.input.Editor;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
-import dchat.client.tui.model.Editor;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
-import dchat.client.tui.model.Pending;
 import dchat.client.tui.model.Step;
-import dchat.client.tui.model.Upload;
+import dchat.client.tui.outbox.Pending;
+import dchat.client.tui.outbox.Upload;
 import dchat.client.tui.view.Timeline;
 import java.util.List;
 import java.util.Optional;

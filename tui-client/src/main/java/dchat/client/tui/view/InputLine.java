@@ -1,12 +1,12 @@
 package dchat.client.tui.view;
 
+import dchat.client.tui.input.Editor;
+import dchat.client.tui.input.Form;
+import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.Draft;
-import dchat.client.tui.model.Editor;
-import dchat.client.tui.model.Form;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
-import dchat.client.tui.model.Secret;
 import dchat.client.tui.text.Canvas;
 import dchat.client.tui.text.Tone;
 import dchat.client.unicode.Grapheme;

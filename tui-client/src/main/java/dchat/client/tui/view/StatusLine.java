@@ -8,7 +8,7 @@ import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Listing;
 import dchat.client.tui.model.Model;
-import dchat.client.tui.model.Outbox;
+import dchat.client.tui.outbox.Outbox;
 import dchat.client.tui.text.Tone;
 import java.time.Duration;
 import java.time.Instant;

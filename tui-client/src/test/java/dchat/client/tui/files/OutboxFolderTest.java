@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
-import dchat.client.tui.model.Pending;
+import dchat.client.tui.outbox.Pending;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dchat.client.tui.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import dchat.client.tui.model.Key;
+import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Msg;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
-import dchat.client.tui.model.Key;
 import org.junit.jupiter.api.Test;
 
 /** How users arrange their list of conversations. */

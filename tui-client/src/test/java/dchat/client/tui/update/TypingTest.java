@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
-import dchat.client.tui.model.Key;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

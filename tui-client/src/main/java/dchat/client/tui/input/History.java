@@ -1,4 +1,4 @@
-package dchat.client.tui.model;
+package dchat.client.tui.input;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,7 +13,7 @@ import java.util.Optional;
 public record History(List<String> lines, int at, String draft) {
   private static final int MOST_LINES = 500;
 
-  static final History EMPTY = new History(List.of(), 0, "");
+  public static final History EMPTY = new History(List.of(), 0, "");
 
   public History {
     lines = List.copyOf(lines);
@@ -31,7 +31,7 @@ public record History(List<String> lines, int at, String draft) {
   }
 
   /** Returns these lines after those of an earlier time. */
-  History after(History earlier) {
+  public History after(History earlier) {
     List<String> all = new ArrayList<>(earlier.lines);
     all.addAll(lines);
     List<String> last = all.subList(Math.max(0, all.size() - MOST_LINES), all.size());

@@ -1,4 +1,4 @@
-package dchat.client.tui.model;
+package dchat.client.tui.outbox;
 
 import dchat.client.api.messages.Command;
 import java.time.Instant;
@@ -43,7 +43,7 @@ public record Pending(
   }
 
   /** Returns the same command of another user, if guests can send it. */
-  Pending by(String user) {
+  public Pending by(String user) {
     Command next =
         switch (command) {
           case Command.Say say when !say.conversation().isDirect() ->

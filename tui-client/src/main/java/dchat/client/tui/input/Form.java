@@ -1,4 +1,4 @@
-package dchat.client.tui.model;
+package dchat.client.tui.input;
 
 /** What a password is needed for. A form with several questions goes through several of these. */
 public sealed interface Form {

@@ -1,4 +1,4 @@
-package dchat.client.tui.model;
+package dchat.client.tui.outbox;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;

@@ -1,4 +1,4 @@
-package dchat.client.tui.model;
+package dchat.client.tui.input;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dchat.client.tui.model;
+package dchat.client.tui.input;
 
 /**
  * A new password for a name, before signing in with it.

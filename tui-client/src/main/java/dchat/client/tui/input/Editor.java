@@ -1,4 +1,4 @@
-package dchat.client.tui.model;
+package dchat.client.tui.input;
 
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
@@ -51,7 +51,7 @@ public record Editor(List<Grapheme> clusters, int cursor, String cut) {
     return new Editor(all, Math.min(head.size(), all.size()), cut);
   }
 
-  Editor replaceBefore(String text) {
+  public Editor replaceBefore(String text) {
     return new Editor(Grapheme.split(text + after()), Grapheme.split(text).size(), cut);
   }
 

@@ -1,4 +1,4 @@
-package dchat.client.tui.model;
+package dchat.client.tui.outbox;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
@@ -43,7 +43,8 @@ public record Outbox(
   /** The reason for holding back messages that were written for a different chat. */
   public static final String OTHER_CHAT = "written for another chat";
 
-  static final Outbox EMPTY = new Outbox(List.of(), List.of(), false, Optional.empty(), List.of());
+  public static final Outbox EMPTY =
+      new Outbox(List.of(), List.of(), false, Optional.empty(), List.of());
 
   public Outbox {
     pending = List.copyOf(pending);
