@@ -1,5 +1,9 @@
 package dchat.client;
 
+import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.type;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
@@ -8,6 +12,8 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
+import dchat.client.api.Call;
+import dchat.client.api.ClusterClient;
 import java.util.List;
 
 /** Checks the layers of the client. */
@@ -57,6 +63,33 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule EVERY_CLASS_IS_IN_A_LAYER =
       classes().should().resideInAnyPackage(LAYERS.toArray(String[]::new));
+
+  @ArchTest
+  static final ArchRule COMMANDS_USE_THE_TERMINAL_CLIENT_ONLY_TO_START_IT =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages(TUI + "..", "dchat.client.demo")
+          .and()
+          .haveNameNotMatching("dchat.client.cli.(ChatCommand|TrainingRun).*")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage(TUI + "..");
+
+  @ArchTest
+  static final ArchRule ONLY_THE_API_PACKAGES_BUILD_REQUESTS =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("dchat.client.api..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("dchat.client.api.transport")
+          .orShould()
+          .callCodeUnitWhere(
+              target(owner(type(Call.class))).and(target(nameMatching("get|of|<init>"))))
+          .orShould()
+          .callMethodWhere(
+              target(owner(type(ClusterClient.class)))
+                  .and(target(nameMatching("request|deliver|askAnyNode|get|http"))));
 
   @ArchTest
   static final ArchRule THE_CLIENT_KNOWS_ONLY_THE_HTTP_API =

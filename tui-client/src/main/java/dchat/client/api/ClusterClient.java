@@ -8,7 +8,6 @@ import dchat.client.api.cluster.Survey;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.Records;
 import dchat.client.api.events.StreamEvent;
-import dchat.client.api.files.Download;
 import dchat.client.api.files.Downloads;
 import dchat.client.api.files.FileUpload;
 import dchat.client.api.files.SharedFile;
@@ -22,6 +21,7 @@ import dchat.client.api.transport.ChatIds;
 import dchat.client.api.transport.Delivery;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Json;
+import dchat.client.api.transport.Paging;
 import dchat.client.api.transport.Request;
 import java.io.IOException;
 import java.net.URI;
@@ -40,6 +40,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
@@ -193,18 +194,18 @@ public final class ClusterClient implements AutoCloseable {
    * the command's id, so it takes effect at most once. The session is sent along if it belongs to
    * the command's user.
    */
-  public Outcome send(Command command, Duration budget, Consumer<Progress> progress) {
+  public Outcome<Reply> send(Command command, Duration budget, Consumer<Progress> progress) {
     return send(command, session().filter(s -> s.name().equals(command.user())), budget, progress);
   }
 
   /** Same as the other method, with the given session, or as a guest. */
-  public Outcome send(
+  public Outcome<Reply> send(
       Command command, Optional<Session> speaker, Duration budget, Consumer<Progress> progress) {
     return deliver(CommandRequest.of(command).as(speaker), budget, progress);
   }
 
   /** Marks a conversation as read up to an index, on all devices. */
-  public Outcome markRead(ConversationId conversation, long index) {
+  public Outcome<Reply> markRead(ConversationId conversation, long index) {
     Request request =
         Request.command("PUT", conversation.path() + "/read-marker").json(Map.of("index", index));
     return deliver(request.as(session()), settings.attemptTimeout(), progress -> {});
@@ -214,17 +215,29 @@ public final class ClusterClient implements AutoCloseable {
    * Requests a change to the cluster until its outcome is certain or {@code budget} is spent.
    * Follows the leader, and waits for elections and other changes to end.
    */
-  public Outcome change(ClusterChange change, Duration budget, Consumer<Progress> progress) {
+  public Outcome<Reply> change(ClusterChange change, Duration budget, Consumer<Progress> progress) {
     return deliver(change.request(), budget, progress);
   }
 
   /**
-   * Sends any request of the HTTP API that returns an object, until its outcome is certain or
-   * {@code budget} is spent. It takes effect at most once. Authenticates with the admin token if
-   * the user gave one, otherwise with the session, otherwise with the token of a node on this
-   * machine.
+   * Sends a call until its outcome is certain or {@code budget} is spent. It takes effect at most
+   * once. Authenticates with the admin token if the user gave one, otherwise with the session,
+   * otherwise with the token of a node on this machine.
    */
-  public Outcome request(
+  public <T> Outcome<T> call(Call<T> call, Duration budget, Consumer<Progress> progress) {
+    Function<String, Outcome<Reply>> send =
+        path -> request(call.method(), path, call.body(), budget, progress);
+    Outcome<Reply> reply =
+        switch (call.pages()) {
+          case FIRST -> send.apply(call.path());
+          case ALL -> Paging.all(call.path(), send);
+          case ALL_MESSAGES -> Paging.messages(call.path(), send);
+        };
+    return reply.flatMap(call::read);
+  }
+
+  /** Sends any request that returns an object, like {@link #call}. */
+  public Outcome<Reply> request(
       String method,
       String path,
       Optional<JsonNode> body,
@@ -246,22 +259,22 @@ public final class ClusterClient implements AutoCloseable {
     return adminTokens.isGiven() || session().isEmpty();
   }
 
-  public Outcome deliver(Request request, Duration budget, Consumer<Progress> progress) {
+  public Outcome<Reply> deliver(Request request, Duration budget, Consumer<Progress> progress) {
     try {
       return new Delivery(this, request, budget, progress).toLeader();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Outcome.Unknown("interrupted");
+      return new Outcome.Unknown<>("interrupted");
     }
   }
 
   /** Sends a request that changes nothing to the first node that answers. */
-  public Outcome askAnyNode(Request request) {
+  public Outcome<Reply> askAnyNode(Request request) {
     try {
       return new Delivery(this, request, Duration.ZERO, progress -> {}).toAnyNode();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return new Outcome.NoLeader("interrupted");
+      return new Outcome.Unavailable<>("interrupted");
     }
   }
 
@@ -272,7 +285,7 @@ public final class ClusterClient implements AutoCloseable {
    * @param sent receives the number of bytes that the cluster has
    * @throws IOException if the content can't be read
    */
-  public Outcome upload(
+  public Outcome<Reply> upload(
       SharedFile file,
       FileChannel content,
       Duration patience,
@@ -281,7 +294,7 @@ public final class ClusterClient implements AutoCloseable {
       throws IOException, InterruptedException {
     Optional<Session> sender = session();
     return sender.isEmpty()
-        ? new Outcome.Rejected("sign-in-required", "Sign in to send files.")
+        ? new Outcome.Rejected<>("sign-in-required", "Sign in to send files.")
         : new FileUpload(this, sender.get(), file, content).run(patience, sent, progress);
   }
 
@@ -342,15 +355,10 @@ public final class ClusterClient implements AutoCloseable {
   /**
    * Passes every committed event after {@code after} to {@code each}, in log order, as {@code node}
    * knows it.
-   *
-   * @throws IOException if the node refuses or doesn't answer, or the connection is lost
    */
-  public void messages(URI node, long after, Consumer<ChatEvent> each)
-      throws IOException, InterruptedException {
-    if (downloads().history(node, after, record -> event(record).ifPresent(each))
-        instanceof Download.Failed failed) {
-      throw new IOException(failed.detail());
-    }
+  public Outcome<Long> messages(URI node, long after, Consumer<ChatEvent> each)
+      throws InterruptedException {
+    return downloads().history(node, after, record -> event(record).ifPresent(each));
   }
 
   /**

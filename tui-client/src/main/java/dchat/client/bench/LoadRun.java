@@ -3,6 +3,7 @@ package dchat.client.bench;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.messages.Command;
 import java.io.IOException;
@@ -126,9 +127,9 @@ public final class LoadRun {
       Command room =
           new Command.AddRoom(
               UUID.randomUUID().toString(), "bench", ConversationId.room(LoadPlan.room(i)));
-      Outcome outcome = cluster.send(room, ROOM_PATIENCE, p -> {});
+      Outcome<Reply> outcome = cluster.send(room, ROOM_PATIENCE, p -> {});
       switch (outcome) {
-        case Outcome.Done c -> {}
+        case Outcome.Done(Reply c) -> {}
         case Outcome.Rejected(String code, String detail) -> {
           if (!code.equals("room-exists")) {
             throw new IOException("no room to measure in: " + detail);
@@ -136,7 +137,7 @@ public final class LoadRun {
         }
         case Outcome.Unknown(String detail) ->
             throw new IOException("no room to measure in: " + detail);
-        case Outcome.NoLeader(String detail) -> {
+        case Outcome.Unavailable(String detail) -> {
           return Optional.of(detail);
         }
       }

@@ -3,9 +3,9 @@ package dchat.client.demo;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
-import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.events.EventStream;
@@ -170,16 +170,16 @@ final class FaultTour {
     for (String name : List.of("ann", "bob", "carol")) {
       screen.waiting(name + " registers");
       Accounts accounts = client.accounts(PATIENCE);
-      Outcome made = accounts.register(name, PASSWORD, ids.next());
-      SignInOutcome signIn = accounts.signIn(name, PASSWORD, true, ids.next());
-      if (!(signIn instanceof SignInOutcome.SignedIn(Session session))) {
+      Outcome<Reply> made = accounts.register(name, PASSWORD, ids.next());
+      Outcome<Session> signIn = accounts.signIn(name, PASSWORD, true, ids.next());
+      if (!(signIn instanceof Outcome.Done(Session session))) {
         throw new Failure(name + " can't sign in: " + made + ", " + signIn);
       }
       sessions.put(name, session);
     }
     Duration took = since(began);
     screen.note("ann, bob and carol have accounts on every node, their passwords only as hashes");
-    Outcome stranger =
+    Outcome<Reply> stranger =
         client.send(new Command.Say(ids.next(), "ann", ROOM, "I am ann"), PATIENCE, p -> {});
     if (!(stranger instanceof Outcome.Rejected(String code, String detail))) {
       throw new Failure("a stranger could post as ann: " + stranger);
@@ -234,7 +234,7 @@ final class FaultTour {
     unheard = Optional.of(line);
     long began = System.nanoTime();
     screen.pending(line.user(), line.text());
-    Outcome outcome =
+    Outcome<Reply> outcome =
         client.send(line, Optional.of(sessions.get("carol")), NO_MAJORITY, progress -> {});
     Duration took = since(began);
     if (outcome instanceof Outcome.Done || outcome instanceof Outcome.Rejected) {
@@ -373,8 +373,8 @@ final class FaultTour {
   /** Returns the index of the committed message. */
   private long commit(Command.Say line) throws Failure {
     Optional<Session> session = Optional.ofNullable(sessions.get(line.user()));
-    Outcome outcome = client.send(line, session, PATIENCE, progress -> {});
-    if (!(outcome instanceof Outcome.Done committed)) {
+    Outcome<Reply> outcome = client.send(line, session, PATIENCE, progress -> {});
+    if (!(outcome instanceof Outcome.Done(Reply committed))) {
       throw new Failure("'" + line.text() + "' was not committed: " + outcome);
     }
     acknowledged.put(line.id(), committed.index());
@@ -428,7 +428,9 @@ final class FaultTour {
 
   private TourHistory history(DemoNode node) throws IOException, InterruptedException {
     TourHistory history = new TourHistory();
-    client.messages(node.url(), firstIndex, history::add);
+    if (client.messages(node.url(), firstIndex, history::add) instanceof Outcome.Failed<?> failed) {
+      throw new IOException(failed.detail());
+    }
     return history;
   }
 

@@ -2,8 +2,14 @@ package dchat.client.importer;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Session;
+import dchat.client.api.accounts.AccountCalls;
+import dchat.client.api.accounts.AccountCalls.AccountList;
+import dchat.client.api.admin.PolicyCalls;
+import dchat.client.api.files.FileUsage;
+import dchat.client.api.rooms.RoomCalls;
 import dchat.client.cli.common.AdminTokenOption;
 import dchat.client.cli.common.Agreement;
 import dchat.client.cli.common.ExitCode;
@@ -110,7 +116,7 @@ public final class ImportCommand implements Callable<Integer> {
   private PrintWriter out;
   private ImportRequests requests;
   private ImportPolicy policy;
-  private JsonNode accounts;
+  private AccountList accounts;
 
   /** How many bytes of files this account may still send today. */
   private long fileAllowance;
@@ -132,15 +138,20 @@ public final class ImportCommand implements Callable<Integer> {
   private int run(ClusterClient client, Spool spool) throws IOException {
     // Reading a large export takes a while, so find out first whether this person may import it.
     JsonNode preview =
-        requests.done(
-            requests.begin(
-                new Room("dchat", "general", "", "", Optional.empty()),
-                JsonNodeFactory.instance.objectNode().put("room", "general").put("preview", true)));
-    accounts = requests.accounts();
-    policy = new ImportPolicy(requests.done(requests.get("/v1/policy")));
+        requests
+            .done(
+                requests.begin(
+                    new Room("dchat", "general", "", "", Optional.empty()),
+                    JsonNodeFactory.instance
+                        .objectNode()
+                        .put("room", "general")
+                        .put("preview", true)))
+            .body();
+    accounts =
+        requests.done(requests.send(AccountCalls.list("", "", 1000).reading(Call.Pages.ALL)));
+    policy = new ImportPolicy(requests.done(requests.send(PolicyCalls.get())).settings());
     fileAllowance = preview.path("fileAllowance").asLong(policy.fileBytesPerDay());
-    var people =
-        new People(accounts.path("names").valueStream().map(JsonNode::asText).toList(), chosen);
+    var people = new People(accounts.names(), chosen);
     var readers = new Readers(people, policy.guestsMayRead(), Set.copyOf(publicTeams));
     // An administrator has no account that could store files.
     Optional<String> sender =
@@ -189,7 +200,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
     var importer = new Importer(spec, requests, files, counts);
     importer.take(targets, keeps, since);
-    importer.takeNames(people, accounts.path("accounts"));
+    importer.takeNames(people, accounts.accounts().orElse(List.of()));
     return ExitCode.OK;
   }
 
@@ -210,9 +221,9 @@ public final class ImportCommand implements Callable<Integer> {
     warnings.printReaders(people, readers);
     // The admin token can't list rooms. Then only general is certain to exist.
     warnings.printRooms(
-        requests.get("/v1/rooms").answer().map(body -> body.path("rooms").size()).orElse(1));
+        requests.send(RoomCalls.list()).answer().map(all -> all.rooms().size()).orElse(1));
     if (files.missingCount() > 0) {
-      long space = requests.done(requests.get("/v1/files")).path("left").asLong(Long.MAX_VALUE);
+      long space = requests.done(requests.send(FileUsage.call())).left().orElse(Long.MAX_VALUE);
       warnings.printFiles(files.missingBytes(), fileAllowance, space);
     }
   }

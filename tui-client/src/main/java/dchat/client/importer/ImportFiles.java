@@ -3,6 +3,7 @@ package dchat.client.importer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.importer.exports.Attachment;
 import dchat.client.importer.exports.Export;
 import dchat.client.importer.exports.Omitted;
@@ -123,7 +124,7 @@ final class ImportFiles {
     if (known.isPresent()) {
       return known;
     }
-    Outcome stored;
+    Outcome<Reply> stored;
     try (InputStream content = export.open(file);
         LocalFile copy = LocalFile.copy(file.name(), file.path(), content)) {
       stored = requests.upload(file.id(), copy);

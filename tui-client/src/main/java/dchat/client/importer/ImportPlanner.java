@@ -4,6 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
+import dchat.client.api.rooms.RoomCalls;
+import dchat.client.api.rooms.RoomCalls.Members;
 import dchat.client.importer.ImportTarget.Gaps;
 import dchat.client.importer.ImportTarget.State;
 import dchat.client.importer.exports.Omitted;
@@ -109,12 +112,12 @@ final class ImportPlanner {
         members.isPresent() && room.name().equals(GENERAL) ? "general-private" : room.name();
     String wanted = stem;
     for (int number = 2; ; number++) {
-      Outcome answer =
+      Outcome<Reply> answer =
           requests.begin(room, withMembers(members).put("room", wanted).put("preview", true));
       if (answer.isRejected("unknown-room")) {
         return Optional.empty();
       }
-      JsonNode place = requests.done(answer);
+      JsonNode place = requests.done(answer).body();
       if (place.path("known").asBoolean()
           || !reserved.contains(place.path("room").asText().toLowerCase(Locale.ROOT))) {
         return Optional.of(place);
@@ -137,9 +140,9 @@ final class ImportPlanner {
     // Nodes of 0.3.0 show the members only to a member, and none for a public room.
     Set<String> members =
         requests
-            .get("/v1/rooms/" + preview.path("room").asText() + "/members")
+            .send(RoomCalls.members(preview.path("room").asText()))
             .answer()
-            .map(body -> texts(body.path("members")))
+            .map(Members::members)
             .orElse(Set.of());
     return members.isEmpty() || !Set.copyOf(allowed).containsAll(members);
   }
@@ -178,12 +181,12 @@ final class ImportPlanner {
     return isKnown && !asks ? Optional.empty() : Optional.of(gaps);
   }
 
-  private Outcome preview(Room room, List<ImportBatch.Part> parts) {
+  private Outcome<Reply> preview(Room room, List<ImportBatch.Part> parts) {
     return requests.messages(room, ImportBatch.body(parts).put("preview", true));
   }
 
   private void compare(Room room, List<ImportBatch.Part> parts, Gaps gaps, boolean isTaken) {
-    JsonNode answer = requests.done(preview(room, parts));
+    JsonNode answer = requests.done(preview(room, parts)).body();
     Set<String> missing = texts(answer.path("missing"));
     Set<String> incomplete = texts(answer.path("incomplete"));
     for (ImportBatch.Part part : parts) {

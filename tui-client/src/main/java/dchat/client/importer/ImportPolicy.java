@@ -1,34 +1,30 @@
 package dchat.client.importer;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
 import java.util.Optional;
 
-/**
- * The settings of the cluster's policy that concern an import.
- *
- * @param json the answer to {@code GET /v1/policy}
- */
-record ImportPolicy(JsonNode json) {
+/** The settings of the cluster's policy that concern an import. */
+record ImportPolicy(Map<String, String> settings) {
   static final long MIB = 1 << 20;
 
   /** Returns how many days messages are kept, or empty for ever. */
   Optional<Long> keptDays() {
-    String retention = json.path("retention").asText();
+    String retention = settings.getOrDefault("retention", "");
     return retention.matches("\\d+d")
         ? Optional.of(Long.parseLong(retention.replace("d", "")))
         : Optional.empty();
   }
 
   boolean guestsMayRead() {
-    return !json.path("guests").asText().equals("deny");
+    return !settings.getOrDefault("guests", "").equals("deny");
   }
 
   boolean isRegistrationOpen() {
-    return json.path("registration").asText().equals("open");
+    return settings.getOrDefault("registration", "").equals("open");
   }
 
   boolean allowsFiles() {
-    return !json.path("files.from").asText().equals("nobody");
+    return !settings.getOrDefault("files.from", "").equals("nobody");
   }
 
   long maxFileBytes() {
@@ -44,6 +40,7 @@ record ImportPolicy(JsonNode json) {
   }
 
   private long number(String key) {
-    return json.path(key).asLong(Integer.MAX_VALUE);
+    String value = settings.getOrDefault(key, "");
+    return value.matches("\\d{1,18}") ? Long.parseLong(value) : Integer.MAX_VALUE;
   }
 }

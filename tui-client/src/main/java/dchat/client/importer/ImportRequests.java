@@ -1,10 +1,11 @@
 package dchat.client.importer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
-import dchat.client.api.transport.Paging;
+import dchat.client.api.Reply;
+import dchat.client.api.admin.ImportCalls;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.ProgressNotes;
@@ -12,10 +13,7 @@ import dchat.client.importer.exports.Room;
 import dchat.client.local.LocalFile;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** Sends the requests of an import. Any of them may end it with a {@link StoppedException}. */
@@ -48,35 +46,19 @@ final class ImportRequests {
     this.client = client;
   }
 
-  Outcome get(String path) {
-    return send("GET", path, Optional.empty());
-  }
-
-  JsonNode accounts() {
-    return done(Paging.all("/v1/accounts?limit=1000", this::get));
-  }
-
   /** Begins the import of a room, or previews that. */
-  Outcome begin(Room room, ObjectNode body) {
-    Outcome answer = send("PUT", path(room), Optional.of(body));
+  Outcome<Reply> begin(Room room, ObjectNode body) {
+    Outcome<Reply> answer = send(ImportCalls.begin(room.id(), body));
     return answer.isRejected(OLD_NODE) && body.has("members")
-        ? send("PUT", path(room), Optional.of(body.deepCopy().without("members")))
+        ? send(ImportCalls.begin(room.id(), body.deepCopy().without("members")))
         : answer;
   }
 
-  Outcome messages(Room room, ObjectNode body) {
-    return send("POST", path(room) + "/messages", Optional.of(body));
+  Outcome<Reply> messages(Room room, ObjectNode body) {
+    return send(ImportCalls.addMessages(room.id(), body));
   }
 
-  Outcome end(Room room, ObjectNode body) {
-    return send("POST", path(room) + "/end", Optional.of(body));
-  }
-
-  private static String path(Room room) {
-    return "/v1/imports/" + URLEncoder.encode(room.id(), StandardCharsets.UTF_8);
-  }
-
-  Outcome upload(String id, LocalFile file) throws IOException {
+  Outcome<Reply> upload(String id, LocalFile file) throws IOException {
     try {
       return client.upload(
           file.as(id), file.content(), TIMEOUT, sent -> {}, new ProgressNotes(spec));
@@ -86,16 +68,16 @@ final class ImportRequests {
     }
   }
 
-  Outcome send(String method, String path, Optional<JsonNode> body) {
-    return client.request(method, path, body, TIMEOUT, new ProgressNotes(spec));
+  <T> Outcome<T> send(Call<T> call) {
+    return client.call(call, TIMEOUT, new ProgressNotes(spec));
   }
 
-  /** Returns the body of an answer, or prints why there is none and stops the import. */
-  JsonNode done(Outcome answer) {
-    if (answer instanceof Outcome.Done(JsonNode body, boolean replayed)) {
-      return body;
+  /** Returns the answer, or prints why there is none and stops the import. */
+  <T> T done(Outcome<T> outcome) {
+    if (outcome instanceof Outcome.Done<T>(T answer)) {
+      return answer;
     }
     spec.commandLine().getOut().flush();
-    throw new StoppedException(Answers.print(spec, answer, body -> ExitCode.OK));
+    throw new StoppedException(Answers.print(spec, outcome, answer -> ExitCode.OK));
   }
 }

@@ -3,12 +3,15 @@ package dchat.client.importer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
+import dchat.client.api.accounts.AccountCalls;
+import dchat.client.api.accounts.AccountCalls.Account;
+import dchat.client.api.admin.ImportCalls;
 import dchat.client.cli.common.Answers;
 import dchat.client.importer.ImportTarget.Gaps;
 import dchat.client.importer.exports.People;
 import dchat.client.importer.exports.Room;
 import dchat.client.local.Shell;
-import dchat.client.tui.model.PeopleRequest;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.BitSet;
@@ -86,14 +89,15 @@ final class Importer {
             });
     batch.flush();
     if (target.state() != ImportTarget.State.VISIBLE || counts.imported() + updated > before) {
-      requests.done(requests.end(room, ImportPlanner.withMembers(target.members())));
+      requests.done(
+          requests.send(ImportCalls.end(room.id(), ImportPlanner.withMembers(target.members()))));
     }
   }
 
   private void send(ImportTarget target, List<ImportBatch.Part> parts) throws IOException {
     Room room = target.contents().room();
     var withoutFiles = new BitSet();
-    Outcome sent = requests.messages(room, ImportBatch.body(parts));
+    Outcome<Reply> sent = requests.messages(room, ImportBatch.body(parts));
     if (sent.isRejected("unknown-file")) {
       for (ImportBatch.Part part : parts) {
         if (!files.store(part.json(), counts)) {
@@ -102,7 +106,7 @@ final class Importer {
       }
       sent = requests.messages(room, ImportBatch.body(parts));
     }
-    JsonNode answer = requests.done(sent);
+    JsonNode answer = requests.done(sent).body();
     List<Integer> whole =
         parts.stream().filter(ImportBatch.Part::isLast).map(ImportBatch.Part::position).toList();
     if (target.gaps().isPresent()) {
@@ -127,26 +131,21 @@ final class Importer {
     }
   }
 
-  /**
-   * Gives people the names that others saw in the other chat, unless they have chosen one here.
-   *
-   * @param accounts as {@code GET /v1/accounts} lists them
-   */
-  void takeNames(People people, JsonNode accounts) {
+  /** Gives people the names that others saw in the other chat, unless they have chosen one here. */
+  void takeNames(People people, List<Account> accounts) {
     Set<String> named =
-        accounts
-            .valueStream()
-            .filter(account -> account.has("displayName"))
-            .map(account -> account.path("name").asText())
+        accounts.stream()
+            .filter(account -> !account.displayName().isEmpty())
+            .map(Account::name)
             .collect(Collectors.toSet());
     long taken =
         people.realNames().entrySet().stream()
             .filter(person -> !named.contains(person.getKey()))
             .map(
                 person ->
-                    PeopleRequest.displayName(person.getKey(), Optional.of(person.getValue())))
+                    AccountCalls.setDisplayName(person.getKey(), Optional.of(person.getValue())))
             // Some names there aren't valid here.
-            .filter(name -> requests.send("PUT", name.path(), name.body()) instanceof Outcome.Done)
+            .filter(call -> requests.send(call) instanceof Outcome.Done)
             .count();
     if (taken > 0) {
       spec.commandLine()

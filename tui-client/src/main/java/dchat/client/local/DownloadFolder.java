@@ -2,7 +2,7 @@ package dchat.client.local;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dchat.client.api.files.Download;
+import dchat.client.api.Outcome;
 import dchat.client.api.files.SharedFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -98,7 +98,7 @@ public final class DownloadFolder {
 
   /** Fetches a file into a channel, which may contain its beginning. */
   public interface Transfer {
-    Download into(FileChannel part) throws IOException, InterruptedException;
+    Outcome<Long> into(FileChannel part) throws IOException, InterruptedException;
   }
 
   /**
@@ -108,7 +108,7 @@ public final class DownloadFolder {
    * @param saved receives the path
    * @throws IOException with a sentence for the user if the disk fails or the chosen name is taken
    */
-  public Download save(
+  public Outcome<Long> save(
       SharedFile file, Optional<String> name, Transfer transfer, Consumer<Path> saved)
       throws IOException, InterruptedException {
     Path part = folder.resolve("." + UUID.nameUUIDFromBytes(file.id().getBytes(UTF_8)) + ".part");
@@ -119,11 +119,11 @@ public final class DownloadFolder {
         FileChannel.open(
             part, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
       lock(channel, file);
-      Download result = transfer.into(channel);
-      if (result instanceof Download.Whole) {
+      Outcome<Long> result = transfer.into(channel);
+      if (result instanceof Outcome.Done) {
         saved.accept(name.isPresent() ? named(part, name.get()) : named(part, file));
       }
-      if (result instanceof Download.Refused || channel.size() == 0) {
+      if (result instanceof Outcome.Rejected || channel.size() == 0) {
         Files.deleteIfExists(part);
       }
       return result;

@@ -1,14 +1,29 @@
 package dchat.client.text;
 
+import dchat.client.api.moderation.ModerationCalls.AuditEntry;
+import dchat.client.api.moderation.ModerationCalls.AuditLog;
+import java.util.List;
+
 /** Turns entries of the audit log into sentences. */
-final class AuditText {
+public final class AuditText {
   private AuditText() {}
+
+  public static List<String> of(AuditLog log) {
+    return Formats.list(log.entries(), AuditText::line, "nothing yet");
+  }
+
+  private static String line(AuditEntry entry) {
+    return Formats.time(entry.at())
+        + "  "
+        + sentence(entry.actor(), entry.action(), entry.target(), entry.reason())
+        + (entry.address().isEmpty() ? "" : "  from " + entry.address());
+  }
 
   /**
    * @param action its code in the API; those of later versions are shown as they are
    * @param target whom or what it concerned
    */
-  static String of(String actor, String action, String target, String reason) {
+  private static String sentence(String actor, String action, String target, String reason) {
     return switch (action) {
       case "register" -> actor + " registered";
       case "sign-in" -> actor + " signed in";

@@ -1,63 +1,57 @@
 package dchat.client.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.files.FileUsage;
 import dchat.client.api.files.SharedFile;
 import dchat.client.unicode.Grapheme;
-import dchat.client.unicode.Sanitizer;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Shows what uses the space for files. */
-final class UsageText {
+public final class UsageText {
   private static final String HIDDEN = "(private)";
 
   private UsageText() {}
 
-  static List<String> of(JsonNode usage) {
+  public static List<String> of(FileUsage usage) {
     List<String> lines = new ArrayList<>();
+    String count = usage.files() == 1 ? "1 file" : usage.files() + " files";
     String left =
-        usage.has("left") ? "; " + size(usage, "left") + " left until this node refuses files" : "";
-    lines.add(count(usage) + ", " + size(usage, "bytes") + left);
-    if (usage.path("files").asLong() == 0) {
+        usage
+            .left()
+            .map(bytes -> "; " + SharedFile.words(bytes) + " left until this node refuses files")
+            .orElse("");
+    lines.add(count + ", " + SharedFile.words(usage.bytes()) + left);
+    if (usage.files() == 0) {
       return lines;
     }
-    lines.addAll(shares("PERSON", usage.path("people"), "user"));
-    lines.addAll(shares("ROOM", usage.path("rooms"), "room"));
+    lines.addAll(shares("PERSON", usage.people()));
+    lines.addAll(shares("ROOM", usage.rooms()));
     List<List<String>> files = new ArrayList<>();
     files.add(List.of("SIZE", "FILE", "PERSON", "ROOM", "SENT"));
-    for (JsonNode file : usage.path("largest")) {
+    for (FileUsage.LargeFile file : usage.largest()) {
+      String day = file.at().toString().replaceFirst("T.*", "");
       files.add(
           List.of(
-              size(file, "size"),
-              name(file, "name"),
-              name(file, "user"),
-              name(file, "room"),
-              file.path("at").asText().replaceFirst("T.*", "")));
+              SharedFile.words(file.size()),
+              name(file.name()),
+              name(file.user()),
+              name(file.room()),
+              day));
     }
     lines.addAll(PlainFormat.table(files));
     return lines;
   }
 
-  private static List<String> shares(String what, JsonNode shares, String field) {
+  private static List<String> shares(String what, List<FileUsage.Share> shares) {
     List<List<String>> rows = new ArrayList<>();
     rows.add(List.of("SIZE", what, "FILES"));
-    for (JsonNode share : shares) {
-      rows.add(List.of(size(share, "bytes"), name(share, field), share.path("files").asText()));
+    for (FileUsage.Share share : shares) {
+      rows.add(List.of(SharedFile.words(share.bytes()), name(share.name()), "" + share.files()));
     }
     return PlainFormat.table(rows);
   }
 
-  private static String count(JsonNode usage) {
-    long files = usage.path("files").asLong();
-    return files == 1 ? "1 file" : files + " files";
-  }
-
-  private static String size(JsonNode node, String field) {
-    return SharedFile.words(node.path(field).asLong());
-  }
-
-  private static String name(JsonNode node, String field) {
-    String name = Sanitizer.line(node.path(field).asText());
+  private static String name(String name) {
     return name.isEmpty() ? HIDDEN : Grapheme.fit(name, 40);
   }
 }

@@ -3,23 +3,22 @@ package dchat.client.tui;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
-import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Part;
+import dchat.client.api.moderation.Restriction;
 import dchat.client.local.PrivateFile;
-import dchat.client.text.Loss;
 import dchat.client.tui.files.OutboxFolder;
 import dchat.client.tui.input.Enrolment;
+import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
-import dchat.client.tui.model.PeopleRequest;
-import dchat.client.tui.model.Restriction;
 import dchat.client.tui.model.Settings;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.update.Update;
@@ -105,11 +104,10 @@ final class Effects implements AutoCloseable {
       case Cmd.Search(String words) ->
           ask(() -> new Msg.Searched(words, client.library().search(words)));
       case Cmd.SignIn signIn -> threads.execute(() -> signIn(signIn));
-      case Cmd.Ask(PeopleRequest request) -> untilEnded(() -> people.ask(request));
-      case Cmd.Weigh(PeopleRequest preview, Loss loss, PeopleRequest change) ->
-          untilEnded(() -> people.weigh(preview, loss, change));
-      case Cmd.Count(PeopleRequest preview, Loss loss) ->
-          threads.execute(() -> people.count(preview, loss));
+      case Cmd.Ask(ApiAction<?> action) -> untilEnded(() -> people.ask(action));
+      case Cmd.Weigh(ApiAction<?> preview, ApiAction<?> change) ->
+          untilEnded(() -> people.weigh(preview, change));
+      case Cmd.Count(ApiAction<?> preview) -> threads.execute(() -> people.count(preview));
       case Cmd.Restore restore -> untilEnded(() -> people.restore(restore.room(), restore.id()));
       case Cmd.Lift(Restriction lifted) -> untilEnded(() -> people.lift(lifted));
       case Cmd.AllowUnencrypted a -> client.allowUnencryptedPasswords();
@@ -133,7 +131,7 @@ final class Effects implements AutoCloseable {
                       Msg.AccountChange.DELETED,
                       accounts().delete(d.session(), d.password().password())));
       case Cmd.FindNames(String prefix, Cmd.Why why) ->
-          ask(() -> new Msg.NamesFound(prefix, why, client.library().names(prefix)));
+          ask(() -> new Msg.NamesFound(prefix, why, client.library().names(prefix).answer()));
       case Cmd.GetPart(ConversationId conversation, Part part) ->
           ask(
               () ->
@@ -169,6 +167,7 @@ final class Effects implements AutoCloseable {
     client
         .library()
         .displayNames()
+        .answer()
         .map(DisplayNames::new)
         .map(Msg.DisplayNamesCame::new)
         .ifPresent(post);
@@ -220,7 +219,7 @@ final class Effects implements AutoCloseable {
 
   private void send(Cmd.Send send) {
     String id = send.command().id();
-    Outcome outcome =
+    Outcome<Reply> outcome =
         client.send(
             send.command(), SEND_BUDGET, progress -> post.accept(new Msg.Waiting(id, progress)));
     sending.remove(id, Thread.currentThread());
@@ -233,16 +232,17 @@ final class Effects implements AutoCloseable {
 
   private void signIn(Cmd.SignIn wanted) {
     String password = wanted.password().password();
-    if (wanted.enrolment().isPresent()
-        && enrol(wanted, wanted.enrolment().get()) instanceof Outcome.Failed failed) {
-      signInEnded(wanted, SignInOutcome.of(failed));
-      return;
-    }
+    Supplier<Outcome<Session>> signIn =
+        () -> accounts().signIn(wanted.name(), password, wanted.takeover(), wanted.key());
     signInEnded(
-        wanted, accounts().signIn(wanted.name(), password, wanted.takeover(), wanted.key()));
+        wanted,
+        wanted
+            .enrolment()
+            .map(enrolment -> enrol(wanted, enrolment).flatMap(reply -> signIn.get()))
+            .orElseGet(signIn));
   }
 
-  private Outcome enrol(Cmd.SignIn wanted, Enrolment enrolment) {
+  private Outcome<Reply> enrol(Cmd.SignIn wanted, Enrolment enrolment) {
     String password = wanted.password().password();
     String key = wanted.key() + "-account";
     return switch (enrolment.kind()) {
@@ -251,8 +251,8 @@ final class Effects implements AutoCloseable {
     };
   }
 
-  private void signInEnded(Cmd.SignIn wanted, SignInOutcome outcome) {
-    if (outcome instanceof SignInOutcome.Refused(String code, String node)
+  private void signInEnded(Cmd.SignIn wanted, Outcome<Session> outcome) {
+    if (outcome instanceof Outcome.Rejected(String code, String node)
         && code.equals(Accounts.UNENCRYPTED)) {
       post.accept(new Msg.Exposed(wanted, node));
       return;
@@ -291,7 +291,7 @@ final class Effects implements AutoCloseable {
 
   private void changePassword(Cmd.ChangePassword change) {
     var renewed = new AtomicReference<Optional<Session>>(Optional.empty());
-    Outcome outcome =
+    Outcome<Reply> outcome =
         accounts()
             .changePassword(
                 change.session(),
@@ -305,8 +305,7 @@ final class Effects implements AutoCloseable {
         .ifPresent(
             next ->
                 post.accept(
-                    new Msg.SignInEnded(
-                        next.name(), change.fresh(), new SignInOutcome.SignedIn(next))));
+                    new Msg.SignInEnded(next.name(), change.fresh(), new Outcome.Done<>(next))));
   }
 
   /**
@@ -325,7 +324,7 @@ final class Effects implements AutoCloseable {
     }
   }
 
-  private void changed(Cmd wanted, Msg.AccountChange change, Outcome outcome) {
+  private void changed(Cmd wanted, Msg.AccountChange change, Outcome<Reply> outcome) {
     post.accept(
         outcome instanceof Outcome.Rejected(String code, String node)
                 && code.equals(Accounts.UNENCRYPTED)
@@ -352,7 +351,7 @@ final class Effects implements AutoCloseable {
   }
 
   private void markRead(ConversationId conversation, long index) {
-    Outcome outcome = client.markRead(conversation, index);
+    Outcome<Reply> outcome = client.markRead(conversation, index);
     post.accept(new Msg.Marked(conversation, index, outcome instanceof Outcome.Done));
   }
 
@@ -393,7 +392,7 @@ final class Effects implements AutoCloseable {
   private void poll() {
     try {
       post.accept(new Msg.Polled(client.survey(POLL_PATIENCE)));
-      client.library().people().map(Msg.PeopleCame::new).ifPresent(post);
+      client.library().people().answer().map(Msg.PeopleCame::new).ifPresent(post);
     } finally {
       polling.set(false);
     }

@@ -3,7 +3,7 @@ package dchat.client.tui;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
-import dchat.client.api.files.Download;
+import dchat.client.api.Reply;
 import dchat.client.api.files.SharedFile;
 import dchat.client.local.DownloadFolder;
 import dchat.client.local.LocalFile;
@@ -113,7 +113,7 @@ final class FileEffects {
       SharedFile shared = file.in(id, stored.size());
       long before = stored.stream().mapToLong(SharedFile::size).sum();
       try (file) {
-        Outcome result =
+        Outcome<Reply> result =
             client.upload(
                 shared,
                 file.content(),
@@ -129,7 +129,7 @@ final class FileEffects {
                     show.accept("no leader elected, retrying");
                   }
                 });
-        if (result instanceof Outcome.Failed failed) {
+        if (result instanceof Outcome.Failed<?> failed) {
           throw new IOException(shared.name() + " wasn't sent: " + failed.detail());
         }
         stored.add(shared);
@@ -157,7 +157,7 @@ final class FileEffects {
       tell("saving " + file.label() + " ...", false);
     }
     List<Path> saved = new ArrayList<>();
-    Download result =
+    Outcome<Long> result =
         new DownloadFolder(folder)
             .save(
                 file,
@@ -165,8 +165,9 @@ final class FileEffects {
                 part -> client.downloads().file(file, part, bytes -> {}),
                 saved::add);
     switch (result) {
-      case Download.Whole whole -> done(saved.getFirst(), save.open());
-      case Download.Failed failed -> tell(file.name() + " wasn't saved: " + failed.detail(), true);
+      case Outcome.Done<?> done -> done(saved.getFirst(), save.open());
+      case Outcome.Failed<?> failed ->
+          tell(file.name() + " wasn't saved: " + failed.detail(), true);
     }
   }
 

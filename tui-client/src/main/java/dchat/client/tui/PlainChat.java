@@ -2,12 +2,13 @@ package dchat.client.tui;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
-import dchat.client.api.messages.SearchOutcome;
+import dchat.client.api.messages.SearchResults;
 import dchat.client.api.messages.TimeOrderedIds;
 import dchat.client.local.NameFile;
 import dchat.client.local.Shell;
@@ -250,15 +251,15 @@ public final class PlainChat {
   private void receive(Msg msg, Effects effects) {
     print(msg);
     switch (msg) {
-      case Msg.Searched(String words, SearchOutcome outcome) -> {
+      case Msg.Searched(String words, Outcome<SearchResults> outcome) -> {
         questions--;
-        failed |= isPipe() && outcome instanceof SearchOutcome.Failed;
+        failed |= isPipe() && outcome instanceof Outcome.Failed;
       }
       case Msg.Uploading u -> lastProgress = System.nanoTime();
       case Msg.Ended e -> questions--;
       case Msg.NamesFound n -> questions--;
       case Msg.PartCame p -> questions--;
-      case Msg.Answered(String id, Outcome.Done c) -> {
+      case Msg.Answered(String id, Outcome.Done(Reply c)) -> {
         hasCommitted = true;
         deletedRoom =
             model.outbox().find(id).map(Pending::command).stream()
@@ -370,7 +371,7 @@ public final class PlainChat {
             .forEach(e -> out.println(PlainFormat.line(e)));
         snapshot.unread().ifPresent(this::printUnread);
       }
-      case Msg.PartCame(ConversationId conversation, Part part, PartOutcome.Page page)
+      case Msg.PartCame(ConversationId conversation, Part part, Outcome.Done(MessagePage page))
           when conversation.isDirect()
               && (part instanceof Part.Newest || part instanceof Part.Before) ->
           page.lines().stream()

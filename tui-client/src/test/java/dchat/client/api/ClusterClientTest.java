@@ -57,11 +57,11 @@ class ClusterClientTest {
     cluster.close();
   }
 
-  private Outcome send(Duration budget) {
+  private Outcome<Reply> send(Duration budget) {
     return client.send(command, budget, progress::add);
   }
 
-  private void assertCommittedOnce(Outcome outcome) {
+  private void assertCommittedOnce(Outcome<Reply> outcome) {
     assertThat(outcome).isInstanceOf(Outcome.Done.class);
     assertThat(cluster.log()).singleElement().returns(command.id(), ChatEvent::id);
     assertThat(cluster.nodes())
@@ -100,7 +100,7 @@ class ClusterClientTest {
     client.expect(Optional.of("chat-of-yesterday"));
     assertThat(send(SHORT))
         .isInstanceOfSatisfying(
-            Outcome.NoLeader.class,
+            Outcome.Unavailable.class,
             outcome -> assertThat(outcome.detail()).contains("serves another chat"));
     assertThat(cluster.log()).isEmpty();
   }
@@ -119,7 +119,7 @@ class ClusterClientTest {
       cluster.nodes().forEach(n -> n.setBehavior(new Behavior.RedirectsTo(bait)));
       assertThat(send(SHORT))
           .isInstanceOfSatisfying(
-              Outcome.NoLeader.class,
+              Outcome.Unavailable.class,
               o -> assertThat(o.detail()).contains("which isn't a known member"));
       assertThat(strangers.node(0).requests()).isEmpty();
     }
@@ -150,7 +150,7 @@ class ClusterClientTest {
     FakeNode balancer = cluster.node(0);
     balancer.setBehavior(new Behavior.RedirectsTo(balancer.url() + "/chat"));
     client = client(List.of(balancer.url()), Optional.empty());
-    assertThat(send(SHORT)).isInstanceOf(Outcome.NoLeader.class);
+    assertThat(send(SHORT)).isInstanceOf(Outcome.Unavailable.class);
     assertThat(balancer.requests().getFirst().prefer()).isEmpty();
     assertThat(balancer.requests().getLast().prefer()).isEqualTo("dchat-not-leader=forward");
   }
@@ -160,7 +160,7 @@ class ClusterClientTest {
     cluster.node(0).setBehavior(new Behavior.Follower(cluster.node(1)));
     cluster.node(1).setBehavior(new Behavior.Follower(cluster.node(0)));
     cluster.node(2).setBehavior(new Behavior.Follower(cluster.node(0)));
-    assertThat(send(SHORT)).isInstanceOf(Outcome.NoLeader.class);
+    assertThat(send(SHORT)).isInstanceOf(Outcome.Unavailable.class);
     assertThat(progress.stream().filter(Progress.Retrying.class::isInstance)).isNotEmpty();
     int inARow = 0;
     for (Progress p : progress) {
@@ -173,7 +173,7 @@ class ClusterClientTest {
   @Test
   void the_client_waits_for_the_end_of_an_election_and_reports_that() {
     cluster.holdElection();
-    Outcome outcome =
+    Outcome<Reply> outcome =
         client.send(
             command,
             LONG,
@@ -191,7 +191,7 @@ class ClusterClientTest {
   @Test
   void an_election_that_outlasts_the_timeout_is_no_leader() {
     cluster.holdElection();
-    assertThat(send(SHORT)).isInstanceOf(Outcome.NoLeader.class);
+    assertThat(send(SHORT)).isInstanceOf(Outcome.Unavailable.class);
     assertThat(cluster.log()).isEmpty();
   }
 
@@ -211,8 +211,7 @@ class ClusterClientTest {
   @Test
   void a_repeated_command_is_reported_as_replayed() {
     send(LONG);
-    assertThat(send(LONG))
-        .isInstanceOfSatisfying(Outcome.Done.class, c -> assertThat(c.replayed()).isTrue());
+    assertThat(send(LONG).answer()).hasValueSatisfying(c -> assertThat(c.replayed()).isTrue());
   }
 
   @Test
@@ -231,7 +230,7 @@ class ClusterClientTest {
   @Test
   void a_command_that_no_majority_can_take_was_not_sent() {
     cluster.nodes().forEach(n -> n.setBehavior(new Behavior.Refuses(503, "no-quorum", "none")));
-    assertThat(send(SHORT)).isInstanceOf(Outcome.NoLeader.class);
+    assertThat(send(SHORT)).isInstanceOf(Outcome.Unavailable.class);
   }
 
   @Test
@@ -252,7 +251,7 @@ class ClusterClientTest {
   @Test
   void a_follower_that_still_names_a_dead_leader_is_asked_again() {
     cluster.node(0).stop();
-    Outcome outcome =
+    Outcome<Reply> outcome =
         client.send(
             command,
             LONG,
@@ -270,7 +269,7 @@ class ClusterClientTest {
     cluster.nodes().forEach(FakeNode::stop);
     assertThat(send(SHORT))
         .isInstanceOfSatisfying(
-            Outcome.NoLeader.class,
+            Outcome.Unavailable.class,
             o ->
                 assertThat(o.detail())
                     .contains(cluster.urls().stream().map(u -> u.getPort() + " refused").toList()));
@@ -282,7 +281,7 @@ class ClusterClientTest {
         .node(0)
         .setBehavior(new Behavior.Refuses(422, "text-too-long", "text has 4213 characters"));
     assertThat(send(LONG))
-        .isEqualTo(new Outcome.Rejected("text-too-long", "text has 4213 characters"));
+        .isEqualTo(new Outcome.Rejected<>("text-too-long", "text has 4213 characters"));
     assertThat(cluster.node(0).requests()).hasSize(1);
     assertThat(cluster.node(1).requests()).isEmpty();
   }
@@ -311,7 +310,7 @@ class ClusterClientTest {
   @Test
   void the_client_waits_as_long_as_an_overloaded_leader_asks() {
     cluster.node(0).setBehavior(new Behavior.Overloaded(1));
-    Outcome outcome =
+    Outcome<Reply> outcome =
         client.send(
             command,
             LONG,

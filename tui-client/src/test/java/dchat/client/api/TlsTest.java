@@ -61,11 +61,11 @@ class TlsTest {
     try (ClusterClient client = new ClusterClient(settings)) {
       Command line = new Command.Say("id-1", "ann", ConversationId.GENERAL, "secret");
       assertThat(client.send(line, HANDSHAKE, progress -> {}))
-          .isInstanceOf(Outcome.NoLeader.class)
+          .isInstanceOf(Outcome.Unavailable.class)
           .asString()
           .contains("unknown CA");
       assertThat(client.change(ClusterChange.remove("node1"), HANDSHAKE, progress -> {}))
-          .isInstanceOf(Outcome.NoLeader.class)
+          .isInstanceOf(Outcome.Unavailable.class)
           .asString()
           .contains("unknown CA");
     }

@@ -16,6 +16,7 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.demo.DemoNode;
 import dchat.client.fake.Cli;
 import dchat.client.fake.WebBrowser;
@@ -165,7 +166,7 @@ class BrowserBadDayIT {
             .put("kind", "ban")
             .put("address", OFFICE + "0/24")
             .put("reason", "spam");
-    Outcome answer =
+    Outcome<Reply> answer =
         client.request("PUT", "/v1/restrictions/r1", Optional.of(ban), TIMEOUT, progress -> {});
     assertThat(answer).isInstanceOf(Outcome.Done.class);
     assertThat(ann.getByText("banned").first()).isVisible();

@@ -17,6 +17,7 @@ import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.demo.DemoNode;
 import dchat.client.fake.FakePushService;
 import dchat.client.fake.WebBrowser;
@@ -93,10 +94,10 @@ class BrowserFirstMinutesIT {
 
   private String invitation(ClusterClient client) {
     var wanted = JsonNodeFactory.instance.objectNode().put("uses", 5);
-    Outcome answer =
+    Outcome<Reply> answer =
         client.request("POST", "/v1/invitations", Optional.of(wanted), TIMEOUT, progress -> {});
     assertThat(answer).isInstanceOf(Outcome.Done.class);
-    return address + "/#invite=" + ((Outcome.Done) answer).body().path("code").asText();
+    return address + "/#invite=" + answer.answer().orElseThrow().body().path("code").asText();
   }
 
   private static void register(Page page, String name) {

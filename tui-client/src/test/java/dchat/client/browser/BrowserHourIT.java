@@ -16,7 +16,6 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
-import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.demo.DemoNode;
@@ -326,11 +325,11 @@ class BrowserHourIT {
     note("-- ann closes her laptop");
     chat.client.use(
         Optional.of(
-            ((SignInOutcome.SignedIn)
-                    chat.client
-                        .accounts(TIMEOUT)
-                        .signIn("dan", PASSWORD, true, UUID.randomUUID().toString()))
-                .session()));
+            chat.client
+                .accounts(TIMEOUT)
+                .signIn("dan", PASSWORD, true, UUID.randomUUID().toString())
+                .answer()
+                .orElseThrow()));
     for (int i = 1; i <= NIGHT; i++) {
       String text = "night " + i;
       Command line =

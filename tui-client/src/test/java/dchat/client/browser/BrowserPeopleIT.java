@@ -9,6 +9,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.fake.WebBrowser;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,9 +156,9 @@ class BrowserPeopleIT {
       DemoInBrowser demo, String method, String path, Map<String, String> fields) {
     ObjectNode body = JsonNodeFactory.instance.objectNode();
     fields.forEach(body::put);
-    Outcome answer =
+    Outcome<Reply> answer =
         demo.client.request(
             method, path, Optional.of(body), Duration.ofSeconds(30), progress -> {});
-    return ((Outcome.Done) answer).body();
+    return answer.answer().orElseThrow().body();
   }
 }

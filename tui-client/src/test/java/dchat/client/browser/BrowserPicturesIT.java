@@ -12,7 +12,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
-import dchat.client.api.accounts.SignInOutcome;
+import dchat.client.api.Session;
 import dchat.client.api.messages.Command;
 import java.io.IOException;
 import java.net.URI;
@@ -150,11 +150,11 @@ class BrowserPicturesIT {
 
   /** Signs in and sends the commands. */
   private void as(String name, Command... commands) {
-    SignInOutcome outcome =
+    Outcome<Session> outcome =
         demo.client
             .accounts(TIMEOUT)
             .signIn(name, "correct horse", true, UUID.randomUUID().toString());
-    demo.client.use(Optional.of(((SignInOutcome.SignedIn) outcome).session()));
+    demo.client.use(Optional.of(outcome.answer().orElseThrow()));
     for (Command command : commands) {
       assertThat(demo.client.send(command, TIMEOUT, progress -> {}))
           .isInstanceOf(Outcome.Done.class);

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Trust;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.demo.DemoCluster;
@@ -182,9 +183,10 @@ final class NamedChat implements AutoCloseable {
 
   /** Sends a request as administrator. */
   JsonNode administer(String method, String path, ObjectNode body) {
-    Outcome answer = client.request(method, path, Optional.of(body), TIMEOUT, progress -> {});
+    Outcome<Reply> answer =
+        client.request(method, path, Optional.of(body), TIMEOUT, progress -> {});
     assertThat(answer).isInstanceOf(Outcome.Done.class);
-    return ((Outcome.Done) answer).body();
+    return answer.answer().orElseThrow().body();
   }
 
   /** Kills the leader, and returns it. */
@@ -215,7 +217,7 @@ final class NamedChat implements AutoCloseable {
     // The client sends its session only to nodes of which it knows that they belong to this chat.
     assertThat(client.refresh(node)).isPresent();
     List<ChatEvent> events = new ArrayList<>();
-    client.messages(node, 0, events::add);
+    assertThat(client.messages(node, 0, events::add)).isInstanceOf(Outcome.Done.class);
     return events;
   }
 

@@ -12,15 +12,14 @@ import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
-import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
 import dchat.client.demo.DemoCluster;
 import dchat.client.demo.DemoNode;
 import dchat.client.fake.ChatInTmux;
@@ -167,9 +166,11 @@ class RealClusterIT {
         eventually(
             TIMEOUT,
             () ->
-                assertThat(bob.library().read(ConversationId.direct("ann"), new Part.Newest()))
-                    .isInstanceOfSatisfying(
-                        PartOutcome.Page.class,
+                assertThat(
+                        bob.library()
+                            .read(ConversationId.direct("ann"), new Part.Newest())
+                            .answer())
+                    .hasValueSatisfying(
                         found ->
                             assertThat(found.lines())
                                 .extracting(ChatEvent::text)
@@ -203,12 +204,12 @@ class RealClusterIT {
     }
 
     private static Session signIn(ClusterClient client, String name) {
-      SignInOutcome outcome =
+      Outcome<Session> outcome =
           client
               .accounts(TIMEOUT)
               .signIn(name, "correct horse", true, UUID.randomUUID().toString());
-      assertThat(outcome).isInstanceOf(SignInOutcome.SignedIn.class);
-      return ((SignInOutcome.SignedIn) outcome).session();
+      assertThat(outcome).isInstanceOf(Outcome.Done.class);
+      return outcome.answer().orElseThrow();
     }
 
     private static void say(ClusterClient client, Command line) {
@@ -236,7 +237,7 @@ class RealClusterIT {
     for (int i = 0; i < 40; i++) {
       Command line =
           new Command.Say(UUID.randomUUID().toString(), user, ConversationId.GENERAL, "line " + i);
-      Outcome outcome = client.send(line, TIMEOUT, progress -> {});
+      Outcome<Reply> outcome = client.send(line, TIMEOUT, progress -> {});
       assertThat(outcome).isInstanceOf(Outcome.Done.class);
       acknowledged.add(line.id());
     }
@@ -262,15 +263,17 @@ class RealClusterIT {
   private static List<String> idsOf(ClusterClient client, DemoNode node) {
     List<String> ids = new ArrayList<>();
     try {
-      client.messages(
-          node.url(),
-          0,
-          event -> {
-            if (event.user().startsWith("user")) {
-              ids.add(event.id());
-            }
-          });
-    } catch (IOException | InterruptedException e) {
+      Outcome<Long> history =
+          client.messages(
+              node.url(),
+              0,
+              event -> {
+                if (event.user().startsWith("user")) {
+                  ids.add(event.id());
+                }
+              });
+      assertThat(history).isInstanceOf(Outcome.Done.class);
+    } catch (InterruptedException e) {
       throw new AssertionError(node.id() + " didn't return its history", e);
     }
     return ids;

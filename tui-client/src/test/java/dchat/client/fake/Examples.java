@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
 import java.io.IOException;
@@ -33,8 +34,8 @@ public final class Examples {
   }
 
   /** Returns the outcome of a command that has this log index. */
-  public static Outcome committed(long index, boolean replayed) {
-    return new Outcome.Done(MAPPER.createObjectNode().put("index", index), replayed);
+  public static Outcome<Reply> committed(long index, boolean replayed) {
+    return new Outcome.Done<>(new Reply(MAPPER.createObjectNode().put("index", index), replayed));
   }
 
   /** Returns texts as people write them, and the parts that clients find in them. */

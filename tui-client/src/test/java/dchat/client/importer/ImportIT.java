@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
 import dchat.client.api.Session;
-import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.cli.Main;
 import dchat.client.demo.DemoCluster;
 import dchat.client.fake.Cli;
@@ -69,8 +69,9 @@ class ImportIT {
       eventually(TIMEOUT, () -> assertThat(cluster.urls()).allMatch(client::isReady));
       for (String name : RandomChat.ACCOUNTS) {
         client.accounts(TIMEOUT).register(name, "correct horse", "register-" + name);
-        SignInOutcome outcome = client.accounts(TIMEOUT).signIn(name, "correct horse", false, name);
-        sessions.put(name, ((SignInOutcome.SignedIn) outcome).session());
+        Outcome<Session> outcome =
+            client.accounts(TIMEOUT).signIn(name, "correct horse", false, name);
+        sessions.put(name, outcome.answer().orElseThrow());
       }
     }
   }

@@ -3,7 +3,7 @@ package dchat.client.local;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dchat.client.api.files.Download;
+import dchat.client.api.Outcome;
 import dchat.client.api.files.SharedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -31,7 +31,8 @@ class DownloadFolderTest {
     return new SharedFile("id/../1", name, "text/plain", 3, 0, 0);
   }
 
-  private Download save(String name, Optional<String> chosen, String bytes, Download result)
+  private Outcome<Long> save(
+      String name, Optional<String> chosen, String bytes, Outcome<Long> result)
       throws IOException, InterruptedException {
     return new DownloadFolder(folder)
         .save(
@@ -46,7 +47,7 @@ class DownloadFolderTest {
   }
 
   private String save(String name) throws IOException, InterruptedException {
-    save(name, Optional.empty(), "new", new Download.Whole(3));
+    save(name, Optional.empty(), "new", new Outcome.Done<>(3L));
     return saved.removeLast().getFileName().toString();
   }
 
@@ -75,9 +76,9 @@ class DownloadFolderTest {
 
   @Test
   void the_readers_own_name_is_taken_as_it_is_or_refused() throws Exception {
-    save("a.txt", Optional.of(".env"), "new", new Download.Whole(3));
+    save("a.txt", Optional.of(".env"), "new", new Outcome.Done<>(3L));
     assertThat(saved).containsExactly(folder.resolve(".env"));
-    assertThatThrownBy(() -> save("a.txt", Optional.of(".env"), "two", new Download.Whole(3)))
+    assertThatThrownBy(() -> save("a.txt", Optional.of(".env"), "two", new Outcome.Done<>(3L)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("already exists");
     assertThat(folder.resolve(".env")).hasContent("new");
@@ -85,15 +86,15 @@ class DownloadFolderTest {
 
   @Test
   void an_interrupted_download_continues_and_has_no_name_until_it_is_complete() throws Exception {
-    save("a.txt", Optional.empty(), "one", new Download.NotThere("no node"));
+    save("a.txt", Optional.empty(), "one", new Outcome.Unavailable<>("no node"));
     assertThat(saved).isEmpty();
     assertThat(folder.resolve("a.txt")).doesNotExist();
 
-    save("a.txt", Optional.empty(), "two", new Download.Whole(6));
+    save("a.txt", Optional.empty(), "two", new Outcome.Done<>(6L));
     assertThat(folder.resolve("a.txt")).hasContent("onetwo");
     assertThat(folder).isDirectoryNotContaining(file -> file.toString().endsWith(".part"));
 
-    save("b.txt", Optional.empty(), "", new Download.Refused("unknown-file", "gone"));
+    save("b.txt", Optional.empty(), "", new Outcome.Rejected<>("unknown-file", "gone"));
     assertThat(folder).isDirectoryNotContaining(file -> file.toString().endsWith(".part"));
   }
 }

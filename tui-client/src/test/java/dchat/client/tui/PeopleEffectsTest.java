@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.admin.PolicyCalls;
+import dchat.client.api.moderation.Restriction;
+import dchat.client.api.rooms.RoomCalls;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode.Request;
-import dchat.client.text.Loss;
+import dchat.client.text.Warnings;
+import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Msg;
-import dchat.client.tui.model.PeopleRequest;
-import dchat.client.tui.model.Restriction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -74,19 +76,20 @@ class PeopleEffectsTest {
             "{\"messages\":1200,\"people\":3,\"members\":%d,\"keepDeleted\":\"30d\"}"
                 .formatted(members));
     people.weigh(
-        PeopleRequest.previewRoom("plans"), Loss.MEMBERSHIP, PeopleRequest.leave("plans", "ann"));
+        new ApiAction<>(RoomCalls.preview("plans"), Warnings::leaving),
+        ApiAction.of(RoomCalls.removeMember("plans", "ann"), "left"));
   }
 
   @Test
   void what_a_deleted_room_takes_along_is_counted_if_a_node_can() {
     cluster.node(0).refuse("/v1/rooms/plans/preview", "not-allowed", "no");
-    people.count(PeopleRequest.previewRoom("plans"), Loss.ROOM);
+    people.count(new ApiAction<>(RoomCalls.preview("plans"), Warnings::deleting));
     assertThat(messages).isEmpty();
     cluster
         .node(0)
         .respond(
             "/v1/rooms/plans/preview", "{\"messages\":1,\"people\":1,\"keepDeleted\":\"30d\"}");
-    people.count(PeopleRequest.previewRoom("plans"), Loss.ROOM);
+    people.count(new ApiAction<>(RoomCalls.preview("plans"), Warnings::deleting));
     assertThat(messages)
         .singleElement()
         .asString()
@@ -113,8 +116,8 @@ class PeopleEffectsTest {
             {"rooms":[{"id":9,"name":"ops","private":true},{"id":4,"name":"ops"}]}
             """);
     people.restore("ops", Optional.empty());
-    assertThat(messages.getLast())
-        .isEqualTo(new Msg.Weighed(PeopleRequest.restoreRoom("ops", Optional.empty())));
+    assertThat(((Msg.Weighed) messages.getLast()).change().call())
+        .isEqualTo(RoomCalls.restore("ops", Optional.empty()));
     assertThat(cluster.node(0).requests()).noneMatch(sent -> sent.method().equals("POST"));
 
     people.restore("old-ops", Optional.of(4L));
@@ -134,9 +137,8 @@ class PeopleEffectsTest {
             """);
     var shorter = Map.of("files.keep", "1d");
     people.weigh(
-        PeopleRequest.previewPolicy(shorter).orElseThrow(),
-        Loss.MESSAGES,
-        PeopleRequest.changePolicy(shorter));
+        new ApiAction<>(PolicyCalls.preview(shorter).orElseThrow(), Warnings::erasures),
+        ApiAction.of(PolicyCalls.change(shorter), "changed"));
     assertThat(messages.getFirst()).asString().contains("erases 12 files by 3 people for good");
     assertThat(messages.getLast()).isInstanceOf(Msg.Weighed.class);
   }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Request;
@@ -32,6 +33,9 @@ public final class Accounts {
    */
   public static final String UNENCRYPTED = "unencrypted";
 
+  /** The code if another device is signed in. Its session ends only with a takeover. */
+  public static final String SIGNED_IN_ELSEWHERE = "already-logged-in";
+
   private static final String WRONG_PASSWORD = "bad-credentials";
 
   private final ClusterClient cluster;
@@ -43,7 +47,7 @@ public final class Accounts {
   }
 
   /** Registers an account. The index of the outcome has no meaning. */
-  public Outcome register(String name, String password, String key) {
+  public Outcome<Reply> register(String name, String password, String key) {
     return register(name, password, "", key);
   }
 
@@ -52,7 +56,7 @@ public final class Accounts {
    *
    * @param invitation the invitation's code; empty for none
    */
-  public Outcome register(String name, String password, String invitation, String key) {
+  public Outcome<Reply> register(String name, String password, String invitation, String key) {
     ObjectNode body = Json.object().put("name", name).put("password", usual(password));
     if (!invitation.isEmpty()) {
       body.put("invitation", Codes.clean(invitation));
@@ -61,7 +65,7 @@ public final class Accounts {
   }
 
   /** Replaces a lost password with the one-time code of a moderator. */
-  public Outcome resetPassword(String name, String code, String fresh, String key) {
+  public Outcome<Reply> resetPassword(String name, String code, String fresh, String key) {
     ObjectNode body = Json.object().put("resetCode", Codes.clean(code)).put("new", usual(fresh));
     return run(secret("PUT", "/v1/accounts/" + name + "/password", body).key(key));
   }
@@ -71,18 +75,16 @@ public final class Accounts {
    *
    * @param takeover whether to end the session of another device
    */
-  public SignInOutcome signIn(String name, String password, boolean takeover, String key) {
+  public Outcome<Session> signIn(String name, String password, boolean takeover, String key) {
     ObjectNode who = Json.object().put("name", name).put("takeover", takeover);
     who.put("device", "terminal on " + hostName());
-    Outcome outcome =
-        proven(password, form -> secret("POST", "/v1/session", who.put("password", form)).key(key));
-    return switch (outcome) {
-      case Outcome.Done(JsonNode body, boolean replayed) ->
-          new SignInOutcome.SignedIn(
-              new Session(
-                  asRegistered(name, body), Json.text(body, "token"), cluster.chatOfLeader()));
-      case Outcome.Failed failed -> SignInOutcome.of(failed);
-    };
+    return proven(
+            password, form -> secret("POST", "/v1/session", who.put("password", form)).key(key))
+        .map(Reply::body)
+        .map(
+            body ->
+                new Session(
+                    asRegistered(name, body), Json.text(body, "token"), cluster.chatOfLeader()));
   }
 
   private static String hostName() {
@@ -102,7 +104,7 @@ public final class Accounts {
   }
 
   /** Ends the session. No node accepts its token afterwards. */
-  public Outcome signOut(Session session) {
+  public Outcome<Reply> signOut(Session session) {
     Request request = Request.command("DELETE", "/v1/session").waiting(PATIENCE);
     return cluster.deliver(request.as(Optional.of(session)), GOODBYE, progress -> {});
   }
@@ -112,22 +114,22 @@ public final class Accounts {
    *
    * @param renewed receives the new session, unless an earlier attempt has already started it
    */
-  public Outcome changePassword(
+  public Outcome<Reply> changePassword(
       Session session, String old, String fresh, String key, Consumer<Session> renewed) {
     ObjectNode change = Json.object().put("new", usual(fresh));
-    Outcome outcome =
+    Outcome<Reply> outcome =
         proven(
             old,
             form -> endingSession(session, "PUT", "/password", change.put("old", form)).key(key));
     outcome
         .answer()
-        .flatMap(body -> Json.optional(body, "token"))
+        .flatMap(reply -> Json.optional(reply.body(), "token"))
         .ifPresent(token -> renewed.accept(new Session(session.name(), token, session.chat())));
     return outcome;
   }
 
   /** Deletes the account. Its messages stay and are marked. */
-  public Outcome delete(Session session, String password) {
+  public Outcome<Reply> delete(Session session, String password) {
     return proven(
         password,
         form -> endingSession(session, "DELETE", "", Json.object().put("password", form)));
@@ -155,15 +157,15 @@ public final class Accounts {
    * Sends a request with a password that must match. If NFC is refused, sends the password as it
    * was typed, because an older client may have registered it like that.
    */
-  private Outcome proven(String password, Function<String, Request> request) {
+  private Outcome<Reply> proven(String password, Function<String, Request> request) {
     String usual = usual(password);
-    Outcome first = run(request.apply(usual));
+    Outcome<Reply> first = run(request.apply(usual));
     return first.isRejected(WRONG_PASSWORD) && !usual.equals(password)
         ? run(request.apply(password))
         : first;
   }
 
-  private Outcome run(Request request) {
+  private Outcome<Reply> run(Request request) {
     return cluster.deliver(request, budget, progress -> {});
   }
 }

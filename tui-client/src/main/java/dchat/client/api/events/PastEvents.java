@@ -1,7 +1,7 @@
 package dchat.client.api.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.files.Download;
+import dchat.client.api.Outcome;
 import dchat.client.api.files.Downloads;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Json;
@@ -30,7 +30,7 @@ public final class PastEvents {
   private boolean metOldNode;
 
   /** Present once the current node has ended its answer on purpose. */
-  private Optional<Download> result = Optional.empty();
+  private Optional<Outcome<Long>> result = Optional.empty();
 
   /**
    * @param after where to begin; empty for a snapshot with the latest messages
@@ -42,7 +42,7 @@ public final class PastEvents {
   }
 
   /** Passes the events to the records, and returns whether these were all. */
-  public Download read() throws IOException, InterruptedException {
+  public Outcome<Long> read() throws IOException, InterruptedException {
     return downloads.fromFirst(this::readAt);
   }
 
@@ -56,22 +56,22 @@ public final class PastEvents {
     return metOldNode;
   }
 
-  private Download readAt(URI node) throws IOException, InterruptedException {
+  private Outcome<Long> readAt(URI node) throws IOException, InterruptedException {
     String after = position.isPresent() ? "&after=" + position.getAsLong() : "";
     Request request = new Request("GET", "/v1/events?follow=false" + after);
     return switch (downloads.fetch(node, request, this::parse)) {
-      case Download.Broken(String detail) -> new Download.NotThere(detail);
-      case Download.Refused refusal when UNKNOWN_PARAMETER.equals(refusal.code()) -> {
+      case Outcome.Unknown(String detail) -> new Outcome.Unavailable<>(detail);
+      case Outcome.Rejected(String code, String detail) when UNKNOWN_PARAMETER.equals(code) -> {
         metOldNode = true;
-        yield new Download.NotThere(Failures.show(node) + " is older than 0.4.0");
+        yield new Outcome.Unavailable<>(Failures.show(node) + " is older than 0.4.0");
       }
-      case Download.Refused(String code, String detail) when "sign-in-required".equals(code) ->
-          new Download.Refused(code, Failures.show(node) + " " + Failures.answered(401));
-      case Download other -> other;
+      case Outcome.Rejected(String code, String detail) when "sign-in-required".equals(code) ->
+          new Outcome.Rejected<>(code, Failures.show(node) + " " + Failures.answered(401));
+      case Outcome<Long> other -> other;
     };
   }
 
-  private Download parse(LongAnswer answer) throws IOException {
+  private Outcome<Long> parse(LongAnswer answer) throws IOException {
     SseParser parser = new SseParser(this::onFrame);
     byte[] chunk = new byte[CHUNK_BYTES];
     while (result.isEmpty()) {
@@ -94,11 +94,12 @@ public final class PastEvents {
       }
       case "end" -> {
         position = OptionalLong.of(data.path("cursor").asLong());
-        result = Optional.of(new Download.Whole(0));
+        result = Optional.of(new Outcome.Done<>(0L));
       }
       case "session-ended" ->
           result =
-              Optional.of(new Download.Refused(Json.text(data, "code"), Json.text(data, "detail")));
+              Optional.of(
+                  new Outcome.Rejected<>(Json.text(data, "code"), Json.text(data, "detail")));
       default -> {
         long index = data.path("index").asLong();
         if (Records.isRecord(frame.event(), data) && index > position.orElse(0)) {

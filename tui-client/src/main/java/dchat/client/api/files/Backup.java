@@ -1,5 +1,6 @@
 package dchat.client.api.files;
 
+import dchat.client.api.Outcome;
 import dchat.client.api.transport.Bytes;
 import dchat.client.api.transport.Failures;
 import java.io.IOException;
@@ -29,7 +30,7 @@ final class Backup {
    * @throws IOException if the connection is lost
    * @throws UncheckedIOException if the file can't be written
    */
-  static Download receive(URI node, InputStream body, FileChannel file, LongConsumer progress)
+  static Outcome<Long> receive(URI node, InputStream body, FileChannel file, LongConsumer progress)
       throws IOException {
     MessageDigest digest = Bytes.sha256();
     byte[] buffer = new byte[BUFFER_BYTES];
@@ -44,7 +45,7 @@ final class Backup {
       if (!begun && held >= MAGIC.length) {
         begun = true;
         if (!Arrays.equals(buffer, 0, MAGIC.length, MAGIC, 0, MAGIC.length)) {
-          return new Download.Broken(Failures.show(node) + " didn't send a backup");
+          return new Outcome.Unknown<>(Failures.show(node) + " didn't send a backup");
         }
       }
       int ready = Math.max(0, held - SHA_256_BYTES);
@@ -56,10 +57,10 @@ final class Backup {
     }
     if (held < SHA_256_BYTES
         || !MessageDigest.isEqual(digest.digest(), Arrays.copyOf(buffer, held))) {
-      return new Download.Broken(Failures.show(node) + " sent an incomplete backup");
+      return new Outcome.Unknown<>(Failures.show(node) + " sent an incomplete backup");
     }
     store(file, buffer, held, true);
-    return new Download.Whole(total);
+    return new Outcome.Done<>(total);
   }
 
   private static void store(FileChannel file, byte[] bytes, int length, boolean isLast) {

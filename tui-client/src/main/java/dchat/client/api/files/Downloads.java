@@ -2,6 +2,7 @@ package dchat.client.api.files;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Json;
@@ -25,7 +26,10 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
-/** Reads answers of any length, each from the first node that can provide it. */
+/**
+ * Reads answers of any length, each from the first node that can provide it. The outcome has the
+ * number of bytes, or is {@link Outcome.Unknown} if the answer broke off.
+ */
 public final class Downloads {
   private static final int LONGEST_PROBLEM = 64 * 1024;
 
@@ -42,19 +46,19 @@ public final class Downloads {
    * Takes the body of a successful answer. Errors of the disk are an {@link UncheckedIOException}.
    */
   public interface Reader {
-    Download read(LongAnswer answer) throws IOException;
+    Outcome<Long> read(LongAnswer answer) throws IOException;
   }
 
   /** Tries one node. */
   public interface Attempt {
-    Download at(URI node) throws IOException, InterruptedException;
+    Outcome<Long> at(URI node) throws IOException, InterruptedException;
   }
 
   /**
    * @param isUnverified whether the node reports that it couldn't compare its data with a majority.
    *     Nodes of 0.3.0 report nothing
    */
-  public record BackupResult(Download download, boolean isUnverified) {}
+  public record BackupResult(Outcome<Long> download, boolean isUnverified) {}
 
   private final ClusterClient cluster;
 
@@ -69,9 +73,9 @@ public final class Downloads {
    * @param indented whether to write it for people
    * @param files receives the files in its list of this name
    */
-  public Download json(String path, Writer out, boolean indented, Consumer<SharedFile> files)
+  public Outcome<Long> json(String path, Writer out, boolean indented, Consumer<SharedFile> files)
       throws IOException, InterruptedException {
-    Reader copy = body -> new Download.Whole(Json.copy(body, out, indented, files));
+    Reader copy = body -> new Outcome.Done<>(Json.copy(body, out, indented, files));
     return fromFirst(node -> fetch(node, new Request("GET", path), copy));
   }
 
@@ -87,7 +91,7 @@ public final class Downloads {
     String path = "/v1/cluster/backup?consistency=" + (fresh ? "linearizable" : "local");
     Request request = new Request("GET", path).waiting(LONGEST_PREPARATION);
     AtomicBoolean isUnverified = new AtomicBoolean();
-    Download download =
+    Outcome<Long> download =
         fromFirst(
             node -> {
               Reader receive =
@@ -95,10 +99,10 @@ public final class Downloads {
                     isUnverified.set(body.header("DChat-Verified").equals(Optional.of("false")));
                     return Backup.receive(node, body, file, progress);
                   };
-              Download result = fetch(node, request, receive);
-              if (result instanceof Download.Broken(String detail)) {
+              Outcome<Long> result = fetch(node, request, receive);
+              if (result instanceof Outcome.Unknown(String detail)) {
                 file.truncate(0);
-                return new Download.NotThere(detail);
+                return new Outcome.Unavailable<>(detail);
               }
               return result;
             });
@@ -110,10 +114,10 @@ public final class Downloads {
    *
    * @param out may contain the beginning from an earlier attempt
    * @param received receives the number of bytes so far
-   * @return {@link Download.Broken} or {@link Download.NotThere} if it can be continued later
+   * @return {@link Outcome.Unknown} or {@link Outcome.Unavailable} if it can be continued later
    * @throws IOException if {@code out} can't be written
    */
-  public Download file(SharedFile file, FileChannel out, LongConsumer received)
+  public Outcome<Long> file(SharedFile file, FileChannel out, LongConsumer received)
       throws IOException, InterruptedException {
     return new FileDownload(this, file, out, received).run();
   }
@@ -124,12 +128,12 @@ public final class Downloads {
    *
    * @param after returns the index of the last event that the reader has
    */
-  public Download history(LongSupplier after, Consumer<JsonNode> each)
+  public Outcome<Long> history(LongSupplier after, Consumer<JsonNode> each)
       throws IOException, InterruptedException {
     return fromFirst(node -> history(node, after.getAsLong(), each));
   }
 
-  public Download history(URI node, long after, Consumer<JsonNode> each)
+  public Outcome<Long> history(URI node, long after, Consumer<JsonNode> each)
       throws InterruptedException {
     HttpRequest request = cluster.get(node, "/messages?after=" + after).build();
     Duration patience = cluster.settings().attemptTimeout();
@@ -137,26 +141,26 @@ public final class Downloads {
         LongAnswer.to(cluster.http(), request, patience, LONGEST_PAUSE_IN_HISTORY)) {
       String refusal = Failures.show(node) + " " + Failures.answered(answer.status());
       return switch (answer.status()) {
-        case 200 -> new Download.Whole(Json.elements(answer, each));
-        case 401 -> new Download.Refused("sign-in-required", refusal);
-        default -> new Download.NotThere(refusal);
+        case 200 -> new Outcome.Done<>(Json.elements(answer, each));
+        case 401 -> new Outcome.Rejected<>("sign-in-required", refusal);
+        default -> new Outcome.Unavailable<>(refusal);
       };
     } catch (IOException e) {
-      return new Download.NotThere(Failures.show(node) + " " + Failures.describe(e));
+      return new Outcome.Unavailable<>(Failures.show(node) + " " + Failures.describe(e));
     }
   }
 
-  /** Tries one node after another while the result is {@link Download.NotThere}. */
-  public Download fromFirst(Attempt attempt) throws IOException, InterruptedException {
+  /** Tries one node after another while the result is {@link Outcome.Unavailable}. */
+  public Outcome<Long> fromFirst(Attempt attempt) throws IOException, InterruptedException {
     List<String> reasons = new ArrayList<>();
     for (URI node : cluster.nodes()) {
-      Download result = attempt.at(node);
-      if (!(result instanceof Download.NotThere(String reason))) {
+      Outcome<Long> result = attempt.at(node);
+      if (!(result instanceof Outcome.Unavailable(String reason))) {
         return result;
       }
       reasons.add(reason);
     }
-    return new Download.NotThere(String.join(", ", reasons));
+    return new Outcome.Unavailable<>(String.join(", ", reasons));
   }
 
   /**
@@ -164,17 +168,17 @@ public final class Downloads {
    *
    * @throws IOException if the reader can't store what it gets. Another node wouldn't help
    */
-  public Download fetch(URI node, Request request, Reader reader)
+  public Outcome<Long> fetch(URI node, Request request, Reader reader)
       throws IOException, InterruptedException {
     Optional<Session> user = cluster.isAdministrator() ? Optional.empty() : cluster.session();
     try {
       // First something small, so that a failure of the download means that it had begun.
       cluster.chats().ask(node);
     } catch (IOException e) {
-      return new Download.NotThere(Failures.show(node) + " " + Failures.describe(e));
+      return new Outcome.Unavailable<>(Failures.show(node) + " " + Failures.describe(e));
     }
     if (user.filter(session -> !cluster.chats().isHome(session, node)).isPresent()) {
-      return new Download.NotThere(Failures.show(node) + " serves another chat");
+      return new Outcome.Unavailable<>(Failures.show(node) + " serves another chat");
     }
     try {
       return read(node, request.as(user), reader);
@@ -183,7 +187,7 @@ public final class Downloads {
     }
   }
 
-  private Download read(URI node, Request request, Reader reader) throws InterruptedException {
+  private Outcome<Long> read(URI node, Request request, Reader reader) throws InterruptedException {
     HttpRequest.Builder get = request.to(node);
     cluster
         .adminTokens()
@@ -194,26 +198,27 @@ public final class Downloads {
       if (answer.status() == 200 || answer.status() == 206) {
         return reader.read(answer);
       }
-      Optional<Download> refusal = refusal(node, answer.status(), answer);
+      Optional<Outcome<Long>> refusal = refusal(node, answer.status(), answer);
       return refusal.isPresent() ? refusal.get() : read(node, request, reader);
     } catch (IOException e) {
-      return new Download.Broken(
+      return new Outcome.Unknown<>(
           "the answer of " + Failures.show(node) + " broke off: " + Failures.describe(e));
     }
   }
 
   /** Returns empty if the request can be repeated with the node's admin token. */
-  private Optional<Download> refusal(URI node, int status, InputStream body) throws IOException {
+  private Optional<Outcome<Long>> refusal(URI node, int status, InputStream body)
+      throws IOException {
     Problem problem =
         Problem.of(status, new String(body.readNBytes(LONGEST_PROBLEM), StandardCharsets.UTF_8));
     String detail = problem.detail("answered " + status);
     if (status >= 500 || status == 429) {
-      return Optional.of(new Download.NotThere(Failures.show(node) + ": " + detail));
+      return Optional.of(new Outcome.Unavailable<>(Failures.show(node) + ": " + detail));
     }
     return problem
         .adminTokenFile()
         .map(file -> cluster.adminTokens().find(node, file, detail))
         .orElse(Optional.of(detail))
-        .map(reason -> new Download.Refused(problem.code(), reason));
+        .map(reason -> new Outcome.Rejected<>(problem.code(), reason));
   }
 }

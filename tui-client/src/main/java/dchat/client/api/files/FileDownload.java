@@ -1,5 +1,6 @@
 package dchat.client.api.files;
 
+import dchat.client.api.Outcome;
 import dchat.client.api.transport.Bytes;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.LongAnswer;
@@ -41,10 +42,10 @@ final class FileDownload {
     this.received = received;
   }
 
-  Download run() throws IOException, InterruptedException {
+  Outcome<Long> run() throws IOException, InterruptedException {
     while (true) {
-      Download result = downloads.fromFirst(this::attempt);
-      if (!(result instanceof Download.NotThere) || ++rounds >= MOST_ROUNDS) {
+      Outcome<Long> result = downloads.fromFirst(this::attempt);
+      if (!(result instanceof Outcome.Unavailable) || ++rounds >= MOST_ROUNDS) {
         return result;
       }
       Thread.sleep(BETWEEN_ROUNDS);
@@ -54,18 +55,18 @@ final class FileDownload {
   /**
    * Leaves a broken download to the next node, unless nothing is left of it for the second time.
    */
-  private Download attempt(URI node) throws IOException, InterruptedException {
+  private Outcome<Long> attempt(URI node) throws IOException, InterruptedException {
     long before = out.size();
-    Download result = fetch(node);
-    if (!(result instanceof Download.Broken(String detail)) || damaged && out.size() == 0) {
+    Outcome<Long> result = fetch(node);
+    if (!(result instanceof Outcome.Unknown(String detail)) || damaged && out.size() == 0) {
       return result;
     }
     damaged |= out.size() == 0;
     rounds = out.size() > before ? 0 : rounds;
-    return new Download.NotThere(detail);
+    return new Outcome.Unavailable<>(detail);
   }
 
-  private Download fetch(URI node) throws IOException, InterruptedException {
+  private Outcome<Long> fetch(URI node) throws IOException, InterruptedException {
     // The last byte comes again if the file is complete, because a range can't be empty.
     long from = Math.min(out.size(), file.size() - 1);
     Request request = new Request("GET", "/v1/files/" + Request.encoded(file.id()));
@@ -76,12 +77,12 @@ final class FileDownload {
     return downloads.fetch(node, request, answer -> receive(node, answer, from));
   }
 
-  private Download receive(URI node, LongAnswer answer, long from) {
+  private Outcome<Long> receive(URI node, LongAnswer answer, long from) {
     try {
       out.truncate(answer.status() == 206 ? from : 0);
       Optional<IOException> lost = copy(answer);
       return lost.isPresent()
-          ? new Download.Broken(Failures.show(node) + " " + Failures.describe(lost.get()))
+          ? new Outcome.Unknown<>(Failures.show(node) + " " + Failures.describe(lost.get()))
           : check(node, answer.header("Repr-Digest"));
     } catch (IOException e) {
       // It is the disk, so another node wouldn't help.
@@ -108,17 +109,17 @@ final class FileDownload {
     }
   }
 
-  private Download check(URI node, Optional<String> expected) throws IOException {
+  private Outcome<Long> check(URI node, Optional<String> expected) throws IOException {
     if (out.size() < file.size()) {
-      return new Download.Broken(Failures.show(node) + " closed the connection");
+      return new Outcome.Unknown<>(Failures.show(node) + " closed the connection");
     }
     String digest = digest();
     if (out.size() > file.size() || expected.filter(all -> !all.contains(digest)).isPresent()) {
       out.truncate(0);
-      return new Download.Broken(file.shownName() + " arrived damaged");
+      return new Outcome.Unknown<>(file.shownName() + " arrived damaged");
     }
     out.force(true);
-    return new Download.Whole(file.size());
+    return new Outcome.Done<>(file.size());
   }
 
   /** Returns the checksum as RFC 9530 writes it. */

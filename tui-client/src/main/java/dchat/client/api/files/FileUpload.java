@@ -3,6 +3,7 @@ package dchat.client.api.files;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.transport.Request;
 import java.io.EOFException;
@@ -43,24 +44,24 @@ public final class FileUpload {
   /**
    * @param patience how long to try each slice
    * @param sent receives the number of bytes that the cluster has
-   * @return {@link Outcome.NoLeader} if it is incomplete. It can be continued later with the same
-   *     id
+   * @return {@link Outcome.Unavailable} if it is incomplete. It can be continued later with the
+   *     same id
    * @throws IOException if the content can't be read
    */
-  public Outcome run(Duration patience, LongConsumer sent, Consumer<Progress> progress)
+  public Outcome<Reply> run(Duration patience, LongConsumer sent, Consumer<Progress> progress)
       throws IOException, InterruptedException {
     long at = 0;
     int restarts = 0;
     while (true) {
-      Outcome outcome = cluster.deliver(slice(at), patience, progress);
+      Outcome<Reply> outcome = cluster.deliver(slice(at), patience, progress);
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      if (outcome instanceof Outcome.Done done) {
+      if (outcome instanceof Outcome.Done(Reply done)) {
         at = done.body().path("received").asLong();
         sent.accept(at);
         if (at >= file.size()) {
-          return done;
+          return outcome;
         }
       } else if (outcome.isRejected(UNKNOWN_FILE) && at > 0 && restarts < MOST_RESTARTS) {
         // What was there is gone, for example because it was too old.
@@ -69,7 +70,7 @@ public final class FileUpload {
       } else {
         // A slice that may be stored changes nothing that people see.
         return outcome instanceof Outcome.Unknown(String detail)
-            ? new Outcome.NoLeader(detail)
+            ? new Outcome.Unavailable<>(detail)
             : outcome;
       }
     }

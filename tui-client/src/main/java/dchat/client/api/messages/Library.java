@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.accounts.DisplayName;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
 import dchat.client.api.transport.Request;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,22 +30,16 @@ public final class Library {
   }
 
   /** Finds messages with these words, newest first, on the first node that answers. */
-  public SearchOutcome search(String words) {
-    return switch (ask(
-        "/v1/search?limit=" + MOST_FOUND + "&q=" + Request.encoded(words), "messages")) {
-      case Outcome.Done(JsonNode body, boolean replayed) ->
-          new SearchOutcome.Found(messages(body), Json.optionalInstant(body, "missingSince"));
-      case Outcome.Failed failed -> new SearchOutcome.Failed(failed.detail());
-    };
+  public Outcome<SearchResults> search(String words) {
+    return askForMessages("/v1/search?limit=" + MOST_FOUND + "&q=" + Request.encoded(words))
+        .map(Reply::body)
+        .map(body -> new SearchResults(messages(body), Json.optionalInstant(body, "missingSince")));
   }
 
-  /**
-   * Finds registered names with this prefix of at least two characters. Returns empty if no node
-   * answers.
-   */
-  public Optional<List<String>> names(String prefix) {
+  /** Finds registered names with this prefix of at least two characters. */
+  public Outcome<List<String>> names(String prefix) {
     return ask("/v1/accounts?limit=50&prefix=" + Request.encoded(prefix), "names", Optional.empty())
-        .answer()
+        .map(Reply::body)
         .map(body -> Json.texts(body.path("names")));
   }
 
@@ -56,18 +50,18 @@ public final class Library {
     cluster.askAnyNode(request.as(cluster.session()));
   }
 
-  /** Returns who is online, or empty if no node answers. */
-  public Optional<ActivePeople> people() {
-    return ask("/v1/users/active", "connected").answer().map(Json::people);
+  /** Returns who is online. */
+  public Outcome<ActivePeople> people() {
+    return ask("/v1/users/active", "connected").map(Reply::body).map(Json::people);
   }
 
-  /** Returns all display names by account, or empty if no node answers. */
-  public Optional<Map<String, DisplayName>> displayNames() {
-    return ask("/v1/people", "people").answer().map(Json::displayNames);
+  /** Returns all display names by account. */
+  public Outcome<Map<String, DisplayName>> displayNames() {
+    return ask("/v1/people", "people").map(Reply::body).map(Json::displayNames);
   }
 
   /** Reads a part of a conversation. */
-  public PartOutcome read(ConversationId conversation, Part part) {
+  public Outcome<MessagePage> read(ConversationId conversation, Part part) {
     String path = conversation.path() + "/messages?limit=" + PAGE_LINES;
     return switch (part) {
       case Part.Newest() -> page(askForMessages(path), false);
@@ -80,45 +74,34 @@ public final class Library {
   }
 
   /** Reads the newest messages of a conversation as the node sends them. */
-  public Outcome newest(ConversationId conversation, int limit) {
-    return askForMessages(conversation.path() + "/messages?limit=" + limit);
+  public Outcome<List<JsonNode>> newest(ConversationId conversation, int limit) {
+    return askForMessages(conversation.path() + "/messages?limit=" + limit)
+        .map(reply -> reply.body().path("messages").valueStream().toList());
   }
 
-  private PartOutcome around(ConversationId conversation, long index) {
-    PartOutcome before = read(conversation, new Part.Before(index + 1));
-    if (!(before instanceof PartOutcome.Page earlier)) {
-      return before;
-    }
-    PartOutcome after = read(conversation, new Part.After(index));
-    if (!(after instanceof PartOutcome.Page later)) {
-      return after;
-    }
-    List<ChatEvent> lines = new ArrayList<>(earlier.lines());
-    lines.addAll(later.lines());
-    return new PartOutcome.Page(lines, earlier.older(), later.newer());
+  private Outcome<MessagePage> around(ConversationId conversation, long index) {
+    return read(conversation, new Part.Before(index + 1))
+        .flatMap(earlier -> read(conversation, new Part.After(index)).map(earlier::followedBy));
   }
 
-  private PartOutcome page(Outcome outcome, boolean after) {
-    return switch (outcome) {
-      case Outcome.Done(JsonNode body, boolean replayed) -> {
-        // Whether there are more in the requested direction.
-        boolean more = body.path("more").asBoolean();
-        yield new PartOutcome.Page(messages(body), after || more, after && more);
-      }
-      case Outcome.Failed failed ->
-          new PartOutcome.Failed(failed instanceof Outcome.Rejected, failed.detail());
-    };
+  private Outcome<MessagePage> page(Outcome<Reply> outcome, boolean after) {
+    return outcome.map(
+        reply -> {
+          // Whether there are more in the requested direction.
+          boolean more = reply.body().path("more").asBoolean();
+          return new MessagePage(messages(reply.body()), after || more, after && more);
+        });
   }
 
   private List<ChatEvent> messages(JsonNode body) {
     return Json.events(body.path("messages"), cluster.session().map(Session::name).orElse(""));
   }
 
-  private Outcome askForMessages(String path) {
+  private Outcome<Reply> askForMessages(String path) {
     return ask(path, "messages");
   }
 
-  private Outcome ask(String path, String array) {
+  private Outcome<Reply> ask(String path, String array) {
     return ask(path, array, cluster.session());
   }
 
@@ -128,14 +111,14 @@ public final class Library {
    *
    * @param array the field that a valid answer must contain
    */
-  private Outcome ask(String path, String array, Optional<Session> session) {
+  private Outcome<Reply> ask(String path, String array, Optional<Session> session) {
     Supplier<Request> request =
         () -> new Request("GET", path).as(session).expecting(body -> body.path(array).isArray());
     long seen = cluster.seen();
     if (seen > 0) {
-      Outcome fresh =
+      Outcome<Reply> fresh =
           cluster.askAnyNode(request.get().header("X-DChat-Min-Index", Long.toString(seen)));
-      if (!(fresh instanceof Outcome.NoLeader)) {
+      if (!(fresh instanceof Outcome.Unavailable)) {
         return fresh;
       }
     }

@@ -1,6 +1,7 @@
 package dchat.client.api.transport;
 
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.unicode.Sanitizer;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -11,13 +12,13 @@ import java.util.Set;
 /** One node's answer to a request, interpreted. */
 sealed interface Answer {
   /** The request is done or rejected, so no other node needs to be asked. */
-  record Certain(Outcome outcome) implements Answer {}
+  record Certain(Outcome<Reply> outcome) implements Answer {}
 
   /**
    * Not proposed: this needs the admin token, which an administrator on the node's machine can
    * read.
    */
-  record AdminTokenRequired(String file, Outcome.Rejected refusal) implements Answer {}
+  record AdminTokenRequired(String file, Outcome.Rejected<Reply> refusal) implements Answer {}
 
   /** Not proposed: this node isn't the leader, but knows it. */
   record Redirect(URI location) implements Answer {}
@@ -56,14 +57,14 @@ sealed interface Answer {
       return Json.tree(response.body())
           .filter(b -> fromNode || b.path("status").asText().equals("ok"))
           .filter(request::expects)
-          .<Answer>map(b -> new Certain(new Outcome.Done(b, isReplayed(response))))
+          .<Answer>map(b -> new Certain(new Outcome.Done<>(new Reply(b, isReplayed(response)))))
           .orElse(
               fromNode
                   ? new NotThere("answered " + status + " without a result")
                   : stranger(status));
     }
     if (status == 204 && fromNode && request.expects(Json.object())) {
-      return new Certain(new Outcome.Done(Json.object(), isReplayed(response)));
+      return new Certain(new Outcome.Done<>(new Reply(Json.object(), isReplayed(response))));
     }
     if (status == 302 || status == 307 || status == 308) {
       return location(response);
@@ -121,7 +122,8 @@ sealed interface Answer {
     if (status == 408 || status == 425 || status == 429 || code.equals(CHANGE_UNDER_WAY)) {
       return new Busy(status, retryAfter(response), problem.detail("too many requests"));
     }
-    var refusal = new Outcome.Rejected(code, problem.detail("refused with status " + status));
+    var refusal =
+        new Outcome.Rejected<Reply>(code, problem.detail("refused with status " + status));
     return problem
         .adminTokenFile()
         .<Answer>map(file -> new AdminTokenRequired(file, refusal))
@@ -129,7 +131,7 @@ sealed interface Answer {
   }
 
   static Answer rejected(String code, String detail) {
-    return new Certain(new Outcome.Rejected(code, detail));
+    return new Certain(new Outcome.Rejected<>(code, detail));
   }
 
   private static Answer stranger(int status) {

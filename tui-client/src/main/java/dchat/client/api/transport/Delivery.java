@@ -4,6 +4,7 @@ import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
+import dchat.client.api.Reply;
 import dchat.client.api.accounts.Accounts;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -75,7 +76,7 @@ public final class Delivery {
   /**
    * Begins with the leader, follows redirects and waits for elections, until the budget is spent.
    */
-  public Outcome toLeader() throws InterruptedException {
+  public Outcome<Reply> toLeader() throws InterruptedException {
     // At the same address, there may be another chat soon.
     Optional<String> chat =
         request.is(Request.Trait.ADMINISTRATIVE)
@@ -89,26 +90,26 @@ public final class Delivery {
       }
       URI node = round.poll();
       if (request.is(Request.Trait.SECRET) && !cluster.mayHavePasswords(node)) {
-        return new Outcome.Rejected(Accounts.UNENCRYPTED, Failures.show(node));
+        return new Outcome.Rejected<>(Accounts.UNENCRYPTED, Failures.show(node));
       }
       progress.accept(new Progress.Asking(node));
       Duration rest = longer(left(), LAST_CHANCE);
       switch (ask(
           node, chat, request.is(Request.Trait.LARGE) ? patience() : shorter(patience(), rest))) {
-        case Answer.Certain(Outcome.Rejected refusal) -> {
+        case Answer.Certain(Outcome.Rejected<Reply> refusal) -> {
           return explained(node, refusal);
         }
-        case Answer.Certain(Outcome done) -> {
+        case Answer.Certain(Outcome<Reply> done) -> {
           addresses.leaderIs(node);
           return done;
         }
-        case Answer.AdminTokenRequired(String file, Outcome.Rejected refusal) -> {
+        case Answer.AdminTokenRequired(String file, Outcome.Rejected<Reply> refusal) -> {
           Optional<String> obstacle =
               request.is(Request.Trait.ADMINISTRATIVE)
                   ? cluster.adminTokens().find(node, file, refusal.detail())
                   : Optional.of(refusal.detail());
           if (obstacle.isPresent()) {
-            return new Outcome.Rejected(refusal.code(), obstacle.get());
+            return new Outcome.Rejected<>(refusal.code(), obstacle.get());
           }
           round.addFirst(node);
         }
@@ -118,7 +119,7 @@ public final class Delivery {
         case Answer.NotThere(String reason) -> tryNext(node, reason);
         case Answer.Unknown(String reason) -> {
           if (request.is(Request.Trait.ONCE)) {
-            return new Outcome.Unknown(Failures.show(node) + ": " + reason);
+            return new Outcome.Unknown<>(Failures.show(node) + ": " + reason);
           }
           tryAgain(node, reason);
         }
@@ -128,17 +129,17 @@ public final class Delivery {
   }
 
   /** Asks each node once, for a request that changes nothing and needs no leader. Never pauses. */
-  public Outcome toAnyNode() throws InterruptedException {
+  public Outcome<Reply> toAnyNode() throws InterruptedException {
     for (URI node : addresses.all()) {
       switch (ask(node, request.chat(), patience())) {
-        case Answer.Certain(Outcome outcome) -> {
+        case Answer.Certain(Outcome<Reply> outcome) -> {
           return outcome;
         }
         case Answer.AdminTokenRequired required -> {
           return required.refusal();
         }
         case Answer.Busy busy when busy.status() < 500 -> {
-          return new Outcome.Rejected("http-" + busy.status(), busy.detail());
+          return new Outcome.Rejected<>("http-" + busy.status(), busy.detail());
         }
         case Answer.Busy busy -> lastReason = busy.detail();
         case Answer.Redirect redirect -> lastReason = Failures.show(node) + " redirects";
@@ -147,20 +148,20 @@ public final class Delivery {
         case Answer.Unknown(String reason) -> lastReason = Failures.show(node) + ": " + reason;
       }
     }
-    return new Outcome.NoLeader(lastReason);
+    return new Outcome.Unavailable<>(lastReason);
   }
 
   /** Corrects what {@code session-ended} seems to say. */
-  private Outcome explained(URI node, Outcome.Rejected refusal) {
+  private Outcome<Reply> explained(URI node, Outcome.Rejected<Reply> refusal) {
     if (!refusal.code().equals(SESSION_ENDED)) {
       return refusal;
     }
     if (mayHaveHappened && request.is(Request.Trait.ENDS_SESSION)) {
-      return new Outcome.Unknown("the session has ended since");
+      return new Outcome.Unknown<>("the session has ended since");
     }
     // Nodes of version 0.2 take a wrong admin token for the token of a session.
     return adminToken(node).isPresent() && !refusal.detail().contains("admin token")
-        ? new Outcome.Rejected(SESSION_ENDED, WRONG_TOKEN)
+        ? new Outcome.Rejected<>(SESSION_ENDED, WRONG_TOKEN)
         : refusal;
   }
 
@@ -283,19 +284,19 @@ public final class Delivery {
     }
   }
 
-  private Outcome gaveUp() {
+  private Outcome<Reply> gaveUp() {
     if (mayHaveHappened) {
-      return new Outcome.Unknown(lastReason);
+      return new Outcome.Unknown<>(lastReason);
     }
     String each =
         failures.entrySet().stream()
             .map(f -> Failures.show(f.getKey()) + " " + f.getValue())
             .collect(Collectors.joining(", "));
     if (electing) {
-      return new Outcome.NoLeader(NO_LEADER + (each.isEmpty() ? "" : "; " + each));
+      return new Outcome.Unavailable<>(NO_LEADER + (each.isEmpty() ? "" : "; " + each));
     }
     String reason = lastReason.isEmpty() ? NO_LEADER : lastReason;
-    return new Outcome.NoLeader(each.isEmpty() ? reason : each);
+    return new Outcome.Unavailable<>(each.isEmpty() ? reason : each);
   }
 
   private Duration left() {

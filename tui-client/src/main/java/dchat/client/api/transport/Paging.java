@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +20,7 @@ public final class Paging {
    *
    * @param get requests a path
    */
-  public static Outcome all(String path, Function<String, Outcome> get) {
+  public static Outcome<Reply> all(String path, Function<String, Outcome<Reply>> get) {
     return read(
         path,
         get,
@@ -28,7 +29,7 @@ public final class Paging {
   }
 
   /** Reads messages. The newest page comes first, but the oldest message stays in front. */
-  public static Outcome messages(String path, Function<String, Outcome> get) {
+  public static Outcome<Reply> messages(String path, Function<String, Outcome<Reply>> get) {
     return read(
         path,
         get,
@@ -39,18 +40,18 @@ public final class Paging {
         });
   }
 
-  private static Outcome read(
+  private static Outcome<Reply> read(
       String path,
-      Function<String, Outcome> get,
+      Function<String, Outcome<Reply>> get,
       Function<JsonNode, Optional<String>> rest,
       BinaryOperator<ObjectNode> join) {
     List<ObjectNode> pages = new ArrayList<>();
-    Outcome outcome = get.apply(path);
-    while (outcome instanceof Outcome.Done(ObjectNode page, boolean replayed)) {
+    Outcome<Reply> outcome = get.apply(path);
+    while (outcome instanceof Outcome.Done(Reply(ObjectNode page, boolean replayed))) {
       pages.add(page);
       Optional<String> cursor = rest.apply(page);
       if (cursor.isEmpty()) {
-        return new Outcome.Done(pages.stream().reduce(join).orElseThrow(), replayed);
+        return new Outcome.Done<>(new Reply(pages.stream().reduce(join).orElseThrow(), replayed));
       }
       outcome = get.apply(path + (path.contains("?") ? "&" : "?") + cursor.get());
     }

@@ -1,6 +1,7 @@
 package dchat.client.api.transport;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.ClientSettings;
 import dchat.client.api.Session;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -126,6 +127,6 @@ public final class Request {
 
   /** Encodes a text for a path or a query. */
   public static String encoded(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
   }
 }

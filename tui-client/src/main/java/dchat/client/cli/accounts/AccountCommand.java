@@ -1,20 +1,25 @@
 package dchat.client.cli.accounts;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.Call;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
+import dchat.client.api.accounts.AccountCalls;
+import dchat.client.api.accounts.AccountCalls.ErasurePreview;
+import dchat.client.api.moderation.ModerationCalls;
+import dchat.client.api.moderation.ModerationCalls.Restrictions;
+import dchat.client.api.moderation.Restriction;
 import dchat.client.cli.common.Agreement;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.cli.common.ExitCode;
-import dchat.client.text.Loss;
-import dchat.client.tui.model.PeopleRequest;
-import dchat.client.tui.model.Restriction;
-import dchat.client.unicode.Sanitizer;
+import dchat.client.text.AccountText;
+import dchat.client.text.Formats;
+import dchat.client.text.ModerationText;
+import dchat.client.text.Warnings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -99,7 +104,8 @@ public final class AccountCommand implements Runnable {
     @Override
     public Integer call() {
       String wanted = role.map(RoleName::toString).orElse("");
-      return api.list(PeopleRequest.accounts(prefix, wanted, AT_A_TIME));
+      return api.run(
+          AccountCalls.list(prefix, wanted, AT_A_TIME).reading(Call.Pages.ALL), AccountText::list);
     }
   }
 
@@ -150,16 +156,14 @@ public final class AccountCommand implements Runnable {
             spec.commandLine(),
             "only bots are created like this; invite people with 'dchat invite'");
       }
-      return Secrets.print(
-          spec,
-          api,
-          PeopleRequest.addBot(name, Secrets.next()),
-          Map.of(
-              "token",
-              "Keep this token: it isn't shown again. 'dchat login "
-                  + name
-                  + "' takes it as the password, and the HTTP API as 'Authorization: Bearer"
-                  + " TOKEN'."));
+      String note =
+          "Keep this token: it isn't shown again. 'dchat login "
+              + name
+              + "' takes it as the password, and the HTTP API as 'Authorization: Bearer TOKEN'.";
+      return api.run(
+          AccountCalls.addBot(name, Secrets.next()),
+          bot -> List.of(bot.token()),
+          bot -> Secrets.explain(spec, note));
     }
   }
 
@@ -198,7 +202,9 @@ public final class AccountCommand implements Runnable {
       if (remove == displayName.isPresent()) {
         throw new ParameterException(spec.commandLine(), "add a name, or --remove");
       }
-      return api.run(PeopleRequest.displayName(name, displayName));
+      return api.run(
+          AccountCalls.setDisplayName(name, displayName),
+          AccountText.displayNameSet(name, displayName));
     }
   }
 
@@ -222,8 +228,10 @@ public final class AccountCommand implements Runnable {
 
     @Override
     public Integer call() {
-      PeopleRequest change = PeopleRequest.setRole(name, role.toString());
-      return agreement.givenIfAsked(change.exposes()) ? api.run(change) : ExitCode.FAILED;
+      String wanted = role.toString();
+      return agreement.givenIfAsked(Warnings.granting(wanted))
+          ? api.run(AccountCalls.setRole(name, wanted), AccountText.roleSet(name, wanted))
+          : ExitCode.FAILED;
     }
   }
 
@@ -243,7 +251,7 @@ public final class AccountCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return api.run(PeopleRequest.resetPassword(name));
+      return api.run(AccountCalls.resetPassword(name), AccountText::resetCode);
     }
   }
 
@@ -257,7 +265,7 @@ public final class AccountCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return api.run(PeopleRequest.restrictions());
+      return api.run(ModerationCalls.restrictions(), ModerationText::restrictions);
     }
   }
 
@@ -272,6 +280,7 @@ public final class AccountCommand implements Runnable {
         "  dchat account unban 203.0.113.0/24"
       })
   static final class Unban implements Callable<Integer> {
+    @Spec private CommandSpec spec;
     @Mixin private ApiOptions api;
 
     @Parameters(
@@ -282,18 +291,21 @@ public final class AccountCommand implements Runnable {
     @Override
     public Integer call() {
       Restriction ban = Restriction.parse("ban", name, "");
-      Outcome found = api.send(PeopleRequest.restrictions());
-      if (found instanceof Outcome.Done(JsonNode body, boolean replayed)) {
-        found =
-            new Outcome.Rejected(
-                "unknown-restriction", name + " isn't banned; 'dchat account bans' lists who is");
-        for (JsonNode present : body.path("restrictions")) {
-          if (ban.concerns(present)) {
-            found = api.send(PeopleRequest.lift(present.path("id").asText()));
-          }
-        }
-      }
-      return api.print(found, answer -> List.of(Sanitizer.line(ban.lifted())));
+      Outcome<Reply> lifted =
+          api.send(ModerationCalls.restrictions()).flatMap(all -> lift(ban, all));
+      return Answers.print(
+          spec, lifted, reply -> api.print(reply, List.of(ModerationText.lifted(ban))));
+    }
+
+    private Outcome<Reply> lift(Restriction ban, Restrictions all) {
+      return all.restrictions().stream()
+          .filter(ban::concerns)
+          .map(present -> api.send(ModerationCalls.lift(present.id())))
+          .reduce((earlier, later) -> earlier.flatMap(reply -> later))
+          .orElse(
+              new Outcome.Rejected<>(
+                  "unknown-restriction",
+                  name + " isn't banned; 'dchat account bans' lists who is"));
     }
   }
 
@@ -318,7 +330,7 @@ public final class AccountCommand implements Runnable {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-      return api.download(PeopleRequest.export(name).path(), files);
+      return api.download(AccountCalls.export(name), files);
     }
   }
 
@@ -338,7 +350,7 @@ public final class AccountCommand implements Runnable {
     @Override
     public Integer call() {
       return agreement.given("after 30 days, the account can't be brought back", name)
-          ? api.run(PeopleRequest.deleteAccount(name))
+          ? api.run(AccountCalls.delete(name), "the account " + name + " is deleted")
           : ExitCode.FAILED;
     }
   }
@@ -363,25 +375,30 @@ public final class AccountCommand implements Runnable {
 
     @Override
     public Integer call() {
-      Outcome preview = api.send(PeopleRequest.previewErasure(name));
-      if (preview instanceof Outcome.Done(JsonNode body, boolean replayed)) {
-        show(body);
-      } else if (!preview.isRejected("not-found")) {
-        // Only nodes of earlier versions have no preview.
-        return api.print(preview, answer -> List.of());
+      Outcome<ErasurePreview> preview = api.send(AccountCalls.previewErasure(name));
+      // Only nodes of earlier versions have no preview.
+      int code =
+          preview.isRejected("not-found") ? ExitCode.OK : Answers.print(spec, preview, this::show);
+      if (code != ExitCode.OK) {
+        return code;
       }
-      String lost = name.startsWith("~") ? "a guest's messages" : "an account and its messages";
+      boolean isGuest = name.startsWith("~");
+      String lost = isGuest ? "a guest's messages" : "an account and its messages";
+      String done =
+          isGuest
+              ? "the messages of the guest " + name + " are being erased"
+              : "the account " + name + " is deleted, and what was written with it is being erased";
       return agreement.given("erasing " + lost + " can't be undone", name)
-          ? api.run(PeopleRequest.erase(name))
+          ? api.run(AccountCalls.erase(name), done)
           : ExitCode.FAILED;
     }
 
-    private void show(JsonNode preview) {
-      String messages = Loss.count(preview.path("messages"), "message", "messages");
-      String direct =
-          Loss.count(preview.path("directMessages"), "direct message", "direct messages");
+    private int show(ErasurePreview preview) {
+      String messages = Formats.count(preview.messages(), "message", "messages");
+      String direct = Formats.count(preview.directMessages(), "direct message", "direct messages");
       Answers.note(spec, "This erases %s in rooms and %s. What stays:".formatted(messages, direct));
-      preview.path("stays").forEach(item -> Answers.note(spec, "- " + item.asText()));
+      preview.stays().forEach(item -> Answers.note(spec, "- " + item));
+      return ExitCode.OK;
     }
   }
 }

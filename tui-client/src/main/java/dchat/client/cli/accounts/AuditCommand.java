@@ -1,7 +1,8 @@
 package dchat.client.cli.accounts;
 
+import dchat.client.api.moderation.ModerationCalls;
 import dchat.client.cli.common.ApiOptions;
-import dchat.client.tui.model.PeopleRequest;
+import dchat.client.text.AuditText;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,6 +25,6 @@ public final class AuditCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return api.run(PeopleRequest.audit(limit));
+    return api.run(ModerationCalls.audit(limit), AuditText::of);
   }
 }

@@ -1,12 +1,12 @@
 package dchat.client.cli.accounts;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.Call;
+import dchat.client.api.admin.HookCalls;
+import dchat.client.api.admin.HookCalls.Credential;
+import dchat.client.api.admin.HookCalls.Hook;
 import dchat.client.cli.common.ApiOptions;
-import dchat.client.tui.model.PeopleRequest;
-import dchat.client.unicode.Sanitizer;
-import java.util.ArrayList;
+import dchat.client.text.Formats;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -37,21 +37,26 @@ import picocli.CommandLine.Spec;
       HookCommand.Remove.class
     })
 public final class HookCommand implements Runnable {
-  private static final Map<String, String> NOTES =
-      Map.of(
-          "url",
-          "Enter this address where a program asks for a Slack webhook. It is a secret and isn't"
-              + " shown again. Programs on other machines need the name of a node that they can"
-              + " reach.",
-          "secret",
-          "With this secret, the program can check that a request comes from the chat. It isn't"
-              + " shown again.");
+  private static final String URL_NOTE =
+      "Enter this address where a program asks for a Slack webhook. It is a secret and isn't"
+          + " shown again. Programs on other machines need the name of a node that they can"
+          + " reach.";
+  private static final String SECRET_NOTE =
+      "With this secret, the program can check that a request comes from the chat. It isn't"
+          + " shown again.";
 
   @Spec private CommandSpec spec;
 
   @Override
   public void run() {
     throw new ParameterException(spec.commandLine(), "add a command: add, list, renew or remove");
+  }
+
+  private static int print(CommandSpec spec, ApiOptions api, Call<Credential> call) {
+    return api.run(
+        call,
+        made -> List.of(made.url().orElse(made.secret())),
+        made -> Secrets.explain(spec, made.url().isPresent() ? URL_NOTE : SECRET_NOTE));
   }
 
   /** {@code dchat hook add}. */
@@ -103,11 +108,11 @@ public final class HookCommand implements Runnable {
             spec.commandLine(), "--to URL and --on WORD belong together: give both or none");
       }
       String where = room.replaceFirst("^#", "");
-      PeopleRequest request =
+      Call<Credential> add =
           target.isPresent()
-              ? PeopleRequest.addHook(name, where, target.get(), word.get(), Secrets.next())
-              : PeopleRequest.addHook(name, where, Secrets.next());
-      return Secrets.print(spec, api, request, NOTES);
+              ? HookCalls.addOutgoing(name, where, target.get(), word.get(), Secrets.next())
+              : HookCalls.addIncoming(name, where, Secrets.next());
+      return print(spec, api, add);
     }
   }
 
@@ -117,27 +122,32 @@ public final class HookCommand implements Runnable {
       description = "List the webhooks, their rooms and when they were used.",
       footer = {"", "Example:", "  dchat hook list"})
   static final class All implements Callable<Integer> {
+    private static final String STOPPED =
+        "%1$s has stopped: a backup was restored, or somebody who set it up lost a role, was"
+            + " banned or left. 'dchat hook renew %1$s' starts it again";
+
     @Mixin private ApiOptions api;
 
     @Override
     public Integer call() {
-      return api.print(api.send(PeopleRequest.hooks()), All::lines);
+      return api.run(HookCalls.list(), all -> lines(all.hooks()));
     }
 
-    private static List<String> lines(JsonNode answer) {
-      List<String> lines = new ArrayList<>(ApiOptions.lines(answer, PeopleRequest.hooks()));
-      for (JsonNode hook : answer.path("hooks")) {
-        if (hook.path("stopped").asBoolean()) {
-          String name = Sanitizer.line(hook.path("name").asText());
-          lines.add(
-              name
-                  + " has stopped: a backup was restored, or somebody who set it up lost a role,"
-                  + " was banned or left. 'dchat hook renew "
-                  + name
-                  + "' starts it again");
-        }
-      }
-      return lines;
+    private static List<String> lines(List<Hook> hooks) {
+      return Formats.join(
+          Formats.list(hooks, All::line, "there are no webhooks; 'dchat hook add' creates one"),
+          hooks.stream()
+              .filter(Hook::stopped)
+              .map(hook -> STOPPED.formatted(hook.name()))
+              .toList());
+    }
+
+    private static String line(Hook hook) {
+      return hook.name()
+          + hook.room().map(room -> "  in #" + room).orElse("  its room is deleted")
+          + hook.to().map(url -> ", sends \"" + hook.word() + "\" to " + url).orElse("")
+          + (", by " + hook.by())
+          + hook.lastUsed().map(at -> ", last used " + Formats.time(at)).orElse(", never used");
     }
   }
 
@@ -155,7 +165,7 @@ public final class HookCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return Secrets.print(spec, api, PeopleRequest.renewHook(name, Secrets.next()), NOTES);
+      return print(spec, api, HookCalls.renew(name, Secrets.next()));
     }
   }
 
@@ -172,7 +182,7 @@ public final class HookCommand implements Runnable {
 
     @Override
     public Integer call() {
-      return api.run(PeopleRequest.removeHook(name));
+      return api.run(HookCalls.remove(name), "the webhook " + name + " is removed");
     }
   }
 }

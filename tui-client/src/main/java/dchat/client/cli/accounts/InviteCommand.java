@@ -2,11 +2,15 @@ package dchat.client.cli.accounts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.BrowserTrust;
+import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
+import dchat.client.api.accounts.AccountCalls;
+import dchat.client.api.accounts.AccountCalls.Invitation;
 import dchat.client.api.accounts.Codes;
+import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ApiOptions;
-import dchat.client.tui.model.PeopleRequest;
+import dchat.client.text.AccountText;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +19,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Creates, lists and revokes invitations. */
 @Command(
@@ -24,11 +30,12 @@ import picocli.CommandLine.Option;
     footer = {"", "Example:", "  dchat invite --uses 10 --expires 7d"})
 public final class InviteCommand implements Callable<Integer> {
   private static final Duration LOOK = Duration.ofSeconds(2);
-  private static final String TRUSTED = "trusted";
+
   private static final String WARNING =
       "Browsers will show a warning at this link, because they don't know the chat's certificate."
           + " How to avoid that: \"One name for the chat\" in docs/install/certificates.md.";
 
+  @Spec private CommandSpec spec;
   @Mixin private ApiOptions api;
 
   @Option(
@@ -62,30 +69,28 @@ public final class InviteCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (instead.list) {
-      return api.list(PeopleRequest.invitations());
+      return api.run(AccountCalls.invitations(), AccountText::invitations);
     }
-    PeopleRequest request =
-        instead.revokesAll
-            ? PeopleRequest.revokeAll()
-            : instead
-                .revoked
-                .map(Codes::clean)
-                .map(PeopleRequest::revoke)
-                .orElse(PeopleRequest.invite(uses, expires));
-    Outcome outcome = api.send(request);
-    if (outcome instanceof Outcome.Done(ObjectNode answer, boolean replayed)
-        && isRefused(answer.path("link").asText(""))) {
-      answer.put(TRUSTED, false);
+    if (instead.revokesAll) {
+      return api.run(AccountCalls.revokeAllInvitations(), "all invitations are revoked");
     }
-    return api.print(
-        outcome,
-        answer -> {
-          List<String> lines = new ArrayList<>(ApiOptions.lines(answer, request));
-          if (answer.has(TRUSTED)) {
-            lines.add(WARNING);
-          }
-          return lines;
-        });
+    if (instead.revoked.isPresent()) {
+      String code = Codes.clean(instead.revoked.get());
+      return api.run(AccountCalls.revokeInvitation(code), "the invitation is no longer valid");
+    }
+    Call<Invitation> invite = AccountCalls.invite(uses, expires);
+    return api.with(
+        invite.returning(Reply.class),
+        reply -> Answers.print(spec, invite.read(reply), made -> print(reply, made)));
+  }
+
+  private int print(Reply reply, Invitation invitation) {
+    List<String> lines = new ArrayList<>(AccountText.invitation(invitation));
+    if (isRefused(invitation.link()) && reply.body() instanceof ObjectNode json) {
+      json.put("trusted", false);
+      lines.add(WARNING);
+    }
+    return api.print(reply, lines);
   }
 
   private static boolean isRefused(String link) {

@@ -2,9 +2,9 @@ package dchat.client.cli.accounts;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Names;
+import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
-import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.NodesOption;
@@ -70,27 +70,26 @@ public final class LoginCommand implements Callable<Integer> {
       if (unencrypted) {
         client.allowUnencryptedPasswords();
       }
-      SignInOutcome outcome =
+      Outcome<Session> outcome =
           client
               .accounts(timeout.value())
               .signIn(name, password, takeover, UUID.randomUUID().toString());
       return switch (outcome) {
-        case SignInOutcome.SignedIn(Session session) -> keep(session, client);
-        case SignInOutcome.Elsewhere() ->
+        case Outcome.Done(Session session) -> keep(session, client);
+        case Outcome.Rejected(String code, String detail)
+            when code.equals(Accounts.SIGNED_IN_ELSEWHERE) ->
             Answers.fail(
                 spec, name + " is signed in on another device; use --takeover", ExitCode.REJECTED);
-        case SignInOutcome.Refused(String code, String detail)
-            when code.equals(Accounts.UNENCRYPTED) ->
+        case Outcome.Rejected(String code, String detail) when code.equals(Accounts.UNENCRYPTED) ->
             Answers.fail(
                 spec,
                 "the password would be sent unencrypted to "
                     + detail
                     + "; use https, or add --unencrypted",
                 ExitCode.REJECTED);
-        case SignInOutcome.Refused(String code, String detail) ->
-            Answers.refused(spec, code, detail);
-        case SignInOutcome.Failed(String detail) ->
-            Answers.fail(spec, "not signed in: " + detail, ExitCode.NO_LEADER);
+        case Outcome.Rejected(String code, String detail) -> Answers.refused(spec, code, detail);
+        case Outcome.Failed<?> failed ->
+            Answers.fail(spec, "not signed in: " + failed.detail(), ExitCode.NO_LEADER);
       };
     }
   }

@@ -2,6 +2,7 @@ package dchat.client.cli.accounts;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.NameOption;
@@ -35,7 +36,7 @@ public final class LogoutCommand implements Callable<Integer> {
       if (session.isEmpty()) {
         return Answers.succeed(spec, "nobody is signed in");
       }
-      Outcome outcome = client.accounts(PATIENCE).signOut(session.get());
+      Outcome<Reply> outcome = client.accounts(PATIENCE).signOut(session.get());
       SessionFolder.of(System.getenv(), client::nodes).delete(session.get());
       boolean ended = outcome instanceof Outcome.Done || outcome instanceof Outcome.Rejected;
       String where =

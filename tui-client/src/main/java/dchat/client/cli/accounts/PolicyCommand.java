@@ -1,18 +1,15 @@
 package dchat.client.cli.accounts;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.MissingNode;
-import dchat.client.api.Outcome;
+import dchat.client.api.admin.PolicyCalls;
+import dchat.client.api.admin.PolicyCalls.PolicyPreview;
 import dchat.client.cli.common.Agreement;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.cli.common.ExitCode;
-import dchat.client.text.Loss;
-import dchat.client.tui.model.PeopleRequest;
-import java.time.ZoneId;
+import dchat.client.text.ModerationText;
+import dchat.client.text.Warnings;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -38,7 +35,7 @@ public final class PolicyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return api.run(PeopleRequest.policy());
+    return api.run(PolicyCalls.get(), ModerationText::policy);
   }
 
   /** {@code dchat policy set}. */
@@ -71,26 +68,24 @@ public final class PolicyCommand implements Callable<Integer> {
         // Don't ignore --node there, because then the policy of another cluster would change.
         throw new ParameterException(spec.commandLine(), "options must come after 'set'");
       }
-      JsonNode preview = MissingNode.getInstance();
-      Optional<PeopleRequest> question = PeopleRequest.previewPolicy(changes);
-      if (question.isPresent()) {
-        Outcome asked = api.send(question.get());
-        if (!(asked instanceof Outcome.Done(JsonNode body, boolean replayed))) {
-          return api.print(asked, answer -> List.of());
-        }
-        preview = body;
-      }
-      List<String> lost = Loss.MESSAGES.in(preview, ZoneId.systemDefault());
+      return PolicyCalls.preview(changes)
+          .map(preview -> api.with(preview, this::change))
+          .orElseGet(() -> change(new PolicyPreview(List.of())));
+    }
+
+    private int change(PolicyPreview preview) {
+      List<String> lost = Warnings.erasures(preview);
       if (!lost.isEmpty() && !agreement.given(String.join(", and ", lost), "yes")) {
         return ExitCode.FAILED;
       }
-      PeopleRequest change = PeopleRequest.changePolicy(changes);
-      if (!agreement.givenIfAsked(change.exposes())) {
+      if (!agreement.givenIfAsked(Warnings.opening(changes))) {
         return ExitCode.FAILED;
       }
-      int code = api.run(change);
+      int code = api.run(PolicyCalls.change(changes), ModerationText::policy);
       if (code == ExitCode.OK && !lost.isEmpty()) {
-        Answers.note(spec, "To undo this within a day: dchat policy set " + Loss.undo(preview));
+        List<String> undo =
+            preview.erasures().stream().map(one -> one.setting() + "=" + one.former()).toList();
+        Answers.note(spec, "To undo this within a day: dchat policy set " + String.join(" ", undo));
       }
       return code;
     }

@@ -2,8 +2,8 @@ package dchat.client.cli.cluster;
 
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
 import dchat.client.api.cluster.Survey;
-import dchat.client.api.files.Download;
 import dchat.client.api.files.Downloads;
 import dchat.client.cli.common.AdminTokenOption;
 import dchat.client.cli.common.Answers;
@@ -90,7 +90,7 @@ public final class BackupCommand implements Callable<Integer> {
             new ClusterClient(
                 ClientSettings.of(nodes, Optional.empty(), trust.context(), adminToken.token()))) {
       Downloads.BackupResult result = fetch(client, partial.channel());
-      if (result.download() instanceof Download.Whole) {
+      if (result.download() instanceof Outcome.Done) {
         partial.publish();
       }
       int code = tell(result.download());
@@ -141,20 +141,20 @@ public final class BackupCommand implements Callable<Integer> {
     survey.warnings().forEach(text -> Answers.note(spec, "warning: " + text));
   }
 
-  private int tell(Download download) {
+  private int tell(Outcome<Long> download) {
     if (showsProgress) {
       spec.commandLine().getErr().print("\r\u001b[K");
     }
     return switch (download) {
-      case Download.Whole(long bytes) -> {
+      case Outcome.Done(Long bytes) -> {
         String size = String.format(Locale.ROOT, "%,d bytes", bytes);
         spec.commandLine().getOut().println("backed up to " + file + ", " + size);
         yield ExitCode.OK;
       }
-      case Download.Refused(String code, String detail) -> Answers.refused(spec, code, detail);
-      case Download.NotThere(String detail) ->
+      case Outcome.Rejected(String code, String detail) -> Answers.refused(spec, code, detail);
+      case Outcome.Unavailable(String detail) ->
           Answers.fail(spec, "no backup: " + detail, ExitCode.NO_LEADER);
-      case Download.Broken(String detail) ->
+      case Outcome.Unknown(String detail) ->
           Answers.fail(spec, "no backup: " + detail, ExitCode.FAILED);
     };
   }

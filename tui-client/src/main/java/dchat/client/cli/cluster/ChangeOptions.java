@@ -2,6 +2,7 @@ package dchat.client.cli.cluster;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.cluster.ClusterChange;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
@@ -67,12 +68,12 @@ final class ChangeOptions {
    * @param done handles the cluster's description of a change that was made
    */
   int change(ClusterClient client, ClusterChange change, ToIntFunction<String> done) {
-    Outcome outcome = client.change(change, left(), new ProgressNotes(spec));
+    Outcome<Reply> outcome = client.change(change, left(), new ProgressNotes(spec));
     if (outcome instanceof Outcome.Unknown(String detail)) {
-      outcome = new Outcome.Unknown(detail + "; it is safe to run the command again");
+      outcome = new Outcome.Unknown<>(detail + "; it is safe to run the command again");
     }
     return Answers.print(
-        spec, outcome, answer -> done.applyAsInt(answer.path("detail").asText("done")));
+        spec, outcome, reply -> done.applyAsInt(reply.body().path("detail").asText("done")));
   }
 
   /** Returns the best known state of the cluster. */

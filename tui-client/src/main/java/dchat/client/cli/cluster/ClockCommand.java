@@ -1,19 +1,14 @@
 package dchat.client.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dchat.client.api.Outcome;
+import dchat.client.api.admin.PolicyCalls;
+import dchat.client.api.admin.PolicyCalls.Clock;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.cli.common.ExitCode;
-import dchat.client.tui.model.PeopleRequest;
-import dchat.client.unicode.Sanitizer;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -30,7 +25,6 @@ import picocli.CommandLine.Spec;
     },
     footer = {"", "Examples:", "  dchat clock", "  dchat clock --confirm"})
 public final class ClockCommand implements Callable<Integer> {
-  private static final String PATH = "/v1/clock";
 
   @Spec private CommandSpec spec;
   @Mixin private ApiOptions api;
@@ -42,46 +36,31 @@ public final class ClockCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (confirms) {
-      Outcome confirmed = api.send(confirmation());
-      if (!(confirmed instanceof Outcome.Done)) {
-        return api.print(confirmed, answer -> List.of());
-      }
-    }
-    Outcome state = api.get(PATH);
-    int code = api.print(state, this::lines);
-    if (confirms
-        && state instanceof Outcome.Done(JsonNode clock, boolean replayed)
-        && waits(clock)) {
-      return Answers.fail(
-          spec,
-          "the cluster's clocks are more than a day ahead of this computer's. Set the wrong ones"
-              + " right",
-          ExitCode.FAILED);
-    }
-    return code;
+    // Send this computer's time, so that wrong clocks in the cluster don't confirm themselves.
+    Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
+    return confirms ? api.with(PolicyCalls.confirmTime(now), reply -> show()) : show();
   }
 
-  /** Sends this computer's time, so that wrong clocks in the cluster don't confirm themselves. */
-  private static PeopleRequest confirmation() {
-    String now = Instant.now().truncatedTo(ChronoUnit.SECONDS).toString();
-    JsonNode body = JsonNodeFactory.instance.objectNode().put("time", now);
-    return new PeopleRequest("POST", PATH + "/confirm", Optional.of(body), "");
+  private int show() {
+    return api.run(PolicyCalls.clock(), this::lines, this::exitCode);
   }
 
-  private static boolean waits(JsonNode clock) {
-    return clock.path("needsConfirmation").asBoolean();
+  private int exitCode(Clock clock) {
+    String reason =
+        "the cluster's clocks are more than a day ahead of this computer's. Set the wrong ones"
+            + " right";
+    return confirms && clock.needsConfirmation()
+        ? Answers.fail(spec, reason, ExitCode.FAILED)
+        : ExitCode.OK;
   }
 
-  private List<String> lines(JsonNode clock) {
+  private List<String> lines(Clock clock) {
     String advice = confirms ? "" : " If the clocks are right: dchat clock --confirm";
-    return Stream.of(
-            "clocks:  " + clock.path("time").asText(),
-            "counted: " + clock.path("counted").asText("not until all nodes are upgraded"),
-            waits(clock)
-                ? "Erasure lags behind the clocks." + advice
-                : "Nothing needs confirmation.")
-        .map(Sanitizer::line)
-        .toList();
+    return List.of(
+        "clocks:  " + clock.time(),
+        "counted: " + clock.counted().orElse("not until all nodes are upgraded"),
+        clock.needsConfirmation()
+            ? "Erasure lags behind the clocks." + advice
+            : "Nothing needs confirmation.");
   }
 }

@@ -3,6 +3,8 @@ package dchat.client.cli.cluster;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
+import dchat.client.api.cluster.ClusterCalls;
 import dchat.client.api.cluster.Survey;
 import dchat.client.cli.common.AdminTokenOption;
 import dchat.client.cli.common.Answers;
@@ -104,14 +106,13 @@ public final class ClusterCommand implements Runnable {
 
     /** Prints the leader's view, or that of any node while there is no leader. */
     private int printJson(ClusterClient client) {
-      return switch (client.request(
-          "GET", "/v1/cluster", Optional.empty(), PATIENCE, progress -> {})) {
-        case Outcome.Done(JsonNode body, boolean replayed) -> {
-          output.print(body, json -> List.of());
+      return switch (client.call(ClusterCalls.status(), PATIENCE, progress -> {})) {
+        case Outcome.Done(Reply(JsonNode body, boolean replayed)) -> {
+          output.print(body, List.of());
           yield body.path("leader").isTextual() ? ExitCode.OK : ExitCode.NO_LEADER;
         }
         case Outcome.Rejected(String code, String detail) -> Answers.refused(spec, code, detail);
-        case Outcome.Failed failed -> Answers.fail(spec, failed.detail(), ExitCode.NO_LEADER);
+        case Outcome.Failed<?> failed -> Answers.fail(spec, failed.detail(), ExitCode.NO_LEADER);
       };
     }
   }

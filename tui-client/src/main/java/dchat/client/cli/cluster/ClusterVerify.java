@@ -1,8 +1,9 @@
 package dchat.client.cli.cluster;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
+import dchat.client.api.cluster.ClusterCalls;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.cluster.VerificationStatus;
@@ -50,20 +51,14 @@ final class ClusterVerify implements Callable<Integer> {
   @Override
   public Integer call() {
     try (ClusterClient client = options.connect()) {
-      Outcome outcome =
-          client.request(
-              "POST",
-              "/v1/cluster/verification",
-              Optional.empty(),
-              options.left(),
-              new ProgressNotes(spec));
-      return Answers.print(spec, outcome, answer -> awaitResult(client, answer));
+      Outcome<Reply> outcome =
+          client.call(ClusterCalls.verify(), options.left(), new ProgressNotes(spec));
+      return Answers.print(spec, outcome, reply -> awaitResult(client, reply.index()));
     }
   }
 
   /** A later verification may replace this one. It shows the same. */
-  private int awaitResult(ClusterClient client, JsonNode answer) {
-    long index = answer.path("index").asLong();
+  private int awaitResult(ClusterClient client, long index) {
     options.note("comparing the tables at index " + index + " ...");
     // A node that differs restarts and forgets, so all nodes are asked.
     Map<String, Difference> differences = new TreeMap<>();

@@ -1,6 +1,5 @@
 package dchat.client.cli.common;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.Outcome;
 import dchat.client.unicode.Sanitizer;
 import java.io.PrintWriter;
@@ -16,13 +15,13 @@ public final class Answers {
    *
    * @param done handles the answer if it was, and returns the exit code
    */
-  public static int print(CommandSpec spec, Outcome outcome, ToIntFunction<JsonNode> done) {
+  public static <T> int print(CommandSpec spec, Outcome<T> outcome, ToIntFunction<T> done) {
     return switch (outcome) {
-      case Outcome.Done(JsonNode body, boolean replayed) -> done.applyAsInt(body);
+      case Outcome.Done(T answer) -> done.applyAsInt(answer);
       case Outcome.Rejected(String code, String detail) -> refused(spec, code, detail);
       case Outcome.Unknown(String detail) ->
           fail(spec, "outcome unknown: " + detail, ExitCode.UNKNOWN);
-      case Outcome.NoLeader(String detail) ->
+      case Outcome.Unavailable(String detail) ->
           fail(spec, "nothing was changed: " + detail, ExitCode.NO_LEADER);
     };
   }

@@ -1,23 +1,20 @@
 package dchat.client.cli.common;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
-import dchat.client.api.files.Download;
+import dchat.client.api.Reply;
 import dchat.client.api.files.SharedFile;
-import dchat.client.api.transport.Paging;
 import dchat.client.local.DownloadFolder;
-import dchat.client.text.PeopleText;
-import dchat.client.tui.model.PeopleRequest;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -36,34 +33,38 @@ public final class ApiOptions {
   @Mixin private TimeoutOption timeout;
   @Mixin private OutputOption output;
 
-  /** Sends a request, prints the answer, and returns the exit code. */
-  public int run(PeopleRequest request) {
-    return print(send(request), answer -> lines(answer, request));
+  /** Sends a call, confirms it with one line, and returns the exit code. */
+  public int run(Call<Reply> call, String confirmation) {
+    return run(call, reply -> List.of(confirmation));
   }
 
-  /** Does the same for a list that comes in pages. */
-  public int list(PeopleRequest request) {
-    return print(Paging.all(request.path(), this::get), answer -> lines(answer, request));
+  /** Sends a call, prints the answer, and returns the exit code. */
+  public <T> int run(Call<T> call, Function<T, List<String>> text) {
+    return run(call, text, answer -> ExitCode.OK);
   }
 
-  /** Returns the answer to a request as people read it. */
-  public static List<String> lines(JsonNode answer, PeopleRequest request) {
-    return new PeopleText(ZoneId.systemDefault()).lines(answer, request.done());
+  /** Does the same, and then lets {@code next} add notes and choose the exit code. */
+  public <T> int run(Call<T> call, Function<T, List<String>> text, ToIntFunction<T> next) {
+    return with(
+        call.returning(Reply.class),
+        reply ->
+            Answers.print(
+                spec,
+                call.read(reply),
+                answer -> {
+                  print(reply, text.apply(answer));
+                  return next.applyAsInt(answer);
+                }));
   }
 
-  public Outcome get(String path) {
-    return send(PeopleRequest.get(path));
+  /** Sends a call and continues with its answer, or prints why there is none. */
+  public <T> int with(Call<T> call, ToIntFunction<T> next) {
+    return Answers.print(spec, send(call), next);
   }
 
-  /** Sends a request and returns the answer. */
-  public Outcome send(PeopleRequest request) {
+  public <T> Outcome<T> send(Call<T> call) {
     try (ClusterClient client = connect()) {
-      return client.request(
-          request.method(),
-          request.path(),
-          request.body(),
-          timeout.value(),
-          new ProgressNotes(spec));
+      return client.call(call, timeout.value(), new ProgressNotes(spec));
     }
   }
 
@@ -72,21 +73,23 @@ public final class ApiOptions {
    *
    * @param folder where to save the files that it names, if anywhere
    */
-  public int download(String path, Optional<Path> folder) throws IOException, InterruptedException {
+  public int download(Call<Reply> call, Optional<Path> folder)
+      throws IOException, InterruptedException {
     List<SharedFile> files = new ArrayList<>();
     PrintWriter out = spec.commandLine().getOut();
     try (ClusterClient client = connect()) {
-      Download download = client.downloads().json(path, out, !output.isJson(), files::add);
+      Outcome<Long> download =
+          client.downloads().json(call.path(), out, !output.isJson(), files::add);
       return switch (download) {
-        case Download.Whole whole -> {
+        case Outcome.Done<?> done -> {
           out.println();
           out.flush();
           yield folder.isPresent() ? save(client, files, folder.get()) : ExitCode.OK;
         }
-        case Download.Refused(String code, String detail) -> Answers.refused(spec, code, detail);
-        case Download.NotThere(String detail) ->
+        case Outcome.Rejected(String code, String detail) -> Answers.refused(spec, code, detail);
+        case Outcome.Unavailable(String detail) ->
             Answers.fail(spec, "no answer: " + detail, ExitCode.NO_LEADER);
-        case Download.Broken(String detail) ->
+        case Outcome.Unknown(String detail) ->
             Answers.fail(
                 spec, "incomplete: " + detail + "; didn't ask another node", ExitCode.FAILED);
       };
@@ -97,14 +100,14 @@ public final class ApiOptions {
       throws IOException, InterruptedException {
     int code = ExitCode.OK;
     for (SharedFile file : files) {
-      Download saved =
+      Outcome<Long> saved =
           new DownloadFolder(Files.createDirectories(folder))
               .save(
                   file,
                   Optional.empty(),
                   part -> client.downloads().file(file, part, FilesOption.meter(spec, file)),
                   path -> {});
-      if (!(saved instanceof Download.Whole)) {
+      if (!(saved instanceof Outcome.Done)) {
         code = Answers.fail(spec, "not saved: " + file.name(), ExitCode.FAILED);
       }
     }
@@ -112,22 +115,13 @@ public final class ApiOptions {
   }
 
   /** Connects as the user given by {@code --name}, or as the default user. */
-  ClusterClient connect() {
+  private ClusterClient connect() {
     return nodes.connectAsUser(name.given(), adminToken.token());
   }
 
-  /**
-   * Prints the answer, or why there is none, and returns the exit code.
-   *
-   * @param text converts the answer to readable lines, which must be safe for a terminal
-   */
-  public int print(Outcome outcome, Function<JsonNode, List<String>> text) {
-    return Answers.print(
-        spec,
-        outcome,
-        answer -> {
-          output.print(answer, text);
-          return ExitCode.OK;
-        });
+  /** Prints a reply as JSON, or as these lines for people, and returns the exit code. */
+  public int print(Reply reply, List<String> lines) {
+    output.print(reply.body(), lines);
+    return ExitCode.OK;
   }
 }

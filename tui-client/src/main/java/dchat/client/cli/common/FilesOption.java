@@ -2,6 +2,7 @@ package dchat.client.cli.common;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.files.SharedFile;
 import dchat.client.local.LocalFile;
 import dchat.client.local.Shell;
@@ -107,14 +108,14 @@ public final class FilesOption {
    * @param stored receives the files
    * @return the last answer
    */
-  public Outcome store(
+  public Outcome<Reply> store(
       ClusterClient client,
       List<LocalFile> files,
       String message,
       Duration patience,
       List<SharedFile> stored)
       throws IOException, InterruptedException {
-    Outcome last = new Outcome.NoLeader("no file");
+    Outcome<Reply> last = new Outcome.Unavailable<>("no file");
     for (LocalFile file : files) {
       SharedFile shared = file.in(message, stored.size());
       LongConsumer meter = meter(spec, shared);

@@ -1,10 +1,10 @@
 package dchat.client.cli.common;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.unicode.Sanitizer;
 import java.io.PrintWriter;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -41,17 +41,13 @@ public final class OutputOption {
     return format == Format.JSON;
   }
 
-  /**
-   * Prints an answer.
-   *
-   * @param text converts the answer to readable lines, which must be safe for a terminal
-   */
-  public void print(JsonNode answer, Function<JsonNode, List<String>> text) {
+  /** Prints an answer as JSON, or as these lines for people. */
+  public void print(JsonNode answer, List<String> lines) {
     PrintWriter out = spec.commandLine().getOut();
     if (isJson()) {
       out.println(answer);
     } else {
-      text.apply(answer).forEach(out::println);
+      lines.stream().map(Sanitizer::line).forEach(out::println);
     }
     out.flush();
   }

@@ -1,7 +1,8 @@
 package dchat.client.cli.messages;
 
+import dchat.client.api.files.FileUsage;
 import dchat.client.cli.common.ApiOptions;
-import dchat.client.tui.model.PeopleRequest;
+import dchat.client.text.UsageText;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,6 +27,6 @@ public final class FilesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return api.run(PeopleRequest.files());
+    return api.run(FileUsage.call(), UsageText::of);
   }
 }

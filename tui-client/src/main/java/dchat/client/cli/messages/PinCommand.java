@@ -1,12 +1,12 @@
 package dchat.client.cli.messages;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
-import dchat.client.api.transport.Paging;
+import dchat.client.api.messages.PinCalls;
+import dchat.client.api.messages.PinCalls.Pins;
+import dchat.client.api.rooms.RoomCalls;
 import dchat.client.cli.common.ApiOptions;
-import dchat.client.tui.model.PeopleRequest;
-import dchat.client.unicode.Sanitizer;
-import java.util.ArrayList;
+import dchat.client.text.Formats;
+import dchat.client.text.RoomText;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -52,38 +52,30 @@ public final class PinCommand implements Callable<Integer> {
   public Integer call() {
     ConversationId conversation = ConversationId.parse(room);
     if (allow.isPresent()) {
-      return api.run(pinning(conversation, allow.get()));
+      return restrict(conversation, allow.get());
     }
-    if (message.isPresent()) {
-      String pin = conversation.path(message.get()) + "/pin";
-      PeopleRequest change =
-          new PeopleRequest(
-              off ? "DELETE" : "PUT", pin, Optional.empty(), off ? "unpinned" : "pinned");
-      return api.run(change);
-    }
-    String pins = conversation.path() + "/messages?pinned=true";
-    return api.print(Paging.messages(pins, api::get), PinCommand::lines);
+    return message.isPresent()
+        ? api.run(PinCalls.set(conversation, message.get(), !off), off ? "unpinned" : "pinned")
+        : api.run(PinCalls.list(conversation), PinCommand::lines);
   }
 
-  private PeopleRequest pinning(ConversationId conversation, String who) {
+  private int restrict(ConversationId conversation, String who) {
     if (conversation.isDirect() || message.isPresent() || off) {
       throw new ParameterException(
           spec.commandLine(), "--allow needs a room, without a message and without --off");
     }
-    return PeopleRequest.pinning(conversation.name(), who)
-        .orElseThrow(
-            () ->
-                new ParameterException(spec.commandLine(), "--allow takes members or moderators"));
+    boolean restricted = "moderators".equals(who);
+    if (!restricted && !"members".equals(who)) {
+      throw new ParameterException(spec.commandLine(), "--allow takes members or moderators");
+    }
+    String name = conversation.name();
+    return api.run(RoomCalls.restrictPinning(name, restricted), RoomText.pinning(name, restricted));
   }
 
-  private static List<String> lines(JsonNode page) {
-    List<String> lines = new ArrayList<>();
-    for (JsonNode one : page.path("messages")) {
-      String author = one.path(one.has("from") ? "from" : "user").asText();
-      lines.add(
-          Sanitizer.line(
-              one.path("id").asText() + "  " + author + ": " + one.path("text").asText()));
-    }
-    return lines.isEmpty() ? List.of("no message is pinned here") : lines;
+  private static List<String> lines(Pins pins) {
+    return Formats.list(
+        pins.messages(),
+        pin -> pin.id() + "  " + pin.user() + ": " + pin.text(),
+        "no message is pinned here");
   }
 }

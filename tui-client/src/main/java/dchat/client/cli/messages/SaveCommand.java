@@ -3,11 +3,11 @@ package dchat.client.cli.messages;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
-import dchat.client.api.files.Download;
+import dchat.client.api.Outcome;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.FilesOption;
@@ -102,11 +102,13 @@ public final class SaveCommand implements Callable<Integer> {
   private int find(ClusterClient client, ConversationId conversation, List<SharedFile> found) {
     Part part = new Part.Newest();
     for (int pages = 0; pages < MOST_PAGES; pages++) {
-      PartOutcome outcome = client.library().read(conversation, part);
-      if (outcome instanceof PartOutcome.Failed(boolean definite, String reason)) {
-        return Answers.fail(spec, reason, definite ? ExitCode.REJECTED : ExitCode.NO_LEADER);
+      Outcome<MessagePage> outcome = client.library().read(conversation, part);
+      if (outcome instanceof Outcome.Failed<?> failed) {
+        boolean definite = failed instanceof Outcome.Rejected;
+        return Answers.fail(
+            spec, failed.detail(), definite ? ExitCode.REJECTED : ExitCode.NO_LEADER);
       }
-      if (outcome instanceof PartOutcome.Page page) {
+      if (outcome instanceof Outcome.Done(MessagePage page)) {
         for (ChatEvent message : page.lines().reversed()) {
           message.details().files().stream().filter(this::fits).forEach(found::add);
           if (!found.isEmpty()) {
@@ -138,7 +140,7 @@ public final class SaveCommand implements Callable<Integer> {
   private int save(ClusterClient client, SharedFile file, boolean isFolder)
       throws IOException, InterruptedException {
     Path target = to.toAbsolutePath();
-    Download result =
+    Outcome<Long> result =
         new DownloadFolder(isFolder ? target : target.getParent())
             .save(
                 file,
@@ -146,12 +148,12 @@ public final class SaveCommand implements Callable<Integer> {
                 part -> client.downloads().file(file, part, FilesOption.meter(spec, file)),
                 path -> tell(file, path));
     return switch (result) {
-      case Download.Whole whole -> ExitCode.OK;
-      case Download.Refused(String code, String detail) -> Answers.refused(spec, code, detail);
-      case Download.NotThere(String detail) ->
+      case Outcome.Done<?> done -> ExitCode.OK;
+      case Outcome.Rejected(String code, String detail) -> Answers.refused(spec, code, detail);
+      case Outcome.Unavailable(String detail) ->
           Answers.fail(
               spec, "not saved: " + detail + "; the next attempt continues", ExitCode.NO_LEADER);
-      case Download.Broken(String detail) ->
+      case Outcome.Unknown(String detail) ->
           Answers.fail(spec, "not saved: " + detail, ExitCode.FAILED);
     };
   }

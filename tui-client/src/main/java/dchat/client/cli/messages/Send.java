@@ -3,6 +3,7 @@ package dchat.client.cli.messages;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command.Say;
@@ -114,7 +115,7 @@ public final class Send implements Callable<Integer> {
       if (!attached.isEmpty()) {
         return tell(send(client, line, attached, patience), line);
       }
-      Outcome outcome = client.send(line, patience, new ProgressNotes(spec));
+      Outcome<Reply> outcome = client.send(line, patience, new ProgressNotes(spec));
       boolean tooLong = outcome.isRejected("text-too-long", "body-too-large");
       if (!tooLong || client.session().isEmpty()) {
         return tell(outcome, line);
@@ -128,11 +129,12 @@ public final class Send implements Callable<Integer> {
   }
 
   /** Stores the files, and then sends a message with them. */
-  private Outcome send(ClusterClient client, Say line, List<LocalFile> attached, Duration patience)
+  private Outcome<Reply> send(
+      ClusterClient client, Say line, List<LocalFile> attached, Duration patience)
       throws IOException, InterruptedException {
     List<SharedFile> stored = new ArrayList<>();
-    Outcome last = files.store(client, attached, line.id(), patience, stored);
-    if (last instanceof Outcome.NoLeader && files.haveBegun()) {
+    Outcome<Reply> last = files.store(client, attached, line.id(), patience, stored);
+    if (last instanceof Outcome.Unavailable && files.haveBegun()) {
       Answers.complain(spec, "to continue, repeat the command with --id " + quoted(line.id()));
     }
     return stored.size() < attached.size()
@@ -179,9 +181,9 @@ public final class Send implements Callable<Integer> {
     return safe.matches("[A-Za-z0-9._-]+") ? safe : "'" + safe.replace("'", "'\\''") + "'";
   }
 
-  private int tell(Outcome outcome, Say line) {
+  private int tell(Outcome<Reply> outcome, Say line) {
     return switch (outcome) {
-      case Outcome.Done done ->
+      case Outcome.Done(Reply done) ->
           Answers.succeed(
               spec,
               output.isJson()
@@ -199,7 +201,7 @@ public final class Send implements Callable<Integer> {
         Answers.note(spec, "to make sure, send the message again with --id " + quoted(line.id()));
         yield ExitCode.UNKNOWN;
       }
-      case Outcome.NoLeader(String detail) ->
+      case Outcome.Unavailable(String detail) ->
           Answers.fail(spec, "not sent: " + detail, ExitCode.NO_LEADER);
     };
   }

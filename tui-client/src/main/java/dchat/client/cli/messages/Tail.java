@@ -3,11 +3,11 @@ package dchat.client.cli.messages;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.PastEvents;
 import dchat.client.api.events.Records;
 import dchat.client.api.events.StreamEvent;
-import dchat.client.api.files.Download;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.NodesOption;
@@ -113,32 +113,32 @@ public final class Tail implements Callable<Integer> {
   private int catchUp(ClusterClient client, OptionalLong start, TailPrinter printer)
       throws IOException, InterruptedException {
     var past = new PastEvents(client.downloads(), start, untilClosed(printer));
-    Download result = past.read();
-    if (result instanceof Download.NotThere && past.metOldNode()) {
+    Outcome<Long> result = past.read();
+    if (result instanceof Outcome.Unavailable && past.metOldNode()) {
       // The stream of an older node has all events, but doesn't mark where the history ends.
-      result = noFollow ? publicHistory(client, past.position(), printer) : new Download.Whole(0);
+      result = noFollow ? publicHistory(client, past.position(), printer) : new Outcome.Done<>(0L);
     }
     return switch (result) {
-      case Download.Whole whole -> {
+      case Outcome.Done<?> done -> {
         if (start.isPresent()) {
           printer.warnIfUnreadable();
         }
         yield noFollow ? ExitCode.OK : follow(client, past.position(), printer);
       }
-      case Download.Refused refusal ->
+      case Outcome.Rejected<?> refusal ->
           Answers.fail(spec, "refused: " + refusal.detail(), ExitCode.REJECTED);
-      case Download.Failed failed ->
+      case Outcome.Failed<?> failed ->
           Answers.fail(spec, "can't read the history: " + failed.detail(), ExitCode.NO_LEADER);
     };
   }
 
-  private Download publicHistory(ClusterClient client, OptionalLong start, TailPrinter printer)
+  private Outcome<Long> publicHistory(ClusterClient client, OptionalLong start, TailPrinter printer)
       throws IOException, InterruptedException {
     Answers.complain(spec, "the nodes are older than 0.4.0, so only public rooms are printed");
     var last = new AtomicLong(start.orElse(0));
     Deque<JsonNode> recent = new ArrayDeque<>();
     Records records = untilClosed(printer);
-    Download result =
+    Outcome<Long> result =
         client
             .downloads()
             .history(

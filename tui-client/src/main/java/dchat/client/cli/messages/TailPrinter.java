@@ -75,11 +75,12 @@ final class TailPrinter implements Records {
   }
 
   private Optional<List<JsonNode>> newest() {
-    Optional<Outcome> page = conversation.map(name -> client.library().newest(name, RECENT_LINES));
-    if (page.orElse(null) instanceof Outcome.Rejected rejected) {
+    Optional<Outcome<List<JsonNode>>> page =
+        conversation.map(only -> client.library().newest(only, RECENT_LINES));
+    if (page.orElse(null) instanceof Outcome.Rejected<?> rejected) {
       Answers.complain(spec, rejected.detail());
     }
-    return page.flatMap(Outcome::answer).map(body -> body.path("messages").valueStream().toList());
+    return page.flatMap(Outcome::answer);
   }
 
   private boolean isWanted(JsonNode event) {

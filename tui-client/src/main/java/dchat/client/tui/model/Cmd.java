@@ -5,7 +5,8 @@ import dchat.client.api.Session;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.Part;
-import dchat.client.text.Loss;
+import dchat.client.api.moderation.Restriction;
+import dchat.client.api.rooms.RoomCalls;
 import dchat.client.tui.input.Enrolment;
 import dchat.client.tui.input.Secret;
 import java.net.URI;
@@ -145,17 +146,17 @@ public sealed interface Cmd {
   /** Draws the whole screen again. */
   record Redraw() implements Cmd {}
 
-  /** Sends a request about people and shows the answer. Ends in exactly one {@link Msg.Ended}. */
-  record Ask(PeopleRequest request) implements Cmd {}
+  /** Sends a call and shows the answer. Ends in exactly one {@link Msg.Ended}. */
+  record Ask(ApiAction<?> action) implements Cmd {}
 
   /**
    * Asks the reader before a change that takes something away from people, and then sends it. Ends
    * in exactly one {@link Msg.Ended}.
    */
-  record Weigh(PeopleRequest preview, Loss loss, PeopleRequest change) implements Cmd {}
+  record Weigh(ApiAction<?> preview, ApiAction<?> change) implements Cmd {}
 
   /** Says what a change takes away from people, while the reader is asked about it. */
-  record Count(PeopleRequest preview, Loss loss) implements Cmd {}
+  record Count(ApiAction<?> preview) implements Cmd {}
 
   /**
    * Ends all bans or mutes of somebody, and shows whether there were any. Ends in exactly one
@@ -167,7 +168,7 @@ public sealed interface Cmd {
    * Restores a deleted room, and asks first if that makes a private one public. Ends with {@link
    * Msg.Ended}.
    *
-   * @param id see {@link PeopleRequest#restoreRoom}
+   * @param id see {@link RoomCalls#restore}
    */
   record Restore(String room, Optional<Long> id) implements Cmd {}
 

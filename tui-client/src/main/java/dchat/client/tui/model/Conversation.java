@@ -1,9 +1,10 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -149,7 +150,7 @@ public record Conversation(
   }
 
   /** Applies the answer to a request for a part of it. */
-  public Conversation answered(Part part, PartOutcome outcome) {
+  public Conversation answered(Part part, Outcome<MessagePage> outcome) {
     return loaded(loaded.answered(part, outcome));
   }
 

@@ -1,8 +1,9 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.Outcome;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -152,21 +153,21 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
   }
 
   /** Applies the answer to a request, unless the reader has gone somewhere else meanwhile. */
-  Lines answered(Part part, PartOutcome outcome) {
+  Lines answered(Part part, Outcome<MessagePage> outcome) {
     if (wanted.filter(w -> w.part().equals(part) && w.state() != State.DUE).isEmpty()) {
       return this;
     }
     return switch (outcome) {
-      case PartOutcome.Page page -> with(part, page);
-      case PartOutcome.Failed(boolean definite, String reason) ->
+      case Outcome.Done(MessagePage page) -> with(part, page);
+      case Outcome.Failed<?> failed ->
           // After a failed search, the reader returns to the newest messages.
-          !definite && !(part instanceof Part.Around)
+          !(failed instanceof Outcome.Rejected) && !(part instanceof Part.Around)
               ? wanted(Optional.of(new Wanted(part, State.LATER)))
               : live ? new Lines(all, false, true, Optional.empty()) : UNKNOWN;
     };
   }
 
-  private Lines with(Part part, PartOutcome.Page page) {
+  private Lines with(Part part, MessagePage page) {
     // The stream reports changes, so the lines that are here are newer than those of the page.
     Lines longer =
         with(page.lines().stream().map(Line::of).filter(line -> !has(line.index())).toList(), true);

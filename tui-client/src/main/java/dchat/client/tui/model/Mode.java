@@ -1,12 +1,12 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.messages.ChatEvent;
-import dchat.client.api.messages.SearchOutcome;
+import dchat.client.api.messages.SearchResults;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Form;
 import dchat.client.tui.input.Secret;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -72,18 +72,15 @@ public sealed interface Mode {
    * @param outcome empty until a node has answered
    * @param chosen the message that Enter opens, from 0
    */
-  record Search(String words, Optional<SearchOutcome> outcome, int scroll, int chosen)
+  record Search(String words, Optional<Outcome<SearchResults>> outcome, int scroll, int chosen)
       implements Mode {
-    public Search(String words, Optional<SearchOutcome> outcome, int scroll) {
+    public Search(String words, Optional<Outcome<SearchResults>> outcome, int scroll) {
       this(words, outcome, scroll, 0);
     }
 
     /** Returns the messages found so far. */
     public List<ChatEvent> hits() {
-      return outcome.orElse(null)
-              instanceof SearchOutcome.Found(List<ChatEvent> lines, Optional<Instant> missingSince)
-          ? lines
-          : List.of();
+      return outcome.flatMap(Outcome::answer).map(SearchResults::lines).orElse(List.of());
     }
   }
 

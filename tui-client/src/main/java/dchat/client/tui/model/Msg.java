@@ -3,14 +3,15 @@ package dchat.client.tui.model;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
+import dchat.client.api.Reply;
+import dchat.client.api.Session;
 import dchat.client.api.accounts.ActivePeople;
-import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
-import dchat.client.api.messages.SearchOutcome;
+import dchat.client.api.messages.SearchResults;
 import dchat.client.tui.input.Enrolment;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
@@ -45,10 +46,10 @@ public sealed interface Msg {
   record ServedBy(String chat) implements Msg {}
 
   /** Sending a command has ended. */
-  record Answered(String id, Outcome outcome) implements Msg {}
+  record Answered(String id, Outcome<Reply> outcome) implements Msg {}
 
   /** This change takes something away from people, as the lines before have said. */
-  record Weighed(PeopleRequest change) implements Msg {}
+  record Weighed(ApiAction<?> change) implements Msg {}
 
   /** The present command is waiting for something. */
   record Waiting(String id, Progress progress) implements Msg {}
@@ -118,7 +119,7 @@ public sealed interface Msg {
   record Keeping(Optional<String> reason) implements Msg {}
 
   /** The results of a search. */
-  record Searched(String words, SearchOutcome outcome) implements Msg {}
+  record Searched(String words, Outcome<SearchResults> outcome) implements Msg {}
 
   /**
    * An attempt to sign in has ended.
@@ -126,9 +127,9 @@ public sealed interface Msg {
    * @param enrolment if the password was a new one
    */
   record SignInEnded(
-      String name, Secret password, Optional<Enrolment> enrolment, SignInOutcome outcome)
+      String name, Secret password, Optional<Enrolment> enrolment, Outcome<Session> outcome)
       implements Msg {
-    public SignInEnded(String name, Secret password, SignInOutcome outcome) {
+    public SignInEnded(String name, Secret password, Outcome<Session> outcome) {
       this(name, password, Optional.empty(), outcome);
     }
   }
@@ -137,7 +138,7 @@ public sealed interface Msg {
   record Exposed(Cmd command, String node) implements Msg {}
 
   /** A change to the reader's account has ended. */
-  record AccountChanged(AccountChange change, Outcome outcome) implements Msg {}
+  record AccountChanged(AccountChange change, Outcome<Reply> outcome) implements Msg {}
 
   /** Changes to an account. */
   enum AccountChange {
@@ -153,7 +154,8 @@ public sealed interface Msg {
   record NamesFound(String prefix, Cmd.Why why, Optional<List<String>> names) implements Msg {}
 
   /** A part of a conversation was read, or not. */
-  record PartCame(ConversationId conversation, Part part, PartOutcome outcome) implements Msg {}
+  record PartCame(ConversationId conversation, Part part, Outcome<MessagePage> outcome)
+      implements Msg {}
 
   /** A read marker was moved, or not. */
   record Marked(ConversationId conversation, long index, boolean done) implements Msg {}

@@ -23,7 +23,7 @@ public sealed interface Question {
   record DeleteRoom(ConversationId room) implements Question {}
 
   /** Asks whether to send a request although somebody loses something. */
-  record GoOn(PeopleRequest change) implements Question {}
+  record GoOn(ApiAction<?> change) implements Question {}
 
   /** Asks whether a long text was pasted on purpose. */
   record Paste(String text) implements Question {}
@@ -67,7 +67,7 @@ public sealed interface Question {
           "delete \"" + Grapheme.fit(Sanitizer.line(text), columns / 2) + "\"? y/n ";
       case DeleteRoom(ConversationId room) ->
           "delete #" + Grapheme.fit(room.name(), columns / 4) + " for everyone? Type its name: ";
-      case GoOn(PeopleRequest change) -> "go on? y/n ";
+      case GoOn(ApiAction<?> change) -> "go on? y/n ";
       case SendUnencrypted(Cmd command, String node) ->
           "send the password unencrypted to " + Grapheme.fit(node, columns / 3) + "? y/n ";
       case AsFile(String text) -> "too long for a message; send it as a file? y/n ";

@@ -2,13 +2,15 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
+import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.messages.Command;
+import dchat.client.text.AccountText;
+import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
-import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
 import java.util.Optional;
@@ -83,7 +85,10 @@ final class DirectMessages {
       return Step.of(model, new Cmd.FindNames(prefix, Cmd.Why.LIST));
     }
     return prefix.isEmpty() && model.identity() instanceof Identity.Member
-        ? Step.of(model, new Cmd.Ask(PeopleRequest.accounts("", "", ACCOUNTS_LISTED)))
+        ? Step.of(
+            model,
+            new Cmd.Ask(
+                new ApiAction<>(AccountCalls.list("", "", ACCOUNTS_LISTED), AccountText::list)))
         : Step.of(model.error("add at least two characters: /users al"));
   }
 

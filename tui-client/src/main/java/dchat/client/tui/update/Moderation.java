@@ -1,18 +1,29 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.Names;
-import dchat.client.text.Loss;
+import dchat.client.api.accounts.AccountCalls;
+import dchat.client.api.admin.PolicyCalls;
+import dchat.client.api.moderation.ModerationCalls;
+import dchat.client.api.moderation.Restriction;
+import dchat.client.api.rooms.RoomCalls;
+import dchat.client.api.rooms.RoomCalls.RoomPreview;
+import dchat.client.text.AccountText;
+import dchat.client.text.AuditText;
+import dchat.client.text.Formats;
+import dchat.client.text.ModerationText;
+import dchat.client.text.RoomText;
+import dchat.client.text.Warnings;
+import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;
-import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Question;
-import dchat.client.tui.model.Restriction;
 import dchat.client.tui.model.Step;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The slash commands for moderators, and for reports and the reader's own devices. */
@@ -30,26 +41,36 @@ final class Moderation {
 
   static Step reports(Model model, String argument) {
     return ask(
-        model, argument.isEmpty() ? PeopleRequest.reports() : PeopleRequest.closeReport(argument));
+        model,
+        argument.isEmpty()
+            ? new ApiAction<>(ModerationCalls.reports(), ModerationText::reports)
+            : ApiAction.of(ModerationCalls.closeReport(argument), "the report is closed"));
   }
 
   static Step devices(Model model, String argument) {
     return ask(
-        model, argument.isEmpty() ? PeopleRequest.devices() : PeopleRequest.endDevice(argument));
+        model,
+        argument.isEmpty()
+            ? new ApiAction<>(AccountCalls.devices(), AccountText::devices)
+            : ApiAction.of(AccountCalls.signOutDevice(argument), "signed out on that device"));
   }
 
   static Step audit(Model model, String argument) {
-    return ask(model, PeopleRequest.audit(AUDIT_LINES));
+    return ask(model, new ApiAction<>(ModerationCalls.audit(AUDIT_LINES), AuditText::of));
   }
 
   static Step mod(Model model, String argument) {
     if (argument.isEmpty()) {
-      return ask(model, PeopleRequest.restrictions());
+      return ask(
+          model, new ApiAction<>(ModerationCalls.restrictions(), ModerationText::restrictions));
     }
     String[] words = argument.split("\\s+");
     String role = words.length == 1 ? "moderator" : words[1];
     return words.length <= 2 && Names.isValid(words[0]) && ROLES.contains(role)
-        ? confirm(model, PeopleRequest.setRole(words[0], role))
+        ? confirm(
+            model,
+            Warnings.granting(role),
+            ApiAction.of(AccountCalls.setRole(words[0], role), AccountText.roleSet(words[0], role)))
         : error(model, "/mod NAME makes a moderator; /mod NAME member removes the role");
   }
 
@@ -66,7 +87,13 @@ final class Moderation {
     return restriction
         .unknownDuration()
         .map(word -> error(model, word + " can't be the duration: write 30m, 2h, 3d or 1w"))
-        .orElseGet(() -> ask(model, PeopleRequest.restrict(restriction)));
+        .orElseGet(
+            () ->
+                ask(
+                    model,
+                    ApiAction.of(
+                        ModerationCalls.restrict(restriction),
+                        ModerationText.restricted(restriction))));
   }
 
   static Step lift(Model model, String kind, String argument) {
@@ -94,14 +121,14 @@ final class Moderation {
   /** Helps somebody who has lost their password. */
   static Step reset(Model model, String name) {
     return Names.isValid(name)
-        ? ask(model, PeopleRequest.resetPassword(name))
+        ? ask(model, new ApiAction<>(AccountCalls.resetPassword(name), AccountText::resetCode))
         : error(model, "/reset NAME creates a code for somebody who has lost the password");
   }
 
   static Step restore(Model model, String argument) {
     String[] words = argument.replaceFirst("^#", "").split("\\s+", 2);
     if (words[0].isEmpty()) {
-      return ask(model, PeopleRequest.deletedRooms());
+      return ask(model, new ApiAction<>(RoomCalls.deleted(), RoomText::deleted));
     }
     Optional<String> id = words.length > 1 ? Optional.of(words[1]) : Optional.empty();
     return Names.isValid(words[0]) && id.orElse("0").matches("\\d{1,18}")
@@ -115,13 +142,20 @@ final class Moderation {
   /** Adds someone to this room, or creates an invitation to the chat. */
   static Step invite(Model model, String argument) {
     if (argument.isEmpty()) {
-      return ask(model, PeopleRequest.invite(1, "7d"));
+      return ask(model, new ApiAction<>(AccountCalls.invite(1, "7d"), AccountText::invitation));
     }
     if (argument.matches("\\d{1,5}")) {
-      return ask(model, PeopleRequest.invite(Integer.parseInt(argument), "7d"));
+      return ask(
+          model,
+          new ApiAction<>(
+              AccountCalls.invite(Integer.parseInt(argument), "7d"), AccountText::invitation));
     }
     return Names.isValid(argument) && isRoom(model)
-        ? ask(model, PeopleRequest.addToRoom(model.chat().current().name(), argument))
+        ? ask(
+            model,
+            ApiAction.of(
+                RoomCalls.addMember(room(model), argument),
+                argument + " can read and write in #" + room(model)))
         : error(
             model, "/invite creates an invitation; /invite NAME adds somebody to a private room");
   }
@@ -131,8 +165,10 @@ final class Moderation {
     return isRoom(model) && model.identity() instanceof Identity.Member
         ? weigh(
             model,
-            Loss.MEMBERSHIP,
-            PeopleRequest.leave(model.chat().current().name(), model.me().orElse("")))
+            Warnings::leaving,
+            ApiAction.of(
+                RoomCalls.removeMember(room(model), model.me().orElse("")),
+                "you are no longer a member of #" + room(model)))
         : error(
             model,
             "/leave ends your membership in a private room; /close takes any room off your list");
@@ -140,7 +176,12 @@ final class Moderation {
 
   static Step makePrivate(Model model) {
     return isRoom(model)
-        ? weigh(model, Loss.ACCESS, PeopleRequest.makePrivate(model.chat().current().name()))
+        ? weigh(
+            model,
+            Warnings::makingPrivate,
+            ApiAction.of(
+                RoomCalls.makePrivate(room(model)),
+                "#" + room(model) + " is private; /invite NAME adds somebody"))
         : error(model, "only rooms can be private; direct messages always are");
   }
 
@@ -148,12 +189,15 @@ final class Moderation {
     if (!isRoom(model)) {
       return error(model, "only rooms have a slow mode");
     }
-    if (argument.equals("off")) {
-      return ask(model, PeopleRequest.slowMode(model.chat().current().name(), 0));
-    }
-    int seconds = argument.matches("\\d{1,4}") ? Integer.parseInt(argument) : -1;
+    int seconds =
+        "off".equals(argument) ? 0 : argument.matches("\\d{1,4}") ? Integer.parseInt(argument) : -1;
+    String state =
+        seconds == 0 ? "slow mode is off" : "one message per person every " + seconds + " s";
     return seconds >= 0 && seconds <= LONGEST_SLOW_MODE
-        ? ask(model, PeopleRequest.slowMode(model.chat().current().name(), seconds))
+        ? ask(
+            model,
+            ApiAction.of(
+                RoomCalls.setSlowMode(room(model), seconds), state + " in #" + room(model)))
         : error(model, "/slow 10 allows each person one message in 10 s; /slow off ends it");
   }
 
@@ -171,11 +215,13 @@ final class Moderation {
             line ->
                 ask(
                     model,
-                    PeopleRequest.report(
-                        shortId(),
-                        model.chat().current().name(),
-                        line.id(),
-                        words.length > 1 ? words[1] : "")))
+                    ApiAction.of(
+                        ModerationCalls.report(
+                            shortId(),
+                            model.chat().current().name(),
+                            line.id(),
+                            words.length > 1 ? words[1] : ""),
+                        "the moderators will see your report")))
         .orElseGet(() -> error(model, "there is no message of " + name + " here"));
   }
 
@@ -187,7 +233,7 @@ final class Moderation {
 
   static Step policy(Model model, String argument) {
     if (argument.isEmpty()) {
-      return ask(model, PeopleRequest.policy());
+      return ask(model, new ApiAction<>(PolicyCalls.get(), ModerationText::policy));
     }
     Map<String, String> changes = new LinkedHashMap<>();
     for (String change : argument.replaceFirst("^set\\s+", "").split("\\s+")) {
@@ -197,32 +243,40 @@ final class Moderation {
       }
       changes.put(parts[0], parts[1]);
     }
-    PeopleRequest change = PeopleRequest.changePolicy(changes);
-    return PeopleRequest.previewPolicy(changes)
-        .map(preview -> Step.of(model, new Cmd.Weigh(preview, Loss.MESSAGES, change)))
-        .orElseGet(() -> confirm(model, change));
+    ApiAction<?> change = new ApiAction<>(PolicyCalls.change(changes), ModerationText::policy);
+    List<String> opening = Warnings.opening(changes);
+    return PolicyCalls.preview(changes)
+        .map(
+            call ->
+                new ApiAction<>(call, preview -> Formats.join(Warnings.erasures(preview), opening)))
+        .map(preview -> Step.of(model, new Cmd.Weigh(preview, change)))
+        .orElseGet(() -> confirm(model, opening, change));
   }
 
   /** Asks first if a change opens the chat or gives it away. */
-  private static Step confirm(Model model, PeopleRequest change) {
-    List<String> warnings = change.exposes();
+  private static Step confirm(Model model, List<String> warnings, ApiAction<?> change) {
     return warnings.isEmpty()
         ? ask(model, change)
         : Step.of(
             Prompts.ask(model.note(String.join(", and ", warnings)), new Question.GoOn(change)));
   }
 
-  private static Step weigh(Model model, Loss loss, PeopleRequest change) {
-    PeopleRequest preview = PeopleRequest.previewRoom(model.chat().current().name());
-    return Step.of(model, new Cmd.Weigh(preview, loss, change));
+  private static Step weigh(
+      Model model, Function<RoomPreview, List<String>> warnings, ApiAction<?> change) {
+    return Step.of(
+        model, new Cmd.Weigh(new ApiAction<>(RoomCalls.preview(room(model)), warnings), change));
+  }
+
+  private static String room(Model model) {
+    return model.chat().current().name();
   }
 
   private static boolean isRoom(Model model) {
     return !model.chat().current().isDirect() && model.chat().currentRoom().gone().isEmpty();
   }
 
-  private static Step ask(Model model, PeopleRequest request) {
-    return Step.of(model, new Cmd.Ask(request));
+  private static Step ask(Model model, ApiAction<?> action) {
+    return Step.of(model, new Cmd.Ask(action));
   }
 
   private static Step error(Model model, String text) {

@@ -3,6 +3,7 @@ package dchat.client.tui.update;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
+import dchat.client.api.Reply;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.tui.input.Editor;
@@ -122,12 +123,13 @@ public final class Outgoing {
     }
     Command command = pending.get().command();
     return switch (answered.outcome()) {
-      case Outcome.Done done -> pump(committed(model, command, done.index(), done.replayed()));
+      case Outcome.Done(Reply done) ->
+          pump(committed(model, command, done.index(), done.replayed()));
       case Outcome.Rejected(String code, String detail) ->
           rejected(model, pending.get(), code, detail).then(Outgoing::pump);
       case Outcome.Unknown(String detail) ->
           pump(back(model, command, p -> p.unknown(detail, model.now().plus(PAUSE))));
-      case Outcome.NoLeader(String detail) ->
+      case Outcome.Unavailable(String detail) ->
           pump(back(model, command, p -> p.delayed(detail, model.now().plus(PAUSE))));
     };
   }

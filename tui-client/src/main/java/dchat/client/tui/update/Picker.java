@@ -1,11 +1,12 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
-import dchat.client.api.messages.SearchOutcome;
+import dchat.client.api.messages.SearchResults;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Conversation;
@@ -83,23 +84,26 @@ final class Picker {
     if (!came.conversation().equals(model.chat().current())) {
       return next;
     }
-    if (came.outcome() instanceof PartOutcome.Failed(boolean definite, String reason)) {
+    if (came.outcome() instanceof Outcome.Failed<?> failed) {
       if (came.part() instanceof Part.Around) {
-        return Prompts.back(next).error(reason);
+        return Prompts.back(next).error(failed.detail());
       }
       // The stream reports deleted rooms.
-      return definite && came.conversation().isDirect() ? next.error(reason) : next;
+      return failed instanceof Outcome.Rejected && came.conversation().isDirect()
+          ? next.error(failed.detail())
+          : next;
     }
     return seek(came.part() instanceof Part.After ? inPlace(model, next) : next);
   }
 
   private static Model showPins(Model model, Msg.PartCame came) {
     return switch (came.outcome()) {
-      case PartOutcome.Failed(boolean definite, String reason) -> model.error(reason);
-      case PartOutcome.Page page when page.lines().isEmpty() ->
+      case Outcome.Failed<?> failed -> model.error(failed.detail());
+      case Outcome.Done(MessagePage page) when page.lines().isEmpty() ->
           model.note("no message is pinned here; ^X chooses one, and p pins it");
-      case PartOutcome.Page page -> {
-        SearchOutcome pins = new SearchOutcome.Found(page.lines().reversed());
+      case Outcome.Done(MessagePage page) -> {
+        Outcome<SearchResults> pins =
+            new Outcome.Done<>(new SearchResults(page.lines().reversed()));
         String title = "pinned in " + came.conversation().label();
         yield model.mode(new Mode.Search(title, Optional.of(pins), 0));
       }

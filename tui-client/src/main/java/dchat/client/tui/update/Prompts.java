@@ -8,12 +8,12 @@ import dchat.client.tui.input.History;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
 import dchat.client.tui.input.Slash;
+import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
-import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.text.TextSplitter;
@@ -121,7 +121,7 @@ final class Prompts {
           signingIn.takeOver(model, name, password);
       case Question.TakeBack(Command command, String text) -> Outgoing.add(model, command);
       case Question.DeleteRoom(ConversationId room) -> rooms.delete(model, room);
-      case Question.GoOn(PeopleRequest change) -> Step.of(model, new Cmd.Ask(change));
+      case Question.GoOn(ApiAction<?> change) -> Step.of(model, new Cmd.Ask(change));
       case Question.Paste(String text) -> insert(model, text);
       case Question.AsFile(String text) -> sendAsFile(model, text);
       case Question.SendUnencrypted(Cmd command, String node) ->
@@ -135,7 +135,7 @@ final class Prompts {
       case Question.DeleteRoom(ConversationId room) ->
           model.note(room.label() + " was not deleted");
       case Question.SendUnencrypted s -> model.note("the password was not sent");
-      case Question.GoOn(PeopleRequest change) -> model.note("nothing was changed");
+      case Question.GoOn(ApiAction<?> change) -> model.note("nothing was changed");
       case Question.TakeBack t -> model;
       case Question.Paste p -> model;
       case Question.AsFile a -> model;

@@ -4,11 +4,13 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.Part;
-import dchat.client.text.Loss;
+import dchat.client.api.rooms.RoomCalls;
+import dchat.client.text.RoomText;
+import dchat.client.text.Warnings;
+import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;
-import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
 import java.util.Optional;
@@ -53,7 +55,9 @@ final class RoomCommands {
     }
     Model asked = Prompts.ask(model, new Question.DeleteRoom(room));
     return model.identity() instanceof Identity.Member
-        ? Step.of(asked, new Cmd.Count(PeopleRequest.previewRoom(room.name()), Loss.ROOM))
+        ? Step.of(
+            asked,
+            new Cmd.Count(new ApiAction<>(RoomCalls.preview(room.name()), Warnings::deleting)))
         : Step.of(asked);
   }
 
@@ -109,13 +113,16 @@ final class RoomCommands {
     if (conversation.isDirect()) {
       return Step.of(model.error("only rooms can restrict pinning"));
     }
-    return PeopleRequest.pinning(conversation.name(), who)
-        .map(request -> Step.of(model, new Cmd.Ask(request)))
-        .orElseGet(
-            () ->
-                Step.of(
-                    model.error(
-                        "/pins moderators restricts pinning; /pins members allows it again")));
+    boolean restricted = "moderators".equals(who);
+    String room = conversation.name();
+    return restricted || "members".equals(who)
+        ? Step.of(
+            model,
+            new Cmd.Ask(
+                ApiAction.of(
+                    RoomCalls.restrictPinning(room, restricted),
+                    RoomText.pinning(room, restricted))))
+        : Step.of(model.error("/pins moderators restricts pinning; /pins members allows it again"));
   }
 
   private static String bare(String room) {

@@ -2,18 +2,21 @@ package dchat.client.tui.update;
 
 import dchat.client.api.Names;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
+import dchat.client.api.accounts.AccountCalls;
+import dchat.client.api.accounts.Accounts;
 import dchat.client.api.accounts.Codes;
-import dchat.client.api.accounts.SignInOutcome;
+import dchat.client.text.AccountText;
 import dchat.client.tui.input.Enrolment;
 import dchat.client.tui.input.Form;
 import dchat.client.tui.input.Secret;
+import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
-import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.outbox.Pending;
@@ -173,18 +176,22 @@ final class SigningIn {
 
   static Step onEnded(Model model, Msg.SignInEnded ended) {
     return switch (ended.outcome()) {
-      case SignInOutcome.SignedIn(Session session) ->
+      case Outcome.Done(Session session) ->
           signedIn(withoutPassword(model, ended.password()), session)
               .then(
                   m ->
                       ended.enrolment().isPresent()
-                          ? Step.of(m, new Cmd.Ask(PeopleRequest.me()))
+                          ? Step.of(
+                              m,
+                              new Cmd.Ask(new ApiAction<>(AccountCalls.me(), AccountText::welcome)))
                           : Step.of(m));
-      case SignInOutcome.Elsewhere e -> Step.of(elsewhere(model, ended));
-      case SignInOutcome.Refused(String code, String detail) ->
+      case Outcome.Rejected(String code, String detail)
+          when Accounts.SIGNED_IN_ELSEWHERE.equals(code) ->
+          Step.of(elsewhere(model, ended));
+      case Outcome.Rejected(String code, String detail) ->
           Step.of(refused(model, ended, code, detail));
-      case SignInOutcome.Failed(String detail) ->
-          Step.of(model.error("not signed in, try /login again: " + detail));
+      case Outcome.Failed<?> failed ->
+          Step.of(model.error("not signed in, try /login again: " + failed.detail()));
     };
   }
 
@@ -283,7 +290,7 @@ final class SigningIn {
           case DELETED -> "the account was deleted";
         };
     return switch (changed.outcome()) {
-      case Outcome.Done c ->
+      case Outcome.Done(Reply c) ->
           switch (changed.change()) {
             case PASSWORD -> Step.of(model.note("password changed"));
             case DELETED -> deleted(model);
@@ -291,7 +298,7 @@ final class SigningIn {
       case Outcome.Rejected(String code, String detail) -> Step.of(model.error(detail));
       case Outcome.Unknown(String detail) ->
           Step.of(model.error("it isn't known whether " + what + ": " + detail));
-      case Outcome.NoLeader(String detail) ->
+      case Outcome.Unavailable(String detail) ->
           Step.of(model.error("nothing was changed, there is no leader: " + detail));
     };
   }

@@ -2,13 +2,16 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
+import dchat.client.api.Reply;
+import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
+import dchat.client.text.AccountText;
+import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
-import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Usage;
 import dchat.client.tui.view.Timeline;
@@ -264,9 +267,7 @@ final class SlashCommands {
                       .formatted(model.chat().displayNames().of(model.me().orElse("")))))
           : Step.of(
               model,
-              new Cmd.Ask(
-                  PeopleRequest.displayName(
-                      "me", Optional.of(name).filter(given -> !given.equals("-")))));
+              new Cmd.Ask(setDisplayName(Optional.of(name).filter(given -> !given.equals("-")))));
     }
     if (!Names.isValid(name)) {
       return Step.of(model.error("a name has 1 to 32 letters, digits, dots, dashes, underscores"));
@@ -283,5 +284,11 @@ final class SlashCommands {
     return model.identity() instanceof Identity.Locked
         ? renamed.then(m -> Step.of(m, new Cmd.Use(name, Optional.empty())))
         : renamed;
+  }
+
+  private static ApiAction<Reply> setDisplayName(Optional<String> name) {
+    return ApiAction.of(
+        AccountCalls.setDisplayName(AccountCalls.ME, name),
+        AccountText.displayNameSet(AccountCalls.ME, name));
   }
 }

@@ -1,12 +1,16 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
+import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
-import dchat.client.api.messages.SearchOutcome;
+import dchat.client.api.messages.SearchResults;
+import dchat.client.text.AccountText;
 import dchat.client.tui.input.Key;
+import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
@@ -19,7 +23,6 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pane;
-import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.model.Presence;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
@@ -92,7 +95,7 @@ public final class Update {
       case Msg.Streamed(StreamEvent event) -> onStream(model, event);
       case Msg.ServedBy(String chat) -> onServed(model, chat);
       case Msg.Answered answered -> Outgoing.onAnswer(model, answered);
-      case Msg.Weighed(PeopleRequest change) ->
+      case Msg.Weighed(ApiAction<?> change) ->
           Step.of(Prompts.ask(model, new Question.GoOn(change)));
       case Msg.Waiting waiting -> Outgoing.onWaiting(model, waiting);
       case Msg.Uploading progress -> Step.of(Attachments.onProgress(model, progress));
@@ -104,7 +107,7 @@ public final class Update {
       case Msg.Polled(Survey survey) -> onPolled(model, survey);
       case Msg.Recalled recalled -> Outgoing.onRecalled(model, recalled);
       case Msg.Keeping(Optional<String> reason) -> Step.of(Outgoing.onKeeping(model, reason));
-      case Msg.Searched(String words, SearchOutcome outcome) ->
+      case Msg.Searched(String words, Outcome<SearchResults> outcome) ->
           Step.of(onSearched(model, words, outcome));
       case Msg.SignInEnded ended -> SigningIn.onEnded(model, ended).then(Outgoing::pump);
       case Msg.Exposed exposed -> Step.of(SigningIn.onExposed(model, exposed));
@@ -179,7 +182,9 @@ public final class Update {
       case StreamEvent.PeopleChanged p -> Step.of(model, new Cmd.ReadDisplayNames());
       case StreamEvent.RoleChanged(String role) ->
           // The answer says what the role is good for.
-          Step.of(model.note("your role is now: " + role), new Cmd.Ask(PeopleRequest.me()));
+          Step.of(
+              model.note("your role is now: " + role),
+              new Cmd.Ask(new ApiAction<>(AccountCalls.me(), AccountText::welcome)));
       case StreamEvent.Read(ConversationId conversation, long marker) ->
           Step.of(model.change(conversation, room -> room.marked(marker, model.me())));
       case StreamEvent.SessionOver over -> SessionEnd.onSessionOver(model, over);
@@ -395,7 +400,7 @@ public final class Update {
   }
 
   /** Shows the results, unless the reader has already closed the search. */
-  private static Model onSearched(Model model, String words, SearchOutcome outcome) {
+  private static Model onSearched(Model model, String words, Outcome<SearchResults> outcome) {
     boolean waits =
         model.pane().mode() instanceof Mode.Search search && search.words().equals(words);
     return waits ? model.mode(new Mode.Search(words, Optional.of(outcome), 0)) : model;

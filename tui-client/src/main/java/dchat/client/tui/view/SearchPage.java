@@ -1,7 +1,8 @@
 package dchat.client.tui.view;
 
+import dchat.client.api.Outcome;
 import dchat.client.api.messages.ChatEvent;
-import dchat.client.api.messages.SearchOutcome;
+import dchat.client.api.messages.SearchResults;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
@@ -34,9 +35,9 @@ public final class SearchPage {
       return rows;
     }
     switch (search.outcome().get()) {
-      case SearchOutcome.Failed(String reason) ->
-          rows.addAll(Row.wrap(List.of(), "can't search: " + reason, Tone.ERROR, width));
-      case SearchOutcome.Found(List<ChatEvent> lines, Optional<Instant> missingSince) -> {
+      case Outcome.Failed<?> failed ->
+          rows.addAll(Row.wrap(List.of(), "can't search: " + failed.detail(), Tone.ERROR, width));
+      case Outcome.Done(SearchResults(List<ChatEvent> lines, Optional<Instant> missingSince)) -> {
         rows.add(Row.of(count(lines.size()), Tone.QUIET));
         missingSince.ifPresent(
             since ->

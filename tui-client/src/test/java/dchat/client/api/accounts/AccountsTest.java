@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class AccountsTest {
   private static final Duration BUDGET = Duration.ofSeconds(10);
 
-  private static SignInOutcome signIn(List<URI> nodes, String name) {
+  private static Outcome<Session> signIn(List<URI> nodes, String name) {
     try (ClusterClient client = new ClusterClient(ClientSettings.of(nodes))) {
       return client.accounts(BUDGET).signIn(name, "correct horse", false, "key");
     }
@@ -38,9 +38,7 @@ class AccountsTest {
     try (FakeCluster cluster = new FakeCluster(1)) {
       cluster.node(0).signInAs(answered);
       assertThat(signIn(cluster.urls(), given))
-          .isEqualTo(
-              new SignInOutcome.SignedIn(
-                  new Session(kept, "a-token", Optional.of(cluster.chat()))));
+          .isEqualTo(new Outcome.Done<>(new Session(kept, "a-token", Optional.of(cluster.chat()))));
     }
   }
 
@@ -96,7 +94,7 @@ class AccountsTest {
         ClusterClient client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
       cluster.node(0).endSessionAt("/v1/accounts/me");
       assertThat(client.accounts(BUDGET).delete(new Session("ann", "a-token"), "correct horse"))
-          .isEqualTo(new Outcome.Unknown("the session has ended since"));
+          .isEqualTo(new Outcome.Unknown<>("the session has ended since"));
     }
   }
 
@@ -116,6 +114,6 @@ class AccountsTest {
   @Test
   void a_password_is_never_sent_unencrypted_to_another_machine() {
     assertThat(signIn(List.of(URI.create("http://192.0.2.1:9000")), "ann"))
-        .isEqualTo(new SignInOutcome.Refused(Accounts.UNENCRYPTED, "192.0.2.1:9000"));
+        .isEqualTo(new Outcome.Rejected<>(Accounts.UNENCRYPTED, "192.0.2.1:9000"));
   }
 }

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.messages.ChatEvent;
-import dchat.client.api.messages.SearchOutcome;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.transport.Addresses;
 import dchat.client.fake.FakeCluster;
@@ -109,8 +109,8 @@ class EventStreamTest {
     client.use(Optional.of(saved));
     assertThat(client.library().search("x"))
         .isInstanceOfSatisfying(
-            SearchOutcome.Failed.class,
-            failed -> assertThat(failed.reason()).contains("serves another chat"));
+            Outcome.Failed.class,
+            failed -> assertThat(failed.detail()).contains("serves another chat"));
     open(OptionalLong.empty());
     await(StreamEvent.OtherChat.class::isInstance);
     await(StreamEvent.Snapshot.class::isInstance);

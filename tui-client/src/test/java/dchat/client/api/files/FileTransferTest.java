@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
@@ -50,7 +51,7 @@ class FileTransferTest {
     cluster.close();
   }
 
-  private Outcome upload(Duration patience, LongConsumer sent)
+  private Outcome<Reply> upload(Duration patience, LongConsumer sent)
       throws IOException, InterruptedException {
     Path local = Files.write(folder.resolve("local"), content);
     try (FileChannel channel = FileChannel.open(local)) {
@@ -58,7 +59,7 @@ class FileTransferTest {
     }
   }
 
-  private Download download(Path to) throws IOException, InterruptedException {
+  private Outcome<Long> download(Path to) throws IOException, InterruptedException {
     try (FileChannel out =
         FileChannel.open(
             to, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
@@ -69,7 +70,7 @@ class FileTransferTest {
   @Test
   void an_upload_continues_at_another_node_when_its_node_dies() throws Exception {
     List<Long> progress = new ArrayList<>();
-    Outcome done =
+    Outcome<Reply> done =
         upload(
             Duration.ofSeconds(20),
             sent -> {
@@ -97,11 +98,11 @@ class FileTransferTest {
             node ->
                 node.setBehavior(new FakeNode.Behavior.Refuses(413, "file-too-large", "Too big.")));
     assertThat(upload(Duration.ofMinutes(1), sent -> {}))
-        .isEqualTo(new Outcome.Rejected("file-too-large", "Too big."));
+        .isEqualTo(new Outcome.Rejected<>("file-too-large", "Too big."));
     assertThat(cluster.node(0).requests()).hasSize(1);
 
     cluster.nodes().forEach(FakeNode::stop);
-    assertThat(upload(Duration.ofMillis(300), sent -> {})).isInstanceOf(Outcome.NoLeader.class);
+    assertThat(upload(Duration.ofMillis(300), sent -> {})).isInstanceOf(Outcome.Unavailable.class);
   }
 
   @Test
@@ -111,7 +112,7 @@ class FileTransferTest {
         .forEach(
             node ->
                 node.setBehavior(new FakeNode.Behavior.Refuses(504, "outcome-unknown", "lost")));
-    assertThat(upload(Duration.ofMillis(300), sent -> {})).isInstanceOf(Outcome.NoLeader.class);
+    assertThat(upload(Duration.ofMillis(300), sent -> {})).isInstanceOf(Outcome.Unavailable.class);
   }
 
   @Test
@@ -126,13 +127,13 @@ class FileTransferTest {
     cluster.files().put("f1", content);
     cluster.node(0).cutFiles();
     Path saved = folder.resolve("saved");
-    assertThat(download(saved)).isEqualTo(new Download.Whole(content.length));
+    assertThat(download(saved)).isEqualTo(new Outcome.Done<>((long) content.length));
     assertThat(saved).hasBinaryContent(content);
     assertThat(cluster.node(1).requests()).hasSize(1);
 
     for (int there : new int[] {0, 5, content.length}) {
       Files.write(saved, Arrays.copyOf(content, there));
-      assertThat(download(saved)).isInstanceOf(Download.Whole.class);
+      assertThat(download(saved)).isInstanceOf(Outcome.Done.class);
       assertThat(saved).hasBinaryContent(content);
     }
   }
@@ -141,14 +142,12 @@ class FileTransferTest {
   void a_damaged_download_is_not_accepted() throws Exception {
     cluster.files().put("f1", content);
     Path saved = Files.write(folder.resolve("saved"), new byte[100]);
-    assertThat(download(saved))
-        .as("fetched again from the start")
-        .isInstanceOf(Download.Whole.class);
+    assertThat(download(saved)).as("fetched again from the start").isInstanceOf(Outcome.Done.class);
     assertThat(saved).hasBinaryContent(content);
 
     cluster.nodes().forEach(FakeNode::damageFiles);
     Files.delete(saved);
-    assertThat(download(saved)).isInstanceOf(Download.Broken.class);
+    assertThat(download(saved)).isInstanceOf(Outcome.Unknown.class);
     assertThat(saved).isEmptyFile();
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.client.api.ClientSettings;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.fake.Examples;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
@@ -28,9 +29,8 @@ class LibraryTest {
   void words_with_special_characters_of_urls_are_found() {
     cluster.say("bob", "100% red & blue + green");
     cluster.say("bob", "else");
-    assertThat(client.library().search("100% red & blue"))
-        .isInstanceOfSatisfying(
-            SearchOutcome.Found.class,
+    assertThat(client.library().search("100% red & blue").answer())
+        .hasValueSatisfying(
             found ->
                 assertThat(found.lines())
                     .extracting(ChatEvent::text)
@@ -42,7 +42,7 @@ class LibraryTest {
     cluster.say("bob", "fish");
     cluster.node(0).stop();
     cluster.node(1).setBehavior(new Behavior.Refuses(503, "not-ready", "removed"));
-    assertThat(client.library().search("fish")).isInstanceOf(SearchOutcome.Found.class);
+    assertThat(client.library().search("fish")).isInstanceOf(Outcome.Done.class);
   }
 
   @Test
@@ -64,8 +64,7 @@ class LibraryTest {
     Part part = new Part.Newest();
     boolean older = true;
     while (older) {
-      PartOutcome.Page page =
-          (PartOutcome.Page) client.library().read(ConversationId.GENERAL, part);
+      MessagePage page = client.library().read(ConversationId.GENERAL, part).answer().orElseThrow();
       page.lines().reversed().forEach(line -> read.add(line.text()));
       part = new Part.Before(page.lines().getFirst().index());
       older = page.older();
@@ -79,9 +78,9 @@ class LibraryTest {
     for (int i = 1; i <= 7; i++) {
       indexes.add(cluster.say("bob", "line " + i));
     }
-    assertThat(client.library().read(ConversationId.GENERAL, new Part.Around(indexes.get(3))))
-        .isInstanceOfSatisfying(
-            PartOutcome.Page.class,
+    assertThat(
+            client.library().read(ConversationId.GENERAL, new Part.Around(indexes.get(3))).answer())
+        .hasValueSatisfying(
             page -> {
               assertThat(page.lines())
                   .extracting(ChatEvent::text)
@@ -96,25 +95,24 @@ class LibraryTest {
         .node(0)
         .setBehavior(new Behavior.Refuses(404, "unknown-room", "There is no such room."));
     assertThat(client.library().read(ConversationId.room("gone"), new Part.Newest()))
-        .isEqualTo(new PartOutcome.Failed(true, "There is no such room."));
+        .isEqualTo(new Outcome.Rejected<>("unknown-room", "There is no such room."));
     cluster.nodes().forEach(node -> node.stop());
     assertThat(client.library().read(ConversationId.room("gone"), new Part.Newest()))
-        .isInstanceOfSatisfying(
-            PartOutcome.Failed.class, failed -> assertThat(failed.definite()).isFalse());
+        .isInstanceOf(Outcome.Unavailable.class);
   }
 
   @Test
   void a_refusal_has_the_nodes_explanation_and_is_not_retried() {
     cluster.node(0).setBehavior(new Behavior.Refuses(401, "sign-in-required", "Sign in first."));
     assertThat(client.library().search("fish"))
-        .isEqualTo(new SearchOutcome.Failed("Sign in first."));
+        .isEqualTo(new Outcome.Rejected<>("sign-in-required", "Sign in first."));
   }
 
   @Test
   void a_reader_who_asks_too_often_does_not_try_the_other_nodes() {
     cluster.node(0).setBehavior(new Behavior.Refuses(429, "too-many-requests", "Slow down."));
     assertThat(client.library().read(ConversationId.GENERAL, new Part.Newest()))
-        .isEqualTo(new PartOutcome.Failed(true, "Slow down."));
+        .isEqualTo(new Outcome.Rejected<>("http-429", "Slow down."));
   }
 
   @Test
@@ -122,7 +120,7 @@ class LibraryTest {
     cluster.nodes().forEach(node -> node.stop());
     assertThat(client.library().search("fish"))
         .isInstanceOfSatisfying(
-            SearchOutcome.Failed.class, failed -> assertThat(failed.reason()).endsWith("refused"));
+            Outcome.Failed.class, failed -> assertThat(failed.detail()).endsWith("refused"));
   }
 
   @Test
@@ -130,9 +128,12 @@ class LibraryTest {
     cluster
         .node(0)
         .respond("/v1/rooms/ops/messages", Examples.page(3), Examples.page(2), Examples.page(1));
-    PartOutcome.Page pins =
-        (PartOutcome.Page)
-            client.library().read(ConversationId.room("ops"), new Part.Flagged("pinned"));
+    MessagePage pins =
+        client
+            .library()
+            .read(ConversationId.room("ops"), new Part.Flagged("pinned"))
+            .answer()
+            .orElseThrow();
     assertThat(pins.lines()).extracting(ChatEvent::index).containsExactly(1L, 2L, 3L);
     assertThat(cluster.node(0).requests().getLast().path()).endsWith("&pinned=true&before=c2");
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.files.SharedFile;
@@ -66,7 +67,7 @@ class AttachmentsTest {
     assertThat(c.model.outbox().waiting()).isZero();
   }
 
-  private static Outcome committed(long index) {
+  private static Outcome<Reply> committed(long index) {
     return Examples.committed(index, false);
   }
 

@@ -9,8 +9,8 @@ import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
 import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
@@ -92,7 +92,7 @@ class DirectMessagesTest {
   @Test
   void a_message_to_an_unknown_account_is_shown_as_rejected_in_every_room() {
     c.enter("/msg bobb psst");
-    c.answered("id-1", new Outcome.Rejected("unknown-account", "There is no account bobb."));
+    c.answered("id-1", new Outcome.Rejected<>("unknown-account", "There is no account bobb."));
     assertThat(c.screen())
         .containsPattern("! you +@bobb: psst")
         .contains("There is no account bobb.");
@@ -116,8 +116,9 @@ class DirectMessagesTest {
         new Msg.PartCame(
             ConversationId.direct("bob"),
             new Part.Before(2),
-            new PartOutcome.Page(
-                List.of(direct(1, "first", "a"), direct(2, "third", "dm-2")), false, false)));
+            new Outcome.Done<>(
+                new MessagePage(
+                    List.of(direct(1, "first", "a"), direct(2, "third", "dm-2")), false, false))));
     assertThat(texts("@bob")).containsExactly("first", "third");
   }
 
@@ -126,7 +127,7 @@ class DirectMessagesTest {
     c.enter("/dm bob");
     c.send(
         new Msg.PartCame(
-            ConversationId.direct("bob"), NEWEST, new PartOutcome.Failed(false, "refused")));
+            ConversationId.direct("bob"), NEWEST, new Outcome.Unavailable<>("refused")));
     assertThat(requests()).hasSize(1);
     c.pass(Duration.ofSeconds(1));
     assertThat(requests()).hasSize(2);
@@ -134,7 +135,7 @@ class DirectMessagesTest {
         new Msg.PartCame(
             ConversationId.direct("bob"),
             NEWEST,
-            new PartOutcome.Failed(true, "Nobody is called bob.")));
+            new Outcome.Rejected<>("unknown-account", "Nobody is called bob.")));
     c.pass(Duration.ofSeconds(1));
     assertThat(requests()).hasSize(2);
     assertThat(c.screen()).contains("Nobody is called bob.");
@@ -160,9 +161,9 @@ class DirectMessagesTest {
     Command sent = ((Cmd.Send) c.commands.getLast()).command();
     assertThat(sent)
         .isEqualTo(Command.Change.delete("id-1", "ann", ConversationId.GENERAL, "mine"));
-    c.answered("id-1", new Outcome.Unknown("timeout")).pass(Duration.ofSeconds(1));
+    c.answered("id-1", new Outcome.Unknown<>("timeout")).pass(Duration.ofSeconds(1));
     c.happened(ChatEvent.Type.MESSAGE_DELETE, "ann", "general", "", "mine");
-    c.answered("id-1", new Outcome.Rejected("unknown-message", "There is no such message."));
+    c.answered("id-1", new Outcome.Rejected<>("unknown-message", "There is no such message."));
     assertThat(c.model.outbox().pending()).isEmpty();
     assertThat(c.screen()).containsPattern("you +\\(deleted\\)");
   }

@@ -3,8 +3,9 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.Session;
-import dchat.client.api.accounts.SignInOutcome;
+import dchat.client.api.accounts.Accounts;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.fake.Examples;
@@ -25,7 +26,9 @@ class InputTest {
   @Test
   void a_line_that_is_still_being_typed_answers_no_question_and_is_not_lost() {
     c.type("sor");
-    c.send(new Msg.SignInEnded("ann", Secret.EMPTY, new SignInOutcome.Elsewhere()));
+    c.send(
+        new Msg.SignInEnded(
+            "ann", Secret.EMPTY, new Outcome.Rejected<>(Accounts.SIGNED_IN_ELSEWHERE, "")));
     assertThat(c.screen()).contains("Take over? y/n");
     c.type("ry, back in five");
     assertThat(c.model.pane().mode()).isInstanceOf(Mode.Confirming.class);
@@ -40,7 +43,9 @@ class InputTest {
   void the_draft_returns_after_a_question() {
     for (String answer : List.of("y", "N", "")) {
       c.press(Key.control('u')).type("half a line");
-      c.send(new Msg.SignInEnded("ann", Secret.EMPTY, new SignInOutcome.Elsewhere()));
+      c.send(
+          new Msg.SignInEnded(
+              "ann", Secret.EMPTY, new Outcome.Rejected<>(Accounts.SIGNED_IN_ELSEWHERE, "")));
       c.enter(answer);
       assertThat(c.model.pane().editor().text()).as(answer).isEqualTo("half a line");
     }

@@ -2,15 +2,16 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.client.api.Call;
+import dchat.client.api.Outcome;
 import dchat.client.api.Session;
-import dchat.client.api.accounts.SignInOutcome;
+import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.tui.input.Enrolment;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Msg;
-import dchat.client.tui.model.PeopleRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -22,11 +23,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ModerationTest {
   private final TestClient c = TestClient.live(80, 24, "ops").signedIn(new Session("ann", "token"));
 
-  private List<PeopleRequest> requests() {
+  private List<Call<?>> requests() {
     return c.commands.stream()
         .filter(Cmd.Ask.class::isInstance)
-        .map(command -> ((Cmd.Ask) command).request())
+        .<Call<?>>map(command -> ((Cmd.Ask) command).action().call())
         .toList();
+  }
+
+  /** Returns what the last action shows when it is done. */
+  private List<String> confirmation() {
+    return ((Cmd.Ask) c.commands.getLast()).action().text().apply(null);
   }
 
   @ParameterizedTest
@@ -60,7 +66,7 @@ class ModerationTest {
     c.enter(typed);
     assertThat(requests())
         .singleElement()
-        .returns(method, PeopleRequest::method)
+        .returns(method, Call::method)
         .returns(
             path, request -> request.path().replaceFirst("restrictions/.{36}$", "restrictions/ID"))
         .returns(Optional.ofNullable(body), request -> request.body().map(json -> json.toString()));
@@ -98,7 +104,7 @@ class ModerationTest {
   void duration_and_place_come_in_any_order_and_are_confirmed(
       String typed, String done, String duration, String room, String reason) {
     c.enter(typed);
-    assertThat(requests().getFirst().done()).isEqualTo(done);
+    assertThat(confirmation()).containsExactly(done);
     var body = requests().getFirst().body().orElseThrow();
     assertThat(Stream.of("duration", "room", "reason").map(field -> body.path(field).textValue()))
         .containsExactly(duration, room, reason);
@@ -157,14 +163,14 @@ class ModerationTest {
     c.enter(typed);
     assertThat(requests()).isEmpty();
     var weigh = (Cmd.Weigh) c.commands.getLast();
-    assertThat(weigh.preview().path()).isEqualTo(preview);
+    assertThat(weigh.preview().call().path()).isEqualTo(preview);
 
     c.send(new Msg.Weighed(weigh.change()));
     assertThat(c.screen()).contains("go on? y/n");
     c.enter("n");
     assertThat(requests()).isEmpty();
     c.send(new Msg.Weighed(weigh.change())).enter("y");
-    assertThat(requests()).containsExactly(weigh.change());
+    assertThat(requests()).containsExactly(weigh.change().call());
   }
 
   @Test
@@ -201,8 +207,8 @@ class ModerationTest {
             "ann",
             new Secret("correct horse"),
             Optional.of(Enrolment.register("K7QX")),
-            new SignInOutcome.SignedIn(new Session("ann", "token"))));
-    assertThat(requests()).containsExactly(PeopleRequest.me());
+            new Outcome.Done<>(new Session("ann", "token"))));
+    assertThat(requests()).containsExactly(AccountCalls.me());
   }
 
   @Test
@@ -218,9 +224,8 @@ class ModerationTest {
 
   @Test
   void a_new_moderator_learns_what_the_role_is_good_for() {
-    TestClient ann = TestClient.live(80, 24);
-    ann.stream(new StreamEvent.RoleChanged("moderator"));
-    assertThat(ann.lastNote()).isEqualTo("your role is now: moderator");
-    assertThat(ann.commands).contains(new Cmd.Ask(PeopleRequest.me()));
+    c.stream(new StreamEvent.RoleChanged("moderator"));
+    assertThat(c.lastNote()).isEqualTo("your role is now: moderator");
+    assertThat(requests()).containsExactly(AccountCalls.me());
   }
 }

@@ -68,7 +68,7 @@ class OutboxTest {
   void messages_are_sent_one_at_a_time_in_order() {
     c.enter("one").enter("two").enter("three");
     assertThat(c.sent()).containsExactly("id-1");
-    c.answered("id-1", new Outcome.Unknown("timeout"));
+    c.answered("id-1", new Outcome.Unknown<>("timeout"));
     c.pass(Duration.ofSeconds(1));
     assertThat(c.sent()).containsExactly("id-1", "id-1");
     c.answered("id-1", Examples.committed(3, false));
@@ -78,7 +78,7 @@ class OutboxTest {
   @Test
   void a_rejected_message_is_shown_with_its_reason_and_blocks_no_other() {
     c.enter("one").enter("two");
-    c.answered("id-1", new Outcome.Rejected("text-too-long", "too long"));
+    c.answered("id-1", new Outcome.Rejected<>("text-too-long", "too long"));
     assertThat(c.sent()).containsExactly("id-1", "id-2");
     assertThat(c.screen())
         .contains("too long  (/retry /edit /drop)")
@@ -91,10 +91,10 @@ class OutboxTest {
 
   @Test
   void a_retry_is_the_same_command_with_the_same_id() {
-    c.enter("one").answered("id-1", new Outcome.Rejected("x", "no"));
+    c.enter("one").answered("id-1", new Outcome.Rejected<>("x", "no"));
     c.enter("/retry");
     assertThat(c.sent()).containsExactly("id-1", "id-1");
-    c.answered("id-1", new Outcome.Rejected("x", "no")).enter("/drop");
+    c.answered("id-1", new Outcome.Rejected<>("x", "no")).enter("/drop");
     assertThat(c.model.outbox().pending()).isEmpty();
   }
 
@@ -119,14 +119,14 @@ class OutboxTest {
     assertThat(c.lastNote()).isEqualTo("it may have been sent already");
     c.enter("three");
     assertThat(c.sent()).containsExactly("id-1");
-    c.answered("id-1", new Outcome.Unknown("interrupted"));
+    c.answered("id-1", new Outcome.Unknown<>("interrupted"));
     assertThat(c.sent()).containsExactly("id-1", "id-3");
   }
 
   @Test
   void editing_a_message_in_another_room_keeps_the_draft_there() {
     c.enter("/join ops").enter("one").type("draft in ops").press(Key.alt("1"));
-    c.answered("id-1", new Outcome.Rejected("x", "no")).enter("/edit");
+    c.answered("id-1", new Outcome.Rejected<>("x", "no")).enter("/edit");
     assertThat(c.current()).isEqualTo("ops");
     assertThat(c.model.pane().editor().text()).isEqualTo("one");
     c.press(Key.Name.UP);
@@ -323,7 +323,7 @@ class OutboxTest {
     assertThat(c.model.outbox().kept())
         .extracting(Pending::mayBeCommitted)
         .containsExactly(true, false);
-    c.answered("id-1", new Outcome.Rejected("x", "no"));
+    c.answered("id-1", new Outcome.Rejected<>("x", "no"));
     assertThat(c.model.outbox().kept().getFirst().rejection()).contains("no");
   }
 

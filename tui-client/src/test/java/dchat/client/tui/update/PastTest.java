@@ -3,10 +3,11 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
 import dchat.client.api.rooms.Room;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
@@ -60,7 +61,9 @@ class PastTest {
   private void receive(Part part, long from, long to, boolean older) {
     c.send(
         new Msg.PartCame(
-            ConversationId.GENERAL, part, new PartOutcome.Page(lines(from, to), older, false)));
+            ConversationId.GENERAL,
+            part,
+            new Outcome.Done<>(new MessagePage(lines(from, to), older, false))));
   }
 
   @Test
@@ -100,7 +103,7 @@ class PastTest {
     Part older = new Part.Before(201);
     c.send(
         new Msg.PartCame(
-            ConversationId.GENERAL, older, new PartOutcome.Failed(false, "no node answers")));
+            ConversationId.GENERAL, older, new Outcome.Unavailable<>("no node answers")));
     assertThat(requests()).containsExactly(asked(older));
     c.pass(Duration.ofSeconds(1));
     assertThat(requests()).containsExactly(asked(older), asked(older));
@@ -135,7 +138,7 @@ class PastTest {
         new Msg.PartCame(
             ConversationId.GENERAL,
             new Part.Before(299),
-            new PartOutcome.Page(lines(298, 298), false, false)));
+            new Outcome.Done<>(new MessagePage(lines(298, 298), false, false))));
     assertThat(fresh.texts("general"))
         .containsExactly("line 298", "line 299", "line 300", "the outbox is damaged");
   }

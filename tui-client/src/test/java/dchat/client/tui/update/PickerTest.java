@@ -3,14 +3,15 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
-import dchat.client.api.messages.SearchOutcome;
+import dchat.client.api.messages.SearchResults;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Msg;
@@ -152,14 +153,14 @@ class PickerTest {
     assertThat(c.commands)
         .contains(new Cmd.GetPart(ConversationId.GENERAL, new Part.Flagged("pinned")));
     List<ChatEvent> pins = List.of(hit(3, "general", "the rules"), hit(11, "general", "bobs"));
-    PartOutcome page = new PartOutcome.Page(pins, false, false);
+    Outcome<MessagePage> page = new Outcome.Done<>(new MessagePage(pins, false, false));
     c.send(new Msg.PartCame(ConversationId.GENERAL, new Part.Flagged("pinned"), page));
     assertThat(c.screen()).containsSubsequence("bobs", "the rules");
     c.press(Key.Name.DOWN).press(Key.Name.ENTER);
     assertThat(c.commands).contains(new Cmd.GetPart(ConversationId.GENERAL, new Part.Around(3)));
 
     c.enter("/pins");
-    PartOutcome nothing = new PartOutcome.Page(List.of(), false, false);
+    Outcome<MessagePage> nothing = new Outcome.Done<>(new MessagePage(List.of(), false, false));
     c.send(new Msg.PartCame(ConversationId.GENERAL, new Part.Flagged("pinned"), nothing));
     assertThat(c.screen()).contains("no message is pinned here");
   }
@@ -192,7 +193,7 @@ class PickerTest {
     var hit = hit(3, "ops", "old fish");
     var newer = hit(11, "general", "bobs");
     c.enter("/search fish")
-        .send(new Msg.Searched("fish", new SearchOutcome.Found(List.of(newer, hit))))
+        .send(new Msg.Searched("fish", new Outcome.Done<>(new SearchResults(List.of(newer, hit)))))
         .press(Key.Name.DOWN)
         .press(Key.Name.ENTER);
     assertThat(c.current()).isEqualTo("ops");
@@ -218,7 +219,8 @@ class PickerTest {
   void the_end_key_returns_from_an_old_message_to_the_newest_ones() {
     c.enter("/search fish")
         .send(
-            new Msg.Searched("fish", new SearchOutcome.Found(List.of(hit(3, "ops", "old fish")))));
+            new Msg.Searched(
+                "fish", new Outcome.Done<>(new SearchResults(List.of(hit(3, "ops", "old fish"))))));
     c.press(Key.Name.ENTER);
     part(new Part.Around(3), false, true, 3);
     c.said("bob", "ops", "news").press(Key.Name.ESCAPE);
@@ -280,7 +282,9 @@ class PickerTest {
             .toList();
     c.send(
         new Msg.PartCame(
-            ConversationId.room("ops"), part, new PartOutcome.Page(lines, older, newer)));
+            ConversationId.room("ops"),
+            part,
+            new Outcome.Done<>(new MessagePage(lines, older, newer))));
   }
 
   private Command sent() {

@@ -9,13 +9,12 @@ import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.rooms.Room;
+import dchat.client.api.rooms.RoomCalls;
 import dchat.client.fake.Examples;
-import dchat.client.text.Loss;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Line;
-import dchat.client.tui.model.PeopleRequest;
 import dchat.client.tui.outbox.Pending;
 import java.net.URI;
 import java.time.Duration;
@@ -168,12 +167,13 @@ class RoomsTest {
 
   @Test
   void members_learn_how_much_they_are_about_to_delete() {
-    Cmd count = new Cmd.Count(PeopleRequest.previewRoom("ops"), Loss.ROOM);
+
     c.enter("/delete-room ops").enter("");
-    assertThat(c.commands).doesNotContain(count);
+    assertThat(c.commands).noneMatch(Cmd.Count.class::isInstance);
     c.signedIn(new Session("ann", "token", Optional.of("chat"))).connect("ops");
     c.enter("/delete-room ops");
-    assertThat(c.commands).contains(count);
+    assertThat(((Cmd.Count) c.commands.getLast()).preview().call())
+        .isEqualTo(RoomCalls.preview("ops"));
   }
 
   @Test
@@ -266,7 +266,7 @@ class RoomsTest {
     assertThat(c.model.outbox().waiting()).as("it isn't posted in the new chat").isZero();
     assertThat(c.commands)
         .contains(new Cmd.Withdraw("id-1"), new Cmd.FindNames("ann", Cmd.Why.CHECK));
-    c.answered("id-1", new Outcome.Unknown("interrupted")).pass(Duration.ofSeconds(5));
+    c.answered("id-1", new Outcome.Unknown<>("interrupted")).pass(Duration.ofSeconds(5));
     assertThat(c.sent()).containsExactly("id-1");
   }
 

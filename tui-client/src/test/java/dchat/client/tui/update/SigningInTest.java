@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
-import dchat.client.api.accounts.SignInOutcome;
+import dchat.client.api.accounts.Accounts;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
@@ -38,7 +38,7 @@ class SigningInTest {
     return c.commands.stream().filter(kind::isInstance).count();
   }
 
-  private void ended(SignInOutcome outcome) {
+  private void ended(Outcome<Session> outcome) {
     c.send(new Msg.SignInEnded("ann", new Secret(PASSWORD), outcome));
   }
 
@@ -93,7 +93,7 @@ class SigningInTest {
 
   @Test
   void after_signing_in_the_session_is_used_and_saved() {
-    ended(new SignInOutcome.SignedIn(SESSION));
+    ended(new Outcome.Done<>(SESSION));
     assertThat(c.commands).contains(new Cmd.Use("ann", Optional.of(SESSION)));
     assertThat(c.model.toString()).doesNotContain("secret-token");
     assertThat(c.lastNote()).isEqualTo("you are signed in as ann");
@@ -110,20 +110,20 @@ class SigningInTest {
 
   @Test
   void after_a_refusal_the_password_is_asked_for_again() {
-    ended(new SignInOutcome.Refused("bad-credentials", "don't belong together"));
+    ended(new Outcome.Rejected<>("bad-credentials", "don't belong together"));
     assertThat(c.screen()).contains("don't belong together").contains("password of ann>");
     c.press(Key.Name.ESCAPE);
-    ended(new SignInOutcome.Refused("common-password", "too easily guessed"));
+    ended(new Outcome.Rejected<>("common-password", "too easily guessed"));
     assertThat(c.screen()).contains("password for ann>");
   }
 
   @Test
   void another_device_is_signed_out_only_after_confirmation() {
-    ended(new SignInOutcome.Elsewhere());
+    ended(new Outcome.Rejected<>(Accounts.SIGNED_IN_ELSEWHERE, ""));
     assertThat(c.screen()).contains("ann is signed in on another device. Take over? y/n");
     c.type("x").press(Key.Name.ENTER).press(Key.control('u'));
     assertThat(count(Cmd.SignIn.class)).isZero();
-    ended(new SignInOutcome.Elsewhere());
+    ended(new Outcome.Rejected<>(Accounts.SIGNED_IN_ELSEWHERE, ""));
     c.enter("y");
     assertThat(last(Cmd.SignIn.class).takeover()).isTrue();
   }
@@ -131,7 +131,9 @@ class SigningInTest {
   @Test
   void on_a_narrow_screen_the_end_of_a_question_and_the_answer_are_visible() {
     TestClient narrow = TestClient.live(40, 8);
-    narrow.send(new Msg.SignInEnded("ann", new Secret(PASSWORD), new SignInOutcome.Elsewhere()));
+    narrow.send(
+        new Msg.SignInEnded(
+            "ann", new Secret(PASSWORD), new Outcome.Rejected<>(Accounts.SIGNED_IN_ELSEWHERE, "")));
     narrow.type("y");
     assertThat(narrow.screen()).contains("Take over? y/n y");
   }
@@ -145,7 +147,7 @@ class SigningInTest {
     assertThat(c.commands).contains(new Cmd.Use("ann", Optional.empty()));
     assertThat(c.model.pane().editor().text()).isEqualTo("half a line");
 
-    c.answered("id-1", new Outcome.Rejected("session-superseded", "taken over"));
+    c.answered("id-1", new Outcome.Rejected<>("session-superseded", "taken over"));
     c.press(Key.Name.ENTER).pass(Duration.ofSeconds(10));
     assertThat(c.sent()).containsExactly("id-1");
     assertThat(c.screen())
@@ -185,7 +187,7 @@ class SigningInTest {
     c.signedIn(SESSION);
     superseded();
     c.press(Key.Name.ESCAPE).enter(PASSWORD).enter("hello");
-    ended(new SignInOutcome.SignedIn(SESSION));
+    ended(new Outcome.Done<>(SESSION));
     assertThat(c.model.outbox().pending())
         .extracting(Pending::command)
         .containsExactly(new Command.Say("id-2", "ann", ConversationId.GENERAL, "hello"));
@@ -222,7 +224,7 @@ class SigningInTest {
             "ann",
             new Secret(code),
             Optional.empty(),
-            new SignInOutcome.Refused("bad-credentials", "Wrong name or password.")));
+            new Outcome.Rejected<>("bad-credentials", "Wrong name or password.")));
     c.enter("correct horse").enter("correct horse");
     assertThat(c.commands)
         .filteredOn(Cmd.SignIn.class::isInstance)
@@ -244,7 +246,7 @@ class SigningInTest {
   @Test
   void a_banned_guest_goes_on_when_the_ban_is_over() {
     c.enter("kept")
-        .answered("id-1", new Outcome.Rejected("banned", "You are banned for 1 minute."));
+        .answered("id-1", new Outcome.Rejected<>("banned", "You are banned for 1 minute."));
     assertThat(c.screen()).contains("You are banned for 1 minute.");
     c.pass(Duration.ofMinutes(1));
     assertThat(c.sent()).containsExactly("id-1", "id-1");
@@ -280,14 +282,14 @@ class SigningInTest {
   @Test
   void a_refusal_from_before_the_sign_in_is_ignored() {
     c.enter("under way").pass(Duration.ofSeconds(1)).signedIn(SESSION);
-    c.answered("id-1", new Outcome.Rejected("name-registered", "sign in"));
+    c.answered("id-1", new Outcome.Rejected<>("name-registered", "sign in"));
     assertThat(c.model.identity().maySend()).isTrue();
     assertThat(c.sent()).containsExactly("id-1", "id-1");
   }
 
   @Test
   void a_guest_whose_name_was_registered_keeps_the_message_and_can_change_the_name() {
-    c.enter("hello").answered("id-1", new Outcome.Rejected("name-registered", "sign in"));
+    c.enter("hello").answered("id-1", new Outcome.Rejected<>("name-registered", "sign in"));
     assertThat(c.statusLine()).startsWith(" NAME IS REGISTERED");
     assertThat(c.screen()).containsPattern("~ you +hello");
     c.press(Key.Name.ESCAPE).enter("/name bea");
@@ -409,7 +411,7 @@ class SigningInTest {
   void deleting_the_account_needs_the_password_and_leaves_a_guest() {
     c.signedIn(SESSION).enter("/delete-account").enter(PASSWORD);
     assertThat(last(Cmd.DeleteAccount.class).session()).isEqualTo(SESSION);
-    c.send(new Msg.AccountChanged(Msg.AccountChange.DELETED, new Outcome.Unknown("timeout")));
+    c.send(new Msg.AccountChanged(Msg.AccountChange.DELETED, new Outcome.Unknown<>("timeout")));
     assertThat(c.lastNote()).contains("isn't known");
     c.send(new Msg.AccountChanged(Msg.AccountChange.DELETED, Examples.committed(7, false)));
     assertThat(c.model.identity()).isEqualTo(new Identity.Guest());

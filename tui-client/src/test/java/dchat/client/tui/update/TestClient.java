@@ -2,8 +2,8 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.Session;
-import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.cluster.VerificationStatus;
@@ -83,8 +83,7 @@ public final class TestClient {
 
   /** Signs the user in with this session. */
   public TestClient signedIn(Session session) {
-    return send(
-        new Msg.SignInEnded(session.name(), Secret.EMPTY, new SignInOutcome.SignedIn(session)));
+    return send(new Msg.SignInEnded(session.name(), Secret.EMPTY, new Outcome.Done<>(session)));
   }
 
   /** Receives a direct message of somebody. */
@@ -165,7 +164,7 @@ public final class TestClient {
                 index, type, user, text, ConversationId.parse(room), id, model.now(), standing)));
   }
 
-  public TestClient answered(String id, Outcome outcome) {
+  public TestClient answered(String id, Outcome<Reply> outcome) {
     return send(new Msg.Answered(id, outcome));
   }
 

@@ -6,12 +6,12 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Progress;
 import dchat.client.api.Session;
-import dchat.client.api.accounts.SignInOutcome;
+import dchat.client.api.accounts.Accounts;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
 import dchat.client.api.rooms.Room;
 import dchat.client.fake.Examples;
 import dchat.client.tui.files.OutboxJson;
@@ -189,7 +189,7 @@ class UpdatePropertyTest {
                     talk,
                     part,
                     random.nextInt(4) == 0
-                        ? new PartOutcome.Failed(false, "no node")
+                        ? new Outcome.Unavailable<>("no node")
                         : page(talk, part)));
         case Cmd.MarkRead(ConversationId talk, long index) ->
             c.send(new Msg.Marked(talk, index, random.nextBoolean()));
@@ -199,7 +199,7 @@ class UpdatePropertyTest {
       }
     }
 
-    private PartOutcome page(ConversationId talk, Part part) {
+    private Outcome<MessagePage> page(ConversationId talk, Part part) {
       List<ChatEvent> all = log(talk);
       long index =
           switch (part) {
@@ -212,15 +212,15 @@ class UpdatePropertyTest {
       int from = part instanceof Part.After ? at : Math.max(0, at - PAGE);
       boolean forwards = part instanceof Part.After || part instanceof Part.Around;
       int to = forwards ? Math.min(all.size(), at + PAGE) : at;
-      return new PartOutcome.Page(all.subList(from, to), from > 0, to < all.size());
+      return new Outcome.Done<>(new MessagePage(all.subList(from, to), from > 0, to < all.size()));
     }
 
-    private SignInOutcome signInOutcome() {
+    private Outcome<Session> signInOutcome() {
       return switch (random.nextInt(4)) {
-        case 0 -> new SignInOutcome.Elsewhere();
-        case 1 -> new SignInOutcome.Refused("bad-credentials", "no");
-        case 2 -> new SignInOutcome.Failed("no leader");
-        default -> new SignInOutcome.SignedIn(SESSION);
+        case 0 -> new Outcome.Rejected<>(Accounts.SIGNED_IN_ELSEWHERE, "");
+        case 1 -> new Outcome.Rejected<>("bad-credentials", "no");
+        case 2 -> new Outcome.Unavailable<>("no leader");
+        default -> new Outcome.Done<>(SESSION);
       };
     }
 
@@ -288,19 +288,19 @@ class UpdatePropertyTest {
       }
       Command command = inFlight.removeFirst();
       switch (random.nextInt(5)) {
-        case 0 -> c.answered(command.id(), new Outcome.Unknown("timeout"));
+        case 0 -> c.answered(command.id(), new Outcome.Unknown<>("timeout"));
         case 1 -> {
           commit(command);
-          c.answered(command.id(), new Outcome.Unknown("timeout"));
+          c.answered(command.id(), new Outcome.Unknown<>("timeout"));
         }
-        case 2 -> c.answered(command.id(), new Outcome.NoLeader("none"));
+        case 2 -> c.answered(command.id(), new Outcome.Unavailable<>("none"));
         case 3 -> {
           if (committed.containsKey(command.id())) {
             c.answered(command.id(), Examples.committed(commit(command).index(), true));
           } else {
             String[] codes = {"no", "session-ended", "name-registered"};
             c.answered(
-                command.id(), new Outcome.Rejected(codes[random.nextInt(codes.length)], "no"));
+                command.id(), new Outcome.Rejected<>(codes[random.nextInt(codes.length)], "no"));
           }
         }
         default -> {

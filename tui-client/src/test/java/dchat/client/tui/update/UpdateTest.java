@@ -3,9 +3,10 @@ package dchat.client.tui.update;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
-import dchat.client.api.messages.SearchOutcome;
+import dchat.client.api.messages.SearchResults;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Link;
@@ -208,8 +209,8 @@ class UpdateTest {
     assertThat(c.commands.stream().filter(new Cmd.Poll()::equals).count()).isBetween(6L, 8L);
   }
 
-  private static SearchOutcome.Found found(String... texts) {
-    return new SearchOutcome.Found(
+  private static SearchResults found(String... texts) {
+    return new SearchResults(
         Arrays.stream(texts)
             .map(
                 text ->
@@ -229,7 +230,7 @@ class UpdateTest {
     c.enter("/search red fish");
     assertThat(c.commands).contains(new Cmd.Search("red fish"));
     assertThat(c.screen()).contains("SEARCH red fish").contains("searching ...");
-    c.send(new Msg.Searched("red fish", found("a red fish")));
+    c.send(new Msg.Searched("red fish", new Outcome.Done<>(found("a red fish"))));
     assertThat(c.screen()).contains("one message").contains("#ops bob").contains("  a red fish");
     c.press(Key.Name.ESCAPE);
     assertThat(c.model.pane().mode()).isEqualTo(new Mode.Typing());
@@ -238,7 +239,7 @@ class UpdateTest {
   @Test
   void search_results_do_not_interrupt_typing() {
     c.enter("/search fish").type("hello");
-    c.send(new Msg.Searched("fish", found("fish")));
+    c.send(new Msg.Searched("fish", new Outcome.Done<>(found("fish"))));
     assertThat(c.model.pane().mode()).isEqualTo(new Mode.Typing());
     assertThat(c.model.pane().editor().text()).isEqualTo("hello");
   }
@@ -247,7 +248,7 @@ class UpdateTest {
   void search_results_scroll_to_their_end() {
     String[] texts = new String[40];
     Arrays.setAll(texts, i -> "line " + (i + 1) + ".");
-    c.enter("/search line").send(new Msg.Searched("line", found(texts)));
+    c.enter("/search line").send(new Msg.Searched("line", new Outcome.Done<>(found(texts))));
     assertThat(c.screen()).contains("40 messages").contains("line 1.").doesNotContain("line 40.");
     for (int i = 0; i < 10; i++) {
       c.press(Key.Name.PAGE_DOWN);
@@ -259,12 +260,12 @@ class UpdateTest {
 
   @Test
   void a_search_shows_since_when_messages_are_missing() {
-    c.enter("/search fish").send(new Msg.Searched("fish", found()));
+    c.enter("/search fish").send(new Msg.Searched("fish", new Outcome.Done<>(found())));
     assertThat(c.screen()).contains("nothing found").doesNotContain("can't be found yet");
     Optional<Instant> since = Optional.of(TestClient.START);
-    for (SearchOutcome.Found some : List.of(found(), found("fish"))) {
+    for (SearchResults some : List.of(found(), found("fish"))) {
       c.press(Key.Name.ESCAPE).enter("/search fish");
-      c.send(new Msg.Searched("fish", new SearchOutcome.Found(some.lines(), since)));
+      c.send(new Msg.Searched("fish", new Outcome.Done<>(new SearchResults(some.lines(), since))));
       assertThat(c.screen()).contains("Messages since Fri 20 Nov 2026 14:00 can't be found yet");
     }
   }
@@ -272,7 +273,7 @@ class UpdateTest {
   @Test
   void a_failed_search_shows_the_reason() {
     c.enter("/search").enter("/search fish");
-    c.send(new Msg.Searched("fish", new SearchOutcome.Failed("127.0.0.1:9000 refused")));
+    c.send(new Msg.Searched("fish", new Outcome.Unavailable<>("127.0.0.1:9000 refused")));
     assertThat(c.screen()).contains("can't search: 127.0.0.1:9000 refused");
   }
 

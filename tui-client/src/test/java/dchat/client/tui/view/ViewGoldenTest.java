@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
+import dchat.client.api.accounts.Accounts;
 import dchat.client.api.accounts.ActivePeople;
-import dchat.client.api.accounts.SignInOutcome;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.messages.PartOutcome;
-import dchat.client.api.messages.SearchOutcome;
+import dchat.client.api.messages.SearchResults;
 import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
@@ -81,8 +81,8 @@ class ViewGoldenTest {
     c.enter("looking").answered("id-1", Examples.committed(17, false));
     c.enter("this one is far too long");
     c.answered(
-        "id-2", new Outcome.Rejected("text-too-long", "text has 4213 characters, at most 4096"));
-    c.enter("leader lost after accept").answered("id-3", new Outcome.Unknown("outcome unknown"));
+        "id-2", new Outcome.Rejected<>("text-too-long", "text has 4213 characters, at most 4096"));
+    c.enter("leader lost after accept").answered("id-3", new Outcome.Unknown<>("outcome unknown"));
     c.enter("and one more");
     return c.type("not yet sent");
   }
@@ -111,7 +111,7 @@ class ViewGoldenTest {
             new Msg.PartCame(
                 ConversationId.direct("bob"),
                 new Part.Before(4),
-                new PartOutcome.Page(List.of(), false, false)));
+                new Outcome.Done<>(new MessagePage(List.of(), false, false))));
     c.enter("it is in the drawer").answered("id-1", Examples.committed(20, false));
     c.happened(ChatEvent.Type.CHAT, "eve", "general", "", "x");
     return c.enter("the left one");
@@ -144,7 +144,9 @@ class ViewGoldenTest {
   @Test
   void a_takeover_needs_confirmation() throws IOException {
     TestClient c = TestClient.live(80, 24);
-    c.send(new Msg.SignInEnded("ann", Secret.EMPTY, new SignInOutcome.Elsewhere()));
+    c.send(
+        new Msg.SignInEnded(
+            "ann", Secret.EMPTY, new Outcome.Rejected<>(Accounts.SIGNED_IN_ELSEWHERE, "")));
     assertScreen("takeover-80x24", c);
   }
 
@@ -222,21 +224,22 @@ class ViewGoldenTest {
       c.send(
           new Msg.Searched(
               "fish",
-              new SearchOutcome.Found(
-                  List.of(
-                      hit(
-                          9,
-                          "ops",
-                          "bob",
-                          "two fish, and a line that is too long for one row of a screen as small"
-                              + " as ours",
-                          TestClient.START),
-                      hit(
-                          4,
-                          "general",
-                          "carol",
-                          "\u9c7c fish",
-                          TestClient.START.minus(Duration.ofDays(1)))))));
+              new Outcome.Done<>(
+                  new SearchResults(
+                      List.of(
+                          hit(
+                              9,
+                              "ops",
+                              "bob",
+                              "two fish, and a line that is too long for one row of a screen as"
+                                  + " small as ours",
+                              TestClient.START),
+                          hit(
+                              4,
+                              "general",
+                              "carol",
+                              "\u9c7c fish",
+                              TestClient.START.minus(Duration.ofDays(1))))))));
       assertScreen(columns == 80 ? "search-80x24" : "search-40x8", c);
     }
   }

@@ -1,6 +1,5 @@
-package dchat.client.tui.model;
+package dchat.client.api.moderation;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.Names;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -105,7 +104,7 @@ public record Restriction(
   /** Returns whether the cluster can understand it. Only bans concern addresses. */
   public boolean isValid() {
     return subject == Subject.ADDRESS
-        ? kind.equals("ban") && room.isEmpty()
+        ? isBan() && room.isEmpty()
         : Names.isValid(name) && room.stream().allMatch(Names::isValid);
   }
 
@@ -119,40 +118,23 @@ public record Restriction(
    * Returns whether lifting this includes a restriction of the cluster. Without a room, it includes
    * those of all rooms.
    */
-  public boolean concerns(JsonNode present) {
-    return present.path("kind").asText().equals(kind)
-        && present.path(subject.field()).asText().equalsIgnoreCase(name)
-        && (room.isEmpty() || present.path("room").asText().equals(room.get()));
-  }
-
-  String done() {
-    String what =
-        switch (kind) {
-          case "ban" -> "is banned";
-          case "mute" -> "is muted";
-          default -> "was sent out";
+  public boolean concerns(ModerationCalls.Active present) {
+    String whom =
+        switch (subject) {
+          case ACCOUNT -> present.account();
+          case GUEST -> present.guest();
+          case ADDRESS -> present.address();
         };
-    String unlimited = "kick".equals(kind) ? "for a minute" : "permanently";
-    return "%s %s %s, %s"
-        .formatted(
-            shownName(),
-            what,
-            duration.map(time -> "for " + time).orElse(unlimited),
-            room.map(r -> "in #" + r).orElse("everywhere"));
+    return present.kind().equals(kind)
+        && whom.equalsIgnoreCase(name)
+        && (room.isEmpty() || present.room().equals(room));
   }
 
-  public String lifted() {
-    return shownName() + (kind.equals("ban") ? " may come back" : " may write again");
+  public boolean isBan() {
+    return "ban".equals(kind);
   }
 
-  public String nothingToLift() {
-    return shownName()
-        + (kind.equals("ban") ? " isn't banned" : " isn't muted")
-        + room.map(r -> " in #" + r).orElse("")
-        + "; /mod lists who is";
-  }
-
-  private String shownName() {
+  public String shownName() {
     return (subject == Subject.GUEST ? "~" : "") + name;
   }
 }

@@ -1,0 +1,51 @@
+package dchat.client.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.transport.Binding;
+import java.util.Optional;
+
+/**
+ * A call of the HTTP API, which {@link ClusterClient#call} sends. Each feature has a class that
+ * creates its calls, such as {@code RoomCalls}.
+ *
+ * @param answer a record whose components are fields of the answer, or {@link Reply}
+ */
+public record Call<T>(
+    String method, String path, Optional<JsonNode> body, Pages pages, Class<T> answer) {
+  /** How much of a list to read. */
+  public enum Pages {
+    FIRST,
+    ALL,
+    /** All pages of messages, which nodes send newest first. */
+    ALL_MESSAGES
+  }
+
+  public static <T> Call<T> get(String path, Class<T> answer) {
+    return new Call<>("GET", path, Optional.empty(), Pages.FIRST, answer);
+  }
+
+  public static Call<Reply> of(String method, String path) {
+    return new Call<>(method, path, Optional.empty(), Pages.FIRST, Reply.class);
+  }
+
+  public static Call<Reply> of(String method, String path, JsonNode body) {
+    return new Call<>(method, path, Optional.of(body), Pages.FIRST, Reply.class);
+  }
+
+  /** Returns the same call with another type of answer. */
+  public <U> Call<U> returning(Class<U> type) {
+    return new Call<>(method, path, body, pages, type);
+  }
+
+  /** Returns a call that reads these pages and joins them. */
+  public Call<T> reading(Pages wanted) {
+    return new Call<>(method, path, body, wanted, answer);
+  }
+
+  /** Converts a reply to the answer of this call. */
+  public Outcome<T> read(Reply reply) {
+    return answer.isInstance(reply)
+        ? new Outcome.Done<>(answer.cast(reply))
+        : Binding.read(reply.body(), answer);
+  }
+}

@@ -1,0 +1,62 @@
+package dchat.client.api.admin;
+
+import static dchat.client.api.transport.Json.object;
+import static dchat.client.api.transport.Request.encoded;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.Call;
+import dchat.client.api.Reply;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Calls about webhooks. A token must be random, and the same if the call is repeated. */
+public final class HookCalls {
+  /**
+   * @param room empty if the room is deleted
+   * @param to the URL that an outgoing webhook sends to
+   */
+  public record Hook(
+      String name,
+      Optional<String> room,
+      Optional<String> to,
+      String word,
+      String by,
+      Optional<Instant> lastUsed,
+      boolean stopped) {}
+
+  public record Hooks(List<Hook> hooks) {}
+
+  /** The URL of an incoming webhook, or the secret with which an outgoing one signs. */
+  public record Credential(Optional<String> url, String secret) {}
+
+  private HookCalls() {}
+
+  /** Creates a URL at which other services can post in a room. */
+  public static Call<Credential> addIncoming(String name, String room, String token) {
+    return post("/v1/hooks", object().put("name", name).put("room", room), token);
+  }
+
+  /** Sends the messages of a room that begin with a word to a URL. */
+  public static Call<Credential> addOutgoing(
+      String name, String room, String url, String word, String token) {
+    ObjectNode body = object().put("name", name).put("room", room).put("to", url).put("word", word);
+    return post("/v1/hooks", body, token);
+  }
+
+  public static Call<Credential> renew(String name, String token) {
+    return post("/v1/hooks/" + encoded(name), object(), token);
+  }
+
+  private static Call<Credential> post(String path, ObjectNode body, String token) {
+    return Call.of("POST", path, body.put("token", token)).returning(Credential.class);
+  }
+
+  public static Call<Hooks> list() {
+    return Call.get("/v1/hooks", Hooks.class);
+  }
+
+  public static Call<Reply> remove(String name) {
+    return Call.of("DELETE", "/v1/hooks/" + encoded(name));
+  }
+}

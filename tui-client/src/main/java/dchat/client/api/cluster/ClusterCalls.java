@@ -1,0 +1,19 @@
+package dchat.client.api.cluster;
+
+import dchat.client.api.Call;
+import dchat.client.api.Reply;
+
+/** Calls about the cluster that change neither its members nor its leader. */
+public final class ClusterCalls {
+  private ClusterCalls() {}
+
+  /** Reads the leader's view of the cluster, or that of any node while there is no leader. */
+  public static Call<Reply> status() {
+    return Call.of("GET", "/v1/cluster");
+  }
+
+  /** Makes all nodes compare their tables at the index of the reply. */
+  public static Call<Reply> verify() {
+    return Call.of("POST", "/v1/cluster/verification");
+  }
+}

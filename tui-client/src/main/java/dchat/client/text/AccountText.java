@@ -1,0 +1,118 @@
+package dchat.client.text;
+
+import dchat.client.api.accounts.AccountCalls;
+import dchat.client.api.accounts.AccountCalls.Account;
+import dchat.client.api.accounts.AccountCalls.AccountList;
+import dchat.client.api.accounts.AccountCalls.Device;
+import dchat.client.api.accounts.AccountCalls.Devices;
+import dchat.client.api.accounts.AccountCalls.Invitation;
+import dchat.client.api.accounts.AccountCalls.Invitations;
+import dchat.client.api.accounts.AccountCalls.ResetCode;
+import dchat.client.unicode.Grapheme;
+import java.util.List;
+import java.util.Optional;
+
+/** Formats the answers to {@link AccountCalls}. */
+public final class AccountText {
+  /** Room for "moderator" and two spaces. */
+  private static final int ROLE_COLUMN = 11;
+
+  private AccountText() {}
+
+  public static List<String> list(AccountList page) {
+    List<String> lines =
+        page.accounts()
+            .map(AccountText::table)
+            .orElseGet(
+                () ->
+                    Formats.list(
+                        page.names(), name -> name, "no registered name begins with that"));
+    return page.next().isEmpty()
+        ? lines
+        : Formats.join(lines, List.of("there are more; /users and the first letters finds them"));
+  }
+
+  private static List<String> table(List<Account> accounts) {
+    int longest =
+        accounts.stream().map(AccountText::names).mapToInt(Grapheme::width).max().orElse(0);
+    return Formats.list(accounts, account -> row(account, longest + 2), "there is no such account");
+  }
+
+  private static String row(Account account, int nameColumn) {
+    String lastUse =
+        account.lastUsed().map(at -> "last here " + Formats.day(at)).orElse("signed out");
+    StringBuilder row = new StringBuilder(padded(names(account), nameColumn));
+    row.append(padded(account.role(), ROLE_COLUMN)).append(account.online() ? "here now" : lastUse);
+    account
+        .restrictions()
+        .forEach(one -> row.append("; ").append(one.kind()).append(ModerationText.terms(one)));
+    return row.toString();
+  }
+
+  private static String padded(String text, int columns) {
+    return text + " ".repeat(Math.max(0, columns - Grapheme.width(text)));
+  }
+
+  private static String names(Account account) {
+    return account.name() + (account.displayName().isEmpty() ? "" : "  " + account.displayName());
+  }
+
+  /** Explains what the reader's role allows. */
+  public static List<String> welcome(Account me) {
+    return List.of(
+        switch (me.role()) {
+          case "owner" ->
+              "you own this chat: you choose its rules with /policy and its moderators with /mod"
+                  + " NAME";
+          case "moderator" -> "you are a moderator: use /reports, /mute, /kick and /ban";
+          default -> "you can send direct messages now, and create rooms that are yours";
+        });
+  }
+
+  public static String displayNameSet(String account, Optional<String> name) {
+    String whose = AccountCalls.ME.equals(account) ? "you" : account;
+    return name.map(shown -> "others see " + whose + " as " + shown + " now")
+        .orElse("others see only the name of the account now");
+  }
+
+  public static String roleSet(String name, String role) {
+    return name + " is " + ("owner".equals(role) ? "an " : "a ") + role + " now";
+  }
+
+  public static List<String> resetCode(ResetCode reset) {
+    return List.of(
+        "one-time code %s, valid until %s. Enter it in place of the password to choose a new one."
+            .formatted(reset.code(), Formats.time(reset.expiresAt())));
+  }
+
+  public static List<String> devices(Devices devices) {
+    return Formats.list(devices.sessions(), AccountText::device, "nothing yet");
+  }
+
+  private static String device(Device one) {
+    String name = one.device().isEmpty() ? "unknown device" : one.device();
+    String line =
+        "%s  %s, %s, last used %s"
+            .formatted(one.id(), name, one.address(), Formats.time(one.lastUsed()));
+    return one.current() ? line + " (this one)" : line;
+  }
+
+  public static List<String> invitation(Invitation created) {
+    return List.of(
+        "invitation " + created.code() + ", " + terms(created),
+        "in a browser: " + created.link(),
+        "in a terminal: /register NAME " + created.code());
+  }
+
+  public static List<String> invitations(Invitations valid) {
+    return Formats.list(
+        valid.invitations(),
+        one -> one.code() + "  " + terms(one) + ", by " + one.by(),
+        "there are no valid invitations");
+  }
+
+  private static String terms(Invitation invitation) {
+    String people = invitation.uses() == 1 ? "one person" : invitation.uses() + " people";
+    return "for " + people + " until " + Formats.time(invitation.expiresAt());
+  }
+}
