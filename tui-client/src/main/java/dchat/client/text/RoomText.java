@@ -3,6 +3,9 @@ package dchat.client.text;
 import dchat.client.api.rooms.RoomCalls;
 import dchat.client.api.rooms.RoomCalls.DeletedRoom;
 import dchat.client.api.rooms.RoomCalls.DeletedRooms;
+import dchat.client.api.rooms.RoomCalls.RoomInfo;
+import dchat.client.api.rooms.RoomCalls.RoomList;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the answers to {@link RoomCalls}. */
@@ -22,5 +25,36 @@ public final class RoomText {
   public static String pinning(String room, boolean restricted) {
     String people = restricted ? "only moderators and the room's owner" : "all members";
     return people + " can pin messages in #" + room;
+  }
+
+  /** Returns one line for each room, or {@code none}. */
+  public static List<String> list(RoomList all, String none) {
+    return Formats.list(all.rooms(), RoomText::summary, none);
+  }
+
+  private static String summary(RoomInfo room) {
+    List<String> notes = new ArrayList<>();
+    if (room.isPrivate()) {
+      notes.add("private");
+    }
+    if (!room.formerNames().isEmpty()) {
+      notes.add("formerly #" + String.join(", #", room.formerNames()));
+    }
+    return "#"
+        + room.name()
+        + (notes.isEmpty() ? "" : " (" + String.join(", ", notes) + ")")
+        + (room.topic().isEmpty() ? "" : "  " + room.topic());
+  }
+
+  public static String renamed(String room, String name) {
+    return "#" + room + " is now #" + name;
+  }
+
+  public static String archived(String room, boolean archived) {
+    return "#"
+        + room
+        + (archived
+            ? " is archived: it can be read and searched, but not changed"
+            : " is active again");
   }
 }

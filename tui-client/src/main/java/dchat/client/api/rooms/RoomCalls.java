@@ -14,8 +14,17 @@ import java.util.Set;
 
 /** Calls about rooms, their settings and their members. */
 public final class RoomCalls {
-  /** A room as nodes list it. */
-  public record RoomInfo(String name, String topic, @JsonProperty("private") boolean isPrivate) {}
+  /**
+   * A room as nodes list it.
+   *
+   * @param formerNames those that still lead to it
+   */
+  public record RoomInfo(
+      String name,
+      String topic,
+      @JsonProperty("private") boolean isPrivate,
+      boolean archived,
+      List<String> formerNames) {}
 
   public record RoomList(List<RoomInfo> rooms) {}
 
@@ -48,6 +57,23 @@ public final class RoomCalls {
 
   public static Call<RoomList> list() {
     return Call.get("/v1/rooms", RoomList.class);
+  }
+
+  public static Call<RoomList> listArchived() {
+    return Call.get("/v1/rooms?archived=true", RoomList.class);
+  }
+
+  /** Reads one room, also an archived one, by its present or a former name. */
+  public static Call<RoomInfo> get(String room) {
+    return Call.get(path(room), RoomInfo.class);
+  }
+
+  public static Call<Reply> rename(String room, String name) {
+    return Call.of("PATCH", path(room), object().put("name", name));
+  }
+
+  public static Call<Reply> setArchived(String room, boolean archived) {
+    return Call.of("PATCH", path(room), object().put("archived", archived));
   }
 
   public static Call<RoomPreview> preview(String room) {
