@@ -73,24 +73,31 @@
     <jvm.flags>--enable-native-access=ALL-UNNAMED</jvm.flags>
     <!-- For tests, most of which are over before code worth optimizing gets hot. -->
     <jvm.short-lived>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.short-lived>
-    <!-- Tests mostly wait, those that start other JVMs less than others. The methods of a class
-         follow one another, so it may keep state. -->
-    <junit.four-classes-at-once>
+    <jvm.simulation>${jvm.short-lived}</jvm.simulation>
+    <!-- With the defaults, the tests' JVM collects garbage again and again, and compiles code twice. -->
+    <jvm.test-memory>-Xms1g -Xmx1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m</jvm.test-memory>
+    <!-- More test classes than cores run at once, because many of them wait. -->
+    <tests.at-once>6</tests.at-once>
+    <!-- The methods of a class follow one another, so it may keep state. Classes with @Order start
+         first, so that their waiting overlaps with the others' work. -->
+    <junit.classes-in-parallel>
       junit.jupiter.execution.parallel.enabled = true
       junit.jupiter.execution.parallel.mode.default = same_thread
       junit.jupiter.execution.parallel.mode.classes.default = concurrent
       junit.jupiter.execution.parallel.config.strategy = fixed
-      junit.jupiter.execution.parallel.config.fixed.parallelism = 4
-      junit.jupiter.execution.parallel.config.fixed.max-pool-size = 4
-    </junit.four-classes-at-once>
-    <junit.two-classes-at-once>
-      junit.jupiter.execution.parallel.enabled = true
-      junit.jupiter.execution.parallel.mode.default = same_thread
-      junit.jupiter.execution.parallel.mode.classes.default = concurrent
-      junit.jupiter.execution.parallel.config.strategy = fixed
+      junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+    </junit.classes-in-parallel>
+    <junit.without-processes>
+      ${junit.classes-in-parallel}
+      junit.jupiter.execution.parallel.config.fixed.parallelism = ${tests.at-once}
+      junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${tests.at-once}
+    </junit.without-processes>
+    <!-- Beside a third cluster, nodes would miss their timeouts. -->
+    <junit.with-processes>
+      ${junit.classes-in-parallel}
       junit.jupiter.execution.parallel.config.fixed.parallelism = 2
       junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
-    </junit.two-classes-at-once>
+    </junit.with-processes>
   </properties>
 
   <dependencyManagement>
@@ -332,7 +339,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.5</version>
           <configuration>
-            <argLine>${jvm.flags} ${jvm.short-lived} -Xmx1g</argLine>
+            <argLine>${jvm.flags} ${jvm.short-lived} ${jvm.test-memory}</argLine>
             <trimStackTrace>false</trimStackTrace>
             <!-- With -Dtest=Name, the executions without such a test have nothing to do. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
@@ -607,6 +614,10 @@
       <properties>
         <tests.selected>thorough</tests.selected>
         <tests.train>true</tests.train>
+        <!-- Several of these run a cluster in the tests' JVM. -->
+        <tests.at-once>4</tests.at-once>
+        <!-- The optimizing compiler pays off for thousands of simulated minutes. -->
+        <jvm.simulation>-XX:+UseParallelGC</jvm.simulation>
       </properties>
     </profile>
     <profile>
@@ -619,6 +630,7 @@
       </activation>
       <properties>
         <tests.selected>any() | none()</tests.selected>
+        <jvm.simulation>-XX:+UseParallelGC</jvm.simulation>
       </properties>
     </profile>
   </profiles>

@@ -265,13 +265,12 @@
             <configuration>
               <groups>!processes &amp; !simulation &amp; (${tests.selected})</groups>
               <properties>
-                <configurationParameters>${junit.four-classes-at-once}</configurationParameters>
+                <configurationParameters>${junit.without-processes}</configurationParameters>
               </properties>
             </configuration>
           </execution>
           <execution>
-            <!-- By itself, because anything that uses Pekko at the same time changes a seed's trace. The
-                 optimizing compiler pays off for thousands of simulated minutes. -->
+            <!-- By itself, because anything that uses Pekko at the same time changes a seed's trace. -->
             <id>simulation</id>
             <phase>test</phase>
             <goals>
@@ -279,7 +278,7 @@
             </goals>
             <configuration>
               <groups>simulation &amp; (${tests.selected})</groups>
-              <argLine>${jvm.flags} -XX:+UseParallelGC -Xmx1g</argLine>
+              <argLine>${jvm.flags} ${jvm.simulation} ${jvm.test-memory}</argLine>
             </configuration>
           </execution>
           <execution>
@@ -294,7 +293,7 @@
                 <dchat.test.train>${tests.train}</dchat.test.train>
               </systemPropertyVariables>
               <properties>
-                <configurationParameters>${junit.two-classes-at-once}</configurationParameters>
+                <configurationParameters>${junit.with-processes}</configurationParameters>
               </properties>
             </configuration>
           </execution>

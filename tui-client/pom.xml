@@ -87,7 +87,7 @@
             <configuration>
               <groups>${tests.selected}</groups>
               <properties>
-                <configurationParameters>${junit.two-classes-at-once}</configurationParameters>
+                <configurationParameters>${junit.without-processes}</configurationParameters>
               </properties>
             </configuration>
           </execution>

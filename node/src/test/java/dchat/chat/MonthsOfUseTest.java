@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * not grow any more. What grows on purpose is listed here with its limit.
  */
 @Tag("thorough")
+@Order(1)
 class MonthsOfUseTest {
   private static final long HOUR = Duration.ofHours(1).toMillis();
   private static final int ACTIONS_PER_HOUR = Integer.getInteger("dchat.months.actions", 12);

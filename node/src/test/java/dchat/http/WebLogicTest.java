@@ -17,10 +17,12 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs what can be tested of the browser client without a browser, in Node.js. */
+@Order(1)
 class WebLogicTest {
   private static final Path SCRIPTS = Path.of("src/main/resources/dchat/web");
   private static final Path TESTS = Path.of("src/test/web");

@@ -8,11 +8,12 @@ import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import java.time.Duration;
 import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A leader whose peers answer, while nothing is committed. */
-@ResourceLock(LogLines.LOGGER)
+@Order(1)
 class StandstillTest extends ReplicaTest {
   private static final Duration HEARTBEAT = Duration.ofMillis(100);
 
@@ -50,6 +51,7 @@ class StandstillTest extends ReplicaTest {
     answers(B, received, stored);
   }
 
+  @ResourceLock(LogLines.LOGGER)
   @Test
   void it_steps_down_if_its_entries_do_not_arrive_and_lets_another_node_win() {
     leadWithUncommittedEntries(1);

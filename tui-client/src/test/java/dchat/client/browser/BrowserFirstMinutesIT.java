@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
  * written to {@code target/first-minutes}.
  */
 @Tag("thorough")
+@Order(1)
 class BrowserFirstMinutesIT {
   private static final Path RECORDS = Path.of("target", "first-minutes");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

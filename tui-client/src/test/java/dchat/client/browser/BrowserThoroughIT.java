@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * target/browser}.
  */
 @Tag("thorough")
+@Order(1)
 class BrowserThoroughIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path RECORDS = Path.of("target", "browser");
