@@ -102,6 +102,9 @@
               <includes>
                 <include>**/*IT.java</include>
               </includes>
+              <properties>
+                <configurationParameters>${junit.with-processes}</configurationParameters>
+              </properties>
               <!-- For the nodes that they start, short-lived too. -->
               <environmentVariables>
                 <JDK_JAVA_OPTIONS>${jvm.short-lived}</JDK_JAVA_OPTIONS>

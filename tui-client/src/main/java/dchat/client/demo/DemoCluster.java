@@ -70,9 +70,24 @@ public final class DemoCluster implements AutoCloseable {
   public static DemoCluster prepare(
       int size, Optional<Path> data, Optional<URI> control, Consumer<String> onDeath)
       throws IOException {
+    return prepare(0, size, data, control, onDeath);
+  }
+
+  /**
+   * Does the same with other ports, for clusters that start at the same time.
+   *
+   * @param firstBlock how many blocks of ten ports to skip
+   */
+  public static DemoCluster prepare(
+      int firstBlock,
+      int size,
+      Optional<Path> data,
+      Optional<URI> control,
+      Consumer<String> onDeath)
+      throws IOException {
     List<String> options = new ArrayList<>(SMALL_AND_QUICK);
     control.ifPresent(url -> options.add("-Ddchat.http.page-connects-to.0=" + url));
-    return prepare(nodeJar(home()), size, data, options, onDeath);
+    return prepare(nodeJar(home()), freeBlock(firstBlock, size), size, data, options, onDeath);
   }
 
   /**
@@ -89,13 +104,17 @@ public final class DemoCluster implements AutoCloseable {
       options.add("@" + defaults);
     }
     options.addAll(jvmOptions);
-    return prepare(nodeJar(home()), size, data, options, onDeath);
+    return prepare(nodeJar(home()), freeBlock(0, size), size, data, options, onDeath);
   }
 
   private static DemoCluster prepare(
-      Path jar, int size, Optional<Path> data, List<String> jvmOptions, Consumer<String> onDeath)
+      Path jar,
+      int offset,
+      int size,
+      Optional<Path> data,
+      List<String> jvmOptions,
+      Consumer<String> onDeath)
       throws IOException {
-    int offset = freeBlock(size);
     Path folder = data.isPresent() ? usable(data.get()) : Files.createTempDirectory("dchat-demo-");
     DemoCluster cluster =
         new DemoCluster(FIRST_HTTP_PORT + offset, folder.toAbsolutePath(), data.isEmpty(), onDeath);
@@ -150,9 +169,7 @@ public final class DemoCluster implements AutoCloseable {
     if (Runtime.version().feature() >= 23) {
       command.add("--sun-misc-unsafe-memory-access=allow");
     }
-    aotCache(jar)
-        .ifPresent(
-            cache -> command.addAll(List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off,cds*=off")));
+    command.addAll(cacheOptions(jar));
     command.addAll(jvmOptions);
     command.addAll(List.of("-jar", jar.toString()));
     command.addAll(List.of("--id", "node" + i));
@@ -163,14 +180,14 @@ public final class DemoCluster implements AutoCloseable {
     return command;
   }
 
-  /** Returns the cache from the launcher's training run, if it matches the jar and the JVM. */
-  private static Optional<Path> aotCache(Path jar) throws IOException {
+  /** Returns JVM options for the cache of a training run, if it matches the jar and the JVM. */
+  public static List<String> cacheOptions(Path jar) throws IOException {
     Path cache = jar.resolveSibling("dchat-node.aot");
     boolean fits =
         Runtime.version().feature() >= 25
             && Files.isReadable(cache)
             && Files.getLastModifiedTime(cache).compareTo(Files.getLastModifiedTime(jar)) >= 0;
-    return fits ? Optional.of(cache) : Optional.empty();
+    return fits ? List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off,cds*=off") : List.of();
   }
 
   private static String peers(int self, int size, int offset) {
@@ -181,8 +198,10 @@ public final class DemoCluster implements AutoCloseable {
   }
 
   /** Returns an offset for the ports at which all are free; usually 0. */
-  private static int freeBlock(int size) throws IOException {
-    for (int offset = 0; offset < BLOCKS * BLOCK; offset += BLOCK) {
+  private static int freeBlock(int firstBlock, int size) throws IOException {
+    int start = firstBlock * BLOCK;
+    int end = start + BLOCKS * BLOCK;
+    for (int offset = start; offset < end; offset += BLOCK) {
       int moved = offset;
       boolean free =
           Stream.of(FIRST_HTTP_PORT, FIRST_RAFT_PORT, FIRST_PRESENCE_PORT)
@@ -193,7 +212,7 @@ public final class DemoCluster implements AutoCloseable {
       }
     }
     throw new IOException(
-        "no free ports from %d to %d".formatted(FIRST_HTTP_PORT, FIRST_HTTP_PORT + 200));
+        "no free ports from %d to %d".formatted(FIRST_HTTP_PORT + start, FIRST_HTTP_PORT + end));
   }
 
   private static boolean isFree(int port) {

@@ -55,7 +55,7 @@ class BrowserBadDayIT {
   static void prepare() throws IOException {
     Optional<String> missing = WebBrowser.missing();
     assumeTrue(missing.isEmpty(), missing.orElse(""));
-    PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT.toMillis());
+    PlaywrightAssertions.setDefaultAssertionTimeout(DemoInBrowser.TIMEOUT.toMillis());
     System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
     Files.createDirectories(RECORDS);
   }

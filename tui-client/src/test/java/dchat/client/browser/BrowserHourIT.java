@@ -68,7 +68,7 @@ class BrowserHourIT {
     assumeTrue(missing.isEmpty(), missing.orElse(""));
     assumeTrue(Tmux.isInstalled(), "tmux is not installed");
     assumeTrue(WebBrowser.program("certutil").isPresent(), "certutil is not installed");
-    PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT.toMillis());
+    PlaywrightAssertions.setDefaultAssertionTimeout(DemoInBrowser.TIMEOUT.toMillis());
     System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
     Files.createDirectories(RECORDS);
   }

@@ -16,6 +16,7 @@ import dchat.client.demo.DemoCluster;
 import dchat.client.demo.DemoCommands;
 import dchat.client.demo.DemoControl;
 import dchat.client.demo.DemoNode;
+import dchat.client.fake.RealNodes;
 import dchat.client.fake.WebBrowser;
 import java.net.URI;
 import java.nio.file.Path;
@@ -32,22 +33,25 @@ final class DemoInBrowser implements AutoCloseable {
   final WebBrowser browser;
   private final DemoControl control;
 
-  private DemoInBrowser(Path data) throws Exception {
-    System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
+  private DemoInBrowser(int size, Path data) throws Exception {
     control = DemoControl.prepare();
-    cluster = DemoCluster.prepare(3, Optional.of(data), Optional.of(control.url()), words -> {});
+    cluster = RealNodes.prepare(size, data, Optional.of(control.url()));
     client = new ClusterClient(ClientSettings.of(cluster.urls()));
     cluster.start();
     control.serve(cluster, new DemoCommands(cluster, client, address()));
     browser = new WebBrowser();
   }
 
-  /** Skips the test if there is no browser. */
+  /** Starts three nodes. Skips the test if there is no browser. */
   static DemoInBrowser start(Path data) throws Exception {
+    return start(3, data);
+  }
+
+  static DemoInBrowser start(int size, Path data) throws Exception {
     Optional<String> missing = WebBrowser.missing();
     assumeTrue(missing.isEmpty(), missing.orElse(""));
     PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT.toMillis());
-    DemoInBrowser started = new DemoInBrowser(data);
+    DemoInBrowser started = new DemoInBrowser(size, data);
     started.awaitAllReady();
     return started;
   }

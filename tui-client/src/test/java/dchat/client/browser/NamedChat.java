@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /**
@@ -43,6 +44,9 @@ final class NamedChat implements AutoCloseable {
 
   private static final int BLOCK = 10;
   private static final int BLOCKS = 50;
+
+  /** A test that runs at the same time may not have opened its ports yet. */
+  private static final AtomicInteger NEXT_BLOCK = new AtomicInteger();
 
   final ClusterClient client;
   private final Path folder;
@@ -110,19 +114,21 @@ final class NamedChat implements AutoCloseable {
   }
 
   static List<String> java(String... options) throws IOException {
-    Path home = Path.of(System.getProperty("dchat.home"));
+    Path jar = DemoCluster.nodeJar(Path.of(System.getProperty("dchat.home")));
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.add("--enable-native-access=ALL-UNNAMED");
     command.addAll(List.of(options));
-    command.addAll(List.of("-jar", DemoCluster.nodeJar(home).toString()));
+    command.addAll(DemoCluster.cacheOptions(jar));
+    command.addAll(List.of("-jar", jar.toString()));
     return command;
   }
 
   /** Returns the first of some free ports in a row. */
   static int freePorts() {
-    return IntStream.range(0, BLOCKS)
+    return IntStream.generate(() -> NEXT_BLOCK.getAndIncrement() % BLOCKS)
+        .limit(BLOCKS)
         .map(block -> FIRST_PORT + block * BLOCK)
         .filter(first -> IntStream.range(first, first + BLOCK).allMatch(NamedChat::isFree))
         .findFirst()

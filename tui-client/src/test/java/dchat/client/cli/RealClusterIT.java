@@ -23,6 +23,7 @@ import dchat.client.api.messages.Part;
 import dchat.client.demo.DemoCluster;
 import dchat.client.demo.DemoNode;
 import dchat.client.fake.ChatInTmux;
+import dchat.client.fake.RealNodes;
 import dchat.client.fake.Tmux;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -78,7 +79,7 @@ class RealClusterIT {
 
     @BeforeAll
     static void start(@TempDir Path data) throws Exception {
-      cluster = DemoCluster.prepare(3, Optional.of(data), Optional.empty(), words -> {});
+      cluster = RealNodes.prepare(3, data, Optional.empty());
       cluster.start();
       try (ClusterClient client = connect()) {
         awaitLeader(cluster, client);

@@ -10,6 +10,7 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 /** Waits for assertions about work in the background. */
 public final class Eventually {
   private static final Duration INTERVAL = Duration.ofMillis(25);
+  private static final Duration LONGEST_INTERVAL = Duration.ofMillis(150);
 
   private Eventually() {}
 
@@ -22,7 +23,8 @@ public final class Eventually {
 
   /** Repeats the assertion until it passes, and rethrows its failure at the deadline. */
   public static void eventually(Duration deadline, ThrowingCallable assertion) {
-    long end = System.nanoTime() + deadline.toNanos();
+    long start = System.nanoTime();
+    long end = start + deadline.toNanos();
     while (true) {
       try {
         assertion.call();
@@ -34,7 +36,10 @@ public final class Eventually {
       } catch (Throwable e) {
         throw new AssertionError(e);
       }
-      LockSupport.parkNanos(INTERVAL.toNanos());
+      // In a long wait, frequent attempts would take processor time from what is awaited.
+      long waited = System.nanoTime() - start;
+      LockSupport.parkNanos(
+          Math.clamp(waited / 20, INTERVAL.toNanos(), LONGEST_INTERVAL.toNanos()));
     }
   }
 }

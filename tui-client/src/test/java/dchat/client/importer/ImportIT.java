@@ -12,6 +12,7 @@ import dchat.client.api.Session;
 import dchat.client.cli.Main;
 import dchat.client.demo.DemoCluster;
 import dchat.client.fake.Cli;
+import dchat.client.fake.RealNodes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -61,8 +62,7 @@ class ImportIT {
   @BeforeAll
   void start(@TempDir Path temporary) throws Exception {
     folder = temporary;
-    System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
-    cluster = DemoCluster.prepare(1, Optional.of(folder), Optional.empty(), words -> {});
+    cluster = RealNodes.prepare(1, folder, Optional.empty());
     cluster.start();
     adminToken = folder.resolve("node0/admin-token");
     try (var client = new ClusterClient(ClientSettings.of(cluster.urls()))) {

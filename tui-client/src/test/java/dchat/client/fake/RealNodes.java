@@ -1,0 +1,28 @@
+package dchat.client.fake;
+
+import dchat.client.demo.DemoCluster;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Prepares clusters of real nodes. Each gets its own ports, because two tests run at once. */
+public final class RealNodes {
+  /** After the ports of demos and benchmarks, which some tests start. */
+  private static final int FIRST_BLOCK = 20;
+
+  private static final int BLOCKS = 60;
+  private static final AtomicInteger PREPARED = new AtomicInteger();
+
+  private RealNodes() {}
+
+  /**
+   * @param control the address to which the browser's cluster page sends its commands, if any
+   */
+  public static DemoCluster prepare(int size, Path data, Optional<URI> control) throws IOException {
+    System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
+    int block = FIRST_BLOCK + PREPARED.getAndIncrement() % BLOCKS;
+    return DemoCluster.prepare(block, size, Optional.of(data), control, words -> {});
+  }
+}
