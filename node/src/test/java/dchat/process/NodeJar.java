@@ -76,6 +76,7 @@ final class NodeJar {
           new ProcessBuilder(
                   Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                   "--enable-native-access=ALL-UNNAMED",
+                  "-XX:TieredStopAtLevel=1",
                   "@" + Path.of("training.options").toAbsolutePath(),
                   "-XX:AOTCacheOutput=" + CACHE,
                   "-cp",
