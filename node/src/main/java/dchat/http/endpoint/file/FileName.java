@@ -5,9 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.SharedFile;
 import java.text.Normalizer;
+import java.util.HexFormat;
 
 /** Names of files as people send them. */
 final class FileName {
+  private static final HexFormat HEX = HexFormat.of().withUpperCase();
   private static final int MAX_CHARACTERS = 200;
   private static final int MAX_ENDING = 20;
   private static final String UNNAMED = "file";
@@ -54,7 +56,7 @@ final class FileName {
     for (byte b : name.getBytes(UTF_8)) {
       boolean simple =
           b >= '0' && b <= '9' || b >= 'A' && b <= 'Z' || b >= 'a' && b <= 'z' || b == '.';
-      encoded.append(simple ? Character.toString(b) : "%%%02X".formatted(b));
+      encoded.append(simple ? Character.toString(b) : "%" + HEX.toHexDigits(b));
     }
     // For old programs, which would take a percent sign for an escape.
     name.codePoints()
