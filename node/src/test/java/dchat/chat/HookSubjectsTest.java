@@ -14,6 +14,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Entries of 0.3.0 with alerts whose subject a database or a snapshot can't take. */
 @ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
+@Tag("thorough")
 class HookSubjectsTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

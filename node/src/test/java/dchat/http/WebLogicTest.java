@@ -18,6 +18,7 @@ import java.util.Properties;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -49,6 +50,7 @@ class WebLogicTest {
   }
 
   /** Checks the scripts that begin with {@code // @ts-check}. */
+  @Tag("thorough")
   @Test
   void types_are_right() throws Exception {
     copyPackage("preact", "src/index.d.ts", "preact.d.ts");

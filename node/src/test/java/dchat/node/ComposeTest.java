@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.LoaderOptions;
@@ -87,6 +88,7 @@ class ComposeTest {
     assertThat(published).hasSize(3);
   }
 
+  @Tag("thorough")
   @Test
   @SuppressWarnings("unchecked")
   void the_health_check_succeeds_once_the_node_is_ready(@TempDir Path data) throws IOException {

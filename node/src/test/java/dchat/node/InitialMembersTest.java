@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class InitialMembersTest {
   private final List<Integer> ports = FreePorts.take(3);
   private final HttpClient http = HttpClient.newHttpClient();
 
+  @Tag("thorough")
   @Test
   void later_starts_ignore_other_nodes_that_were_added_to_the_configuration() {
     String added = "127.0.0.1:" + ports.get(2);

@@ -26,6 +26,7 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three presence systems in one process. Node a leads. Reports are exchanged without a network. */
@@ -60,6 +61,7 @@ class PresenceSystemTest {
     await(() -> nodes.stream().allMatch(node -> node.presence().connected().isEmpty()));
   }
 
+  @Tag("thorough")
   @Test
   void a_typing_notice_reaches_the_readers_of_all_nodes_once() {
     List<String> read = new CopyOnWriteArrayList<>();
@@ -77,6 +79,7 @@ class PresenceSystemTest {
     assertThat(read.stream().filter("alast"::equals)).hasSize(1);
   }
 
+  @Tag("thorough")
   @Test
   void a_system_that_fails_is_replaced_and_joins_the_others_again() {
     nodes.get(0).presence().enter(1);
@@ -91,6 +94,7 @@ class PresenceSystemTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   void a_node_that_stops_is_seen_leaving_and_then_down() {
     Node last = nodes.get(2);
@@ -103,6 +107,7 @@ class PresenceSystemTest {
     assertThat(nodes.getFirst().presence().connected()).isEmpty();
   }
 
+  @Tag("thorough")
   @Test
   void a_port_in_use_is_logged_once() throws IOException {
     var attempts = new AtomicInteger();

@@ -35,7 +35,11 @@ class LeaderKilledTest {
 
   @Test
   void every_acknowledged_message_is_on_all_nodes_once_and_in_the_same_order() throws Exception {
-    List<Message> messages;
+    assertThat(killAndRestartLeaderUnderLoad()).hasSizeGreaterThanOrEqualTo(300);
+  }
+
+  /** Returns the messages, after checking that all nodes have every acknowledged one. */
+  private static List<Message> killAndRestartLeaderUnderLoad() throws Exception {
     try (Load load = new Load(cluster)) {
       load.awaitMore(100);
       NodeProcess killed = cluster.awaitLeader();
@@ -53,9 +57,15 @@ class LeaderKilledTest {
                   .isPresent());
       load.awaitMore(100);
       load.stop();
-      messages = load.requireAllOn(cluster.nodes());
+      return load.requireAllOn(cluster.nodes());
     }
+  }
 
+  @Tag("thorough")
+  @Test
+  void nothing_is_lost_if_all_nodes_are_killed_after_one_has_installed_a_snapshot()
+      throws Exception {
+    List<Message> messages = killAndRestartLeaderUnderLoad();
     try (Load load = new Load(cluster)) {
       load.awaitMore(100);
       cluster.nodes().forEach(NodeProcess::kill);

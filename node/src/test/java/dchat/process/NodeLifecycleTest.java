@@ -30,6 +30,7 @@ class NodeLifecycleTest {
     majority.forEach(cluster::awaitReady);
   }
 
+  @Tag("thorough")
   @Test
   void a_node_stops_on_a_signal_with_exit_code_0() {
     NodeProcess node = cluster.node(0);

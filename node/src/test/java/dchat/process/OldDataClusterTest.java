@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** Nodes of this version continue the chat of an older one, at new addresses. */
 @Tag("processes")
 @Timeout(300)
+@Tag("thorough")
 class OldDataClusterTest {
   private static final List<String> VERSIONS = OldData.VERSIONS;
 

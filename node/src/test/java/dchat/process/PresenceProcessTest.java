@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 @Timeout(300)
 @Order(1)
+@Tag("thorough")
 class PresenceProcessTest {
   private static final int SIZE = 3;
   private static final int PRESENCE_PORT = 11_000;
@@ -105,7 +106,6 @@ class PresenceProcessTest {
    * A single node can't remove the two dead ones, but the restarted node must join all the same.
    */
   @Test
-  @Tag("thorough")
   void presence_recovers_with_two_nodes_of_three() {
     others().forEach(NodeProcess::kill);
     NodeProcess back = others().getFirst();
@@ -115,7 +115,6 @@ class PresenceProcessTest {
   }
 
   @Test
-  @Tag("thorough")
   void presence_recovers_after_a_long_pause() {
     NodeProcess paused = others().getFirst();
     paused.pause();
@@ -127,7 +126,6 @@ class PresenceProcessTest {
   }
 
   @Test
-  @Tag("thorough")
   void presence_recovers_after_long_cuts_of_its_port_or_of_the_whole_network() {
     int cut = nodes.indexOf(others().getFirst());
     for (int other : others(cut)) {

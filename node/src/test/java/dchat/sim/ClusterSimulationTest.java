@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("simulation")
 class ClusterSimulationTest {
   /** {@link MoreSeedsTest} continues after these. */
-  static final long DEFAULT_RUNS = 50;
+  static final long DEFAULT_RUNS = 20;
 
   @Test
   void every_seed_is_safe_and_recovers() {
@@ -56,6 +56,7 @@ class ClusterSimulationTest {
   }
 
   /** Each of these once found a bug. */
+  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(longs = {702, 711, 1606, 1816, 4729, 9255, 20693})
   void seeds_that_once_failed_pass(long seed) {

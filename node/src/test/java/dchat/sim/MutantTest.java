@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * and prints a line if that has changed.
  */
 @Tag("simulation")
+@Tag("thorough")
 class MutantTest {
   private static final String RAFT = "src/main/java/dchat/raft/";
 
@@ -173,28 +174,9 @@ class MutantTest {
             ""));
   }
 
-  static Stream<Mutant> commonMutants() {
-    return mutants().filter(mutant -> mutant.foundBefore() == 1);
-  }
-
-  static Stream<Mutant> rareMutants() {
-    return mutants().filter(mutant -> mutant.foundBefore() > 1);
-  }
-
   @ParameterizedTest
-  @MethodSource("commonMutants")
+  @MethodSource("mutants")
   void finds(Mutant mutant) throws ReflectiveOperationException {
-    search(mutant);
-  }
-
-  @Tag("thorough")
-  @ParameterizedTest
-  @MethodSource("rareMutants")
-  void finds_rare_mistakes(Mutant mutant) throws ReflectiveOperationException {
-    search(mutant);
-  }
-
-  private void search(Mutant mutant) throws ReflectiveOperationException {
     Class<?> search = mutant.load(classes).loadClass(MutantSearch.class.getName());
     long first = FIRST_SEED == 0 ? mutant.foundBefore() : FIRST_SEED;
     String found =

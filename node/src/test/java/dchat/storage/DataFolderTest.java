@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -299,6 +300,7 @@ class DataFolderTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   void a_folder_that_another_process_has_open_is_refused_until_that_process_dies()
       throws Exception {

@@ -20,16 +20,15 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 class HashingTest {
-
-  @RegisterExtension static final Postgres POSTGRES = new Postgres();
 
   private static final List<Object[]> EVENTS =
       List.of(
@@ -51,11 +50,18 @@ class HashingTest {
     data.close();
   }
 
-  @Test
-  void both_databases_give_the_same_hashes_whatever_the_order_of_the_rows() throws SQLException {
-    Database postgres = POSTGRES.emptyDatabase("hashing").chat();
-    insert(postgres, EVENTS.reversed());
-    assertThat(hashes(postgres)).isEqualTo(hashes(data.chat()));
+  @Nested
+  @Tag("thorough")
+  @ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
+  class OnPostgres {
+    @RegisterExtension static final Postgres POSTGRES = new Postgres();
+
+    @Test
+    void both_databases_give_the_same_hashes_whatever_the_order_of_the_rows() throws SQLException {
+      Database postgres = POSTGRES.emptyDatabase("hashing").chat();
+      insert(postgres, EVENTS.reversed());
+      assertThat(hashes(postgres)).isEqualTo(hashes(data.chat()));
+    }
   }
 
   /** Another method would look like a difference while a cluster is being upgraded. */

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.ExitCode;
@@ -28,6 +29,7 @@ class InspectCommandTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
+  @Tag("thorough")
   @Test
   void a_data_folder_in_use_can_be_inspected_and_shows_no_secrets() {
     try (DataFolder data = DataFolder.open(folder, new Identity("node0", "test"))) {

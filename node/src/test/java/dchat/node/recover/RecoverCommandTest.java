@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.ExitCode;
@@ -65,6 +66,7 @@ class RecoverCommandTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   void the_node_can_join_first_and_the_rest_follows_later(@TempDir Path other) throws Exception {
     try (var chat = new SingleNode(other)) {
@@ -221,6 +223,7 @@ class RecoverCommandTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   void a_node_logs_how_many_messages_the_chat_lacks(@TempDir Path other) throws Exception {
     try (var chat = new SingleNode(other);

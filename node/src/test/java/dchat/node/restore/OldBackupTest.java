@@ -15,12 +15,14 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores the backups that versions 0.2.0 and 0.3.0 have made of their {@link OldData}. */
+@Tag("thorough")
 class OldBackupTest {
   /** A restore empties or changes these. */
   private static final String CHANGED =

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
@@ -193,6 +194,7 @@ class SetupCommandTest {
     assertRefused("one", "isn't an address of this machine", "--nat");
   }
 
+  @Tag("thorough")
   @Test
   void the_next_machine_joins_a_closed_and_encrypted_cluster() throws Exception {
     List<Integer> ports = FreePorts.take(4);

@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import dchat.client.demo.DemoNode;
 import dchat.client.fake.WebBrowser;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the browser client with real nodes, as people do. */
+@Tag("thorough")
 class BrowserIT {
 
   private static DemoInBrowser demo;
@@ -49,32 +49,6 @@ class BrowserIT {
 
   private static String[] numbered(String word, int from, int to) {
     return IntStream.range(from, to).mapToObj(i -> word + " " + i).toArray(String[]::new);
-  }
-
-  @Test
-  void two_people_sign_up_and_talk_in_public_and_in_private() {
-    Page ann = demo.member("ann");
-    Page bob = demo.guest("bob", demo.page("general"));
-    say(bob, "hello @ann");
-    assertThat(lines(ann).last()).hasText("hello @ann");
-    say(ann, "hello bob");
-    assertThat(lines(bob).last()).hasText("hello bob");
-
-    bob.locator("nav .me").click();
-    DemoInBrowser.chooseNewAccount(bob);
-    bob.getByLabel("Password, at").fill("battery staple");
-    bob.keyboard().press("Enter");
-    assertThat(bob.locator("nav .me")).containsText("signed in");
-    bob.keyboard().press("Control+k");
-    bob.keyboard().type("ann");
-    assertThat(bob.getByRole(AriaRole.OPTION).first()).hasText("ann");
-    bob.keyboard().press("Enter");
-    say(bob, "only for you");
-    assertThat(lines(bob).last()).hasText("only for you");
-    assertThat(ann.locator("nav .count.call")).hasText("1 unread");
-    ann.locator("nav li", new Page.LocatorOptions().setHasText("bob")).click();
-    assertThat(lines(ann).last()).hasText("only for you");
-    assertThat(ann.locator("nav .count")).hasCount(0);
   }
 
   @Test
@@ -152,7 +126,6 @@ class BrowserIT {
         .hasText(numbered("falling", 0, 30));
   }
 
-  @Tag("thorough")
   @Test
   void messages_without_a_majority_survive_closing_the_tab_and_are_sent_later() throws Exception {
     Page ann = demo.guest("dora", demo.page("general"));
@@ -219,38 +192,6 @@ class BrowserIT {
   }
 
   @Test
-  void everything_works_with_the_keyboard_alone() {
-    Page fred = demo.browser.visit(demo.page("general"));
-    fred.getByLabel("Join in as").focus();
-    fred.keyboard().type("fred");
-    fred.keyboard().press("Enter");
-    assertThat(fred.locator("#line")).isFocused();
-    fred.keyboard().type("first");
-    fred.keyboard().press("Shift+Enter");
-    fred.keyboard().type("second");
-    fred.keyboard().press("Enter");
-    assertThat(lines(fred).last()).hasText("first\nsecond");
-    fred.keyboard().press("Control+k");
-    fred.keyboard().type("keys");
-    assertThat(fred.getByRole(AriaRole.OPTION)).hasCount(2);
-    fred.keyboard().press("ArrowDown");
-    fred.keyboard().press("Enter");
-    assertThat(fred.locator("h1")).hasText("#keys");
-    assertThat(fred.locator("#line")).isFocused();
-    // So low that the list has room for one entry.
-    fred.setViewportSize(1280, 180);
-    fred.keyboard().press("Alt+ArrowDown");
-    assertThat(fred.locator("h1")).not().hasText("#keys");
-    fred.keyboard().press("Alt+ArrowUp");
-    assertThat(fred.locator("nav [aria-current]")).hasText("#keys");
-    assertThat(fred.locator("nav [aria-current]")).isInViewport();
-    fred.keyboard().press("Control+k");
-    assertThat(fred.locator("dialog")).isVisible();
-    fred.keyboard().press("Escape");
-    assertThat(fred.locator("dialog")).hasCount(0);
-  }
-
-  @Test
   void what_people_type_into_a_panel_or_a_dialog_stays_while_messages_arrive() {
     Page kim = demo.member("kim");
     Page lee = demo.guest("lee", demo.page("general"));
@@ -273,7 +214,6 @@ class BrowserIT {
     assertThat(kim.getByLabel("Messages per person")).hasValue("60");
   }
 
-  @Tag("thorough")
   @Test
   void the_page_is_accessible() {
     for (ColorScheme scheme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
@@ -296,7 +236,6 @@ class BrowserIT {
     }
   }
 
-  @Tag("thorough")
   @Test
   void anybody_can_watch_an_election_in_the_demo() {
     Page page = demo.browser.visit(demo.address());

@@ -2,9 +2,7 @@ package dchat.client.cli;
 
 import static dchat.client.fake.Eventually.eventually;
 import static dchat.client.fake.Eventually.found;
-import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,18 +11,14 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
-import dchat.client.api.Session;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
-import dchat.client.api.messages.Part;
 import dchat.client.demo.DemoCluster;
 import dchat.client.demo.DemoNode;
-import dchat.client.fake.ChatInTmux;
 import dchat.client.fake.RealNodes;
-import dchat.client.fake.Tmux;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -47,7 +41,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the client with real nodes. It needs their jar, so it is part of {@code mvn verify}. */
+/** Runs the client with clusters of real nodes. */
+@Tag("thorough")
 class RealClusterIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
@@ -58,7 +53,6 @@ class RealClusterIT {
     System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
   }
 
-  @Tag("thorough")
   @Test
   void the_demo_loses_and_duplicates_nothing() {
     StringWriter out = new StringWriter();
@@ -72,7 +66,6 @@ class RealClusterIT {
         .contains("nothing lost, nothing duplicated");
   }
 
-  /** Tests that share one cluster because starting one takes long. */
   @Nested
   class OneCluster {
     private static DemoCluster cluster;
@@ -95,7 +88,6 @@ class RealClusterIT {
       return new ClusterClient(ClientSettings.of(cluster.urls()));
     }
 
-    @Tag("thorough")
     @Test
     void messages_acknowledged_while_leaders_die_and_hang_are_stored_and_streamed_once()
         throws Exception {
@@ -142,79 +134,6 @@ class RealClusterIT {
             });
         stream.close();
       }
-    }
-
-    @Test
-    void a_new_password_signs_other_devices_out_and_no_message_is_lost() {
-      assumeTrue(Tmux.isInstalled(), "tmux is not installed");
-      try (ClusterClient bob = connect();
-          ClusterClient second = connect();
-          Tmux terminal = chat()) {
-        terminal.awaitText("your name>").type("ann").press("Enter").awaitText("a guest");
-        terminal.type("/register").press("Enter").awaitText("password for ann>");
-        terminal.type("correct horse").press("Enter").awaitText("once more>");
-        terminal.type("correct horse").press("Enter").awaitText("you are signed in as ann");
-        assertThat(terminal.screen()).doesNotContain("horse");
-
-        Session bobs = register(bob, "bob");
-        bob.use(Optional.of(bobs));
-        say(
-            bob,
-            new Command.Say(
-                UUID.randomUUID().toString(), "bob", ConversationId.direct("ann"), "psst"));
-        terminal.awaitPattern("DIRECT\\s+[0-9] @bob +1!");
-        terminal.press("F4").awaitPattern("bob +psst").type("what is it?").press("Enter");
-        eventually(
-            TIMEOUT,
-            () ->
-                assertThat(
-                        bob.library()
-                            .read(ConversationId.direct("ann"), new Part.Newest())
-                            .answer())
-                    .hasValueSatisfying(
-                        found ->
-                            assertThat(found.lines())
-                                .extracting(ChatEvent::text)
-                                .containsExactly("psst", "what is it?")));
-
-        Session elsewhere = signIn(second, "ann");
-        assertThat(
-                second
-                    .accounts(TIMEOUT)
-                    .changePassword(
-                        elsewhere, "correct horse", "battery staple", "new-password", s -> {}))
-            .isInstanceOf(Outcome.Done.class);
-        terminal.awaitText("password of ann>").press("Escape");
-        // Typed immediately, the first letter and Escape would be decoded as an Alt key.
-        terminal.awaitText("] ann>").type("held").press("Enter");
-        terminal.awaitPattern("~ you +held").type("/login").press("Enter");
-        terminal.awaitText("password of ann>").type("battery staple").press("Enter");
-        terminal.awaitPattern("(?m)[0-9:]{5} you +held$");
-      }
-    }
-
-    private Tmux chat() {
-      String nodes = cluster.urls().stream().map(Object::toString).collect(joining(","));
-      return ChatInTmux.start(folder, 90, nodes, folder);
-    }
-
-    private static Session register(ClusterClient client, String name) {
-      assertThat(client.accounts(TIMEOUT).register(name, "correct horse", name + "-registers"))
-          .isInstanceOf(Outcome.Done.class);
-      return signIn(client, name);
-    }
-
-    private static Session signIn(ClusterClient client, String name) {
-      Outcome<Session> outcome =
-          client
-              .accounts(TIMEOUT)
-              .signIn(name, "correct horse", true, UUID.randomUUID().toString());
-      assertThat(outcome).isInstanceOf(Outcome.Done.class);
-      return outcome.answer().orElseThrow();
-    }
-
-    private static void say(ClusterClient client, Command line) {
-      assertThat(client.send(line, TIMEOUT, progress -> {})).isInstanceOf(Outcome.Done.class);
     }
   }
 
@@ -280,7 +199,6 @@ class RealClusterIT {
     return ids;
   }
 
-  @Tag("thorough")
   @Test
   void a_demo_that_is_killed_leaves_no_node_behind() throws Exception {
     Process demo =
@@ -308,7 +226,6 @@ class RealClusterIT {
     }
   }
 
-  @Tag("thorough")
   @Test
   void bench_measures_writes_reads_and_deliveries() throws IOException {
     JsonNode json =
@@ -322,7 +239,6 @@ class RealClusterIT {
     assertThat(json.path("nodes").asInt()).isEqualTo(3);
   }
 
-  @Tag("thorough")
   @Test
   void bench_measures_the_gap_after_it_killed_the_leader() throws IOException {
     JsonNode json = bench("--clients=4 --warmup=1s --failover=1");

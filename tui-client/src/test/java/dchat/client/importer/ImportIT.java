@@ -38,12 +38,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Imports into one real node. {@code -Ddchat.import.seeds=300} tries more random exports. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("thorough")
 class ImportIT {
   private static final int SEEDS = Integer.getInteger("dchat.import.seeds", 24);
   private static final Duration TIMEOUT = Duration.ofSeconds(90);

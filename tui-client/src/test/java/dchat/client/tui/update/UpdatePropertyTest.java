@@ -36,11 +36,13 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random events in random order never cause an exception or lose or duplicate a message. */
 class UpdatePropertyTest {
   private static final int RUNS = 300;
+  private static final int QUICK_RUNS = 40;
   private static final int STEPS = 250;
   private static final int PAGE = 3;
   private static final URI NODE = URI.create("http://127.0.0.1:9000");
@@ -478,7 +480,17 @@ class UpdatePropertyTest {
 
   @Test
   void random_events_never_throw_and_every_message_is_posted_exactly_once() {
-    for (long seed = 0; seed < RUNS; seed++) {
+    run(0, QUICK_RUNS);
+  }
+
+  @Tag("thorough")
+  @Test
+  void the_same_holds_for_more_seeds() {
+    run(QUICK_RUNS, RUNS);
+  }
+
+  private static void run(long firstSeed, long end) {
+    for (long seed = firstSeed; seed < end; seed++) {
       RandomCluster cluster = new RandomCluster(seed);
       try {
         for (int i = 0; i < STEPS; i++) {

@@ -1,0 +1,147 @@
+package dchat.client.cli;
+
+import static dchat.client.fake.Eventually.eventually;
+import static dchat.client.fake.Eventually.found;
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dchat.client.api.ClientSettings;
+import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
+import dchat.client.api.Session;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Command;
+import dchat.client.api.messages.Part;
+import dchat.client.demo.DemoCluster;
+import dchat.client.fake.ChatInTmux;
+import dchat.client.fake.RealNodes;
+import dchat.client.fake.Tmux;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands and the terminal client, on one real node. */
+class TerminalIT {
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
+
+  private static DemoCluster cluster;
+
+  @TempDir private Path folder;
+
+  @BeforeAll
+  static void start(@TempDir Path data) throws Exception {
+    cluster = RealNodes.prepare(1, data, Optional.empty());
+    cluster.start();
+    try (ClusterClient client = connect()) {
+      eventually(TIMEOUT, () -> assertThat(cluster.urls()).allMatch(client::isReady));
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    cluster.close();
+  }
+
+  private static ClusterClient connect() {
+    return new ClusterClient(ClientSettings.of(cluster.urls()));
+  }
+
+  @Test
+  void a_message_that_was_sent_can_be_read() {
+    dchat("send", "--name", "gus", "general", "good morning");
+
+    assertThat(dchat("tail", "--all", "--no-follow"))
+        .containsPattern("#general .?gus.*good morning");
+  }
+
+  /** Returns the output of a command that has to succeed. */
+  private static String dchat(String... arguments) {
+    var out = new StringWriter();
+    var err = new StringWriter();
+    List<String> all = new ArrayList<>(List.of(arguments));
+    all.addAll(1, List.of("--node", cluster.urls().getFirst().toString()));
+    int code = Main.run(new PrintWriter(out), new PrintWriter(err), all.toArray(String[]::new));
+    assertThat(code).as("%s%s", out, err).isZero();
+    return out.toString();
+  }
+
+  @Test
+  void a_new_password_signs_other_devices_out_and_no_message_is_lost() {
+    assumeTrue(Tmux.isInstalled(), "tmux is not installed");
+    try (ClusterClient bob = connect();
+        ClusterClient second = connect();
+        Tmux terminal = chat()) {
+      terminal.awaitText("your name>").type("ann").press("Enter").awaitText("a guest");
+      terminal.type("/register").press("Enter").awaitText("password for ann>");
+      terminal.type("correct horse").press("Enter").awaitText("once more>");
+      terminal.type("correct horse").press("Enter").awaitText("you are signed in as ann");
+      assertThat(terminal.screen()).doesNotContain("horse");
+
+      Session bobs = register(bob, "bob");
+      bob.use(Optional.of(bobs));
+      say(
+          bob,
+          new Command.Say(
+              UUID.randomUUID().toString(), "bob", ConversationId.direct("ann"), "psst"));
+      terminal.awaitPattern("DIRECT\\s+[0-9] @bob +1!");
+      terminal.press("F4").awaitPattern("bob +psst").type("what is it?").press("Enter");
+      eventually(
+          TIMEOUT,
+          () ->
+              assertThat(
+                      bob.library().read(ConversationId.direct("ann"), new Part.Newest()).answer())
+                  .hasValueSatisfying(
+                      found ->
+                          assertThat(found.lines())
+                              .extracting(ChatEvent::text)
+                              .containsExactly("psst", "what is it?")));
+
+      Session elsewhere = signIn(second, "ann");
+      assertThat(
+              second
+                  .accounts(TIMEOUT)
+                  .changePassword(
+                      elsewhere, "correct horse", "battery staple", "new-password", s -> {}))
+          .isInstanceOf(Outcome.Done.class);
+      terminal.awaitText("password of ann>").press("Escape");
+      // Typed immediately, the first letter and Escape would be decoded as an Alt key.
+      terminal.awaitText("] ann>").type("held").press("Enter");
+      terminal.awaitPattern("~ you +held").type("/login").press("Enter");
+      terminal.awaitText("password of ann>").type("battery staple").press("Enter");
+      terminal.awaitPattern("(?m)[0-9:]{5} you +held$");
+    }
+  }
+
+  private Tmux chat() {
+    String nodes = cluster.urls().stream().map(Object::toString).collect(joining(","));
+    return ChatInTmux.start(folder, 90, nodes, folder);
+  }
+
+  private static Session register(ClusterClient client, String name) {
+    assertThat(client.accounts(TIMEOUT).register(name, "correct horse", name + "-registers"))
+        .isInstanceOf(Outcome.Done.class);
+    return signIn(client, name);
+  }
+
+  private static Session signIn(ClusterClient client, String name) {
+    Outcome<Session> outcome =
+        client.accounts(TIMEOUT).signIn(name, "correct horse", true, UUID.randomUUID().toString());
+    assertThat(outcome).isInstanceOf(Outcome.Done.class);
+    return outcome.answer().orElseThrow();
+  }
+
+  private static void say(ClusterClient client, Command line) {
+    assertThat(client.send(line, TIMEOUT, progress -> {})).isInstanceOf(Outcome.Done.class);
+  }
+}
