@@ -61,6 +61,9 @@
     <formatter.skip>false</formatter.skip>
     <formatter.mode>--set-exit-if-changed</formatter.mode>
     <formatter.dry-run>--dry-run</formatter.dry-run>
+    <!-- The formatter skips files that equal those of this Git revision, which CI has checked. If
+         there is no such revision, it skips none. -->
+    <formatter.trusted>origin/HEAD</formatter.trusted>
     <!-- A JUnit tag expression. The profiles at the end select other tests. -->
     <tests.selected>!thorough</tests.selected>
     <!-- Whether tests create a JVM cache first. It pays off after a dozen starts of a node. -->
@@ -453,7 +456,22 @@
               <configuration>
                 <skip>${formatter.skip}</skip>
                 <target>
-                  <fileset id="sources" dir="${project.basedir}" includes="src/**/*.java">
+                  <mkdir dir="${project.build.directory}/formatter" />
+                  <exec executable="git" dir="${project.basedir}" outputproperty="changed" resultproperty="git.result"
+                        errorproperty="git.errors" failifexecutionfails="false">
+                    <arg line="diff --name-only --relative ${formatter.trusted} -- src" />
+                  </exec>
+                  <exec executable="git" dir="${project.basedir}" outputproperty="untracked"
+                        errorproperty="git.errors" failifexecutionfails="false">
+                    <arg line="ls-files --others -- src" />
+                  </exec>
+                  <!-- An empty list would select all files. -->
+                  <condition property="candidates" value="none${line.separator}${changed}${line.separator}${untracked}" else="src/**">
+                    <equals arg1="${git.result}" arg2="0" />
+                  </condition>
+                  <echo file="${project.build.directory}/formatter/candidates.txt">${candidates}</echo>
+                  <fileset id="sources" dir="${project.basedir}" includesfile="${project.build.directory}/formatter/candidates.txt">
+                    <filename name="**/*.java" />
                     <different targetdir="${project.build.directory}/formatter/checked" />
                   </fileset>
                   <pathconvert property="sources.lines" refid="sources" pathsep="${line.separator}" />
@@ -473,7 +491,9 @@
                 <skip>${formatter.skip}</skip>
                 <target>
                   <copy todir="${project.build.directory}/formatter/checked">
-                    <fileset dir="${project.basedir}" includes="src/**/*.java" />
+                    <fileset dir="${project.basedir}" includesfile="${project.build.directory}/formatter/candidates.txt">
+                      <filename name="**/*.java" />
+                    </fileset>
                   </copy>
                 </target>
               </configuration>
@@ -606,6 +626,7 @@
       <properties>
         <formatter.mode>--replace</formatter.mode>
         <formatter.dry-run>--replace</formatter.dry-run>
+        <formatter.trusted>no-revision</formatter.trusted>
       </properties>
     </profile>
     <profile>
