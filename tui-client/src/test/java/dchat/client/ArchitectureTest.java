@@ -28,7 +28,6 @@ class ArchitectureTest {
           "dchat.client.bench",
           "dchat.client.demo",
           "dchat.client.importer",
-          "dchat.client.importer.exports",
           "dchat.client.cli.messages",
           "dchat.client.cli.accounts",
           "dchat.client.cli.cluster",
@@ -41,6 +40,8 @@ class ArchitectureTest {
           TUI + ".model",
           TUI + ".outbox",
           TUI + ".input",
+          // Uses the emoji and the text splitter of the terminal client.
+          "dchat.client.importer.exports",
           TUI + ".text",
           "dchat.client.text",
           "dchat.client.local",
@@ -68,7 +69,7 @@ class ArchitectureTest {
   static final ArchRule COMMANDS_USE_THE_TERMINAL_CLIENT_ONLY_TO_START_IT =
       noClasses()
           .that()
-          .resideOutsideOfPackages(TUI + "..", "dchat.client.demo")
+          .resideOutsideOfPackages(TUI + "..", "dchat.client.demo", "dchat.client.importer.exports")
           .and()
           .haveNameNotMatching("dchat.client.cli.(ChatCommand|TrainingRun).*")
           .should()
