@@ -15,6 +15,7 @@ import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.messages.FilesCommand;
 import dchat.client.cli.messages.PinCommand;
+import dchat.client.cli.messages.RoomCommand;
 import dchat.client.cli.messages.SaveCommand;
 import dchat.client.cli.messages.Send;
 import dchat.client.cli.messages.Tail;
@@ -76,6 +77,7 @@ public final class Main implements Runnable {
           SaveCommand.class,
           PinCommand.class,
           FilesCommand.class,
+          RoomCommand.class,
           LoginCommand.class,
           LogoutCommand.class,
           AccountCommand.class,

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Reads the events that are committed so far, each once and in order, with the private ones of the
@@ -43,7 +44,12 @@ public final class PastEvents {
 
   /** Passes the events to the records, and returns whether these were all. */
   public Outcome<Long> read() throws IOException, InterruptedException {
-    return downloads.fromFirst(this::readAt);
+    return readUntil(() -> false);
+  }
+
+  /** Does the same, but stops soon after {@code enough} has become true. */
+  public Outcome<Long> readUntil(BooleanSupplier enough) throws IOException, InterruptedException {
+    return downloads.fromFirst(node -> readAt(node, enough));
   }
 
   /** Returns the index after which reading continues. */
@@ -56,10 +62,11 @@ public final class PastEvents {
     return metOldNode;
   }
 
-  private Outcome<Long> readAt(URI node) throws IOException, InterruptedException {
+  private Outcome<Long> readAt(URI node, BooleanSupplier enough)
+      throws IOException, InterruptedException {
     String after = position.isPresent() ? "&after=" + position.getAsLong() : "";
     Request request = new Request("GET", "/v1/events?follow=false" + after);
-    return switch (downloads.fetch(node, request, this::parse)) {
+    return switch (downloads.fetch(node, request, answer -> parse(answer, enough))) {
       case Outcome.Unknown(String detail) -> new Outcome.Unavailable<>(detail);
       case Outcome.Rejected(String code, String detail) when UNKNOWN_PARAMETER.equals(code) -> {
         metOldNode = true;
@@ -71,17 +78,17 @@ public final class PastEvents {
     };
   }
 
-  private Outcome<Long> parse(LongAnswer answer) throws IOException {
+  private Outcome<Long> parse(LongAnswer answer, BooleanSupplier enough) throws IOException {
     SseParser parser = new SseParser(this::onFrame);
     byte[] chunk = new byte[CHUNK_BYTES];
-    while (result.isEmpty()) {
+    while (result.isEmpty() && !enough.getAsBoolean()) {
       int length = answer.read(chunk);
       if (length < 0) {
         throw new IOException("the stream ended early");
       }
       parser.feed(ByteBuffer.wrap(chunk, 0, length));
     }
-    return result.get();
+    return result.orElse(new Outcome.Done<>(0L));
   }
 
   private void onFrame(SseParser.Frame frame) {

@@ -1,6 +1,7 @@
 package dchat.client.api.messages;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
@@ -8,6 +9,8 @@ import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.accounts.DisplayName;
+import dchat.client.api.rooms.RoomCalls;
+import dchat.client.api.rooms.RoomCalls.RoomInfo;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
 import dchat.client.api.transport.Request;
@@ -58,6 +61,15 @@ public final class Library {
   /** Returns all display names by account. */
   public Outcome<Map<String, DisplayName>> displayNames() {
     return ask("/v1/people", "people").map(Reply::body).map(Json::displayNames);
+  }
+
+  /** Finds a room by its present or a former name. */
+  public Outcome<RoomInfo> room(String name) {
+    Call<RoomInfo> call = RoomCalls.get(name);
+    Request request = new Request(call.method(), call.path()).as(cluster.session());
+    return cluster
+        .askAnyNode(request.expecting(body -> body.path("name").isTextual()))
+        .flatMap(call::read);
   }
 
   /** Reads a part of a conversation. */

@@ -5,6 +5,7 @@ import dchat.client.api.messages.PinCalls;
 import dchat.client.api.messages.PinCalls.Pins;
 import dchat.client.api.rooms.RoomCalls;
 import dchat.client.cli.common.ApiOptions;
+import dchat.client.cli.common.ConversationConverter;
 import dchat.client.text.Formats;
 import dchat.client.text.RoomText;
 import java.util.List;
@@ -33,8 +34,12 @@ public final class PinCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
   @Mixin private ApiOptions api;
 
-  @Parameters(index = "0", paramLabel = "ROOM", description = "The room, or @NAME.")
-  private String room;
+  @Parameters(
+      index = "0",
+      paramLabel = "ROOM",
+      converter = ConversationConverter.class,
+      description = ConversationConverter.DESCRIPTION)
+  private ConversationId conversation;
 
   @Parameters(index = "1", arity = "0..1", paramLabel = "MESSAGE", description = "Its id.")
   private Optional<String> message = Optional.empty();
@@ -50,16 +55,16 @@ public final class PinCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ConversationId conversation = ConversationId.parse(room);
+
     if (allow.isPresent()) {
-      return restrict(conversation, allow.get());
+      return restrict(allow.get());
     }
     return message.isPresent()
         ? api.run(PinCalls.set(conversation, message.get(), !off), off ? "unpinned" : "pinned")
         : api.run(PinCalls.list(conversation), PinCommand::lines);
   }
 
-  private int restrict(ConversationId conversation, String who) {
+  private int restrict(String who) {
     if (conversation.isDirect() || message.isPresent() || off) {
       throw new ParameterException(
           spec.commandLine(), "--allow needs a room, without a message and without --off");

@@ -9,6 +9,7 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
 import dchat.client.cli.common.Answers;
+import dchat.client.cli.common.ConversationConverter;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.FilesOption;
 import dchat.client.cli.common.NameOption;
@@ -57,8 +58,12 @@ public final class SaveCommand implements Callable<Integer> {
   @Mixin private NameOption name;
   @Mixin private OutputOption output;
 
-  @Parameters(index = "0", paramLabel = "ROOM", description = "The room, or @NAME.")
-  private String room;
+  @Parameters(
+      index = "0",
+      paramLabel = "ROOM",
+      converter = ConversationConverter.class,
+      description = ConversationConverter.DESCRIPTION)
+  private ConversationId conversation;
 
   @Parameters(
       index = "1",
@@ -78,7 +83,7 @@ public final class SaveCommand implements Callable<Integer> {
     PartialFile.refuseDash(spec, to);
     try (ClusterClient client = nodes.connectAsUser(name.given(), Optional.empty())) {
       List<SharedFile> found = new ArrayList<>();
-      int searched = find(client, ConversationId.parse(room), found);
+      int searched = find(client, found);
       if (searched != ExitCode.OK) {
         return searched;
       }
@@ -99,7 +104,7 @@ public final class SaveCommand implements Callable<Integer> {
   }
 
   /** Adds the wanted files of the latest message that has any, and returns the exit code. */
-  private int find(ClusterClient client, ConversationId conversation, List<SharedFile> found) {
+  private int find(ClusterClient client, List<SharedFile> found) {
     Part part = new Part.Newest();
     for (int pages = 0; pages < MOST_PAGES; pages++) {
       Outcome<MessagePage> outcome = client.library().read(conversation, part);

@@ -9,6 +9,7 @@ import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command.Say;
 import dchat.client.api.messages.TimeOrderedIds;
 import dchat.client.cli.common.Answers;
+import dchat.client.cli.common.ConversationConverter;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.FilesOption;
 import dchat.client.cli.common.NameOption;
@@ -41,13 +42,14 @@ import picocli.CommandLine.Spec;
     name = "send",
     preprocessor = MessageWords.class,
     description = {
-      "Post a message in a room and wait until it is committed.",
+      "Post a message and wait until it is committed.",
       "Options come before the message, or at its end. After --, there are no options."
     },
     footer = {
       "",
       "Examples:",
       "  dchat send general good morning",
+      "  dchat send @bob,carl the build is green",
       "  df -h | dchat send ops -",
       "  dchat send ops --file log.txt see line 40",
       "  mysqldump shop | dchat send ops --file shop.sql=-",
@@ -68,8 +70,12 @@ public final class Send implements Callable<Integer> {
   @Mixin private NodesOption nodes;
   @Mixin private NameOption name;
 
-  @Parameters(index = "0", paramLabel = "ROOM", description = "The room.")
-  private String room;
+  @Parameters(
+      index = "0",
+      paramLabel = "ROOM",
+      converter = ConversationConverter.class,
+      description = ConversationConverter.DESCRIPTION)
+  private ConversationId conversation;
 
   @Parameters(
       index = "1",
@@ -110,7 +116,7 @@ public final class Send implements Callable<Integer> {
                   .or(() -> given)
                   .or(() -> NameFile.of(System.getenv()).read())
                   .orElseGet(NameFile::ofSystemUser),
-              ConversationId.parse(room),
+              conversation,
               text);
       if (!attached.isEmpty()) {
         return tell(send(client, line, attached, patience), line);

@@ -9,6 +9,7 @@ import dchat.client.api.events.PastEvents;
 import dchat.client.api.events.Records;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.cli.common.Answers;
+import dchat.client.cli.common.ConversationConverter;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.NodesOption;
 import dchat.client.cli.common.OutputOption;
@@ -54,8 +55,12 @@ public final class Tail implements Callable<Integer> {
   @Option(
       names = "--room",
       paramLabel = "ROOM",
-      description = "Only events in this room, or between you and @NAME.")
-  private Optional<String> room = Optional.empty();
+      converter = ConversationConverter.class,
+      description = {
+        "Only events in this room, or between you and @NAME[,NAME...].",
+        "Follows a room that is renamed, and accepts a former name."
+      })
+  private Optional<ConversationId> conversation = Optional.empty();
 
   @Option(names = "--direct", description = "Print your direct messages, too.")
   private boolean direct;
@@ -91,7 +96,7 @@ public final class Tail implements Callable<Integer> {
             ? OptionalLong.of(0)
             : from.after.map(OptionalLong::of).orElse(OptionalLong.empty());
     try (ClusterClient client = nodes.connectAsUser(Optional.empty(), Optional.empty())) {
-      Optional<ConversationId> conversation = room.map(ConversationId::parse);
+
       if (client.session().isEmpty()
           && (direct || conversation.filter(ConversationId::isDirect).isPresent())) {
         return Answers.fail(spec, "direct messages need 'dchat login'", ExitCode.REJECTED);
@@ -113,7 +118,11 @@ public final class Tail implements Callable<Integer> {
   private int catchUp(ClusterClient client, OptionalLong start, TailPrinter printer)
       throws IOException, InterruptedException {
     var past = new PastEvents(client.downloads(), start, untilClosed(printer));
-    Outcome<Long> result = past.read();
+    Outcome<Long> result =
+        start.isPresent()
+                && printer.startAfter(start.getAsLong()) instanceof Outcome.Failed<Long> failed
+            ? failed
+            : past.read();
     if (result instanceof Outcome.Unavailable && past.metOldNode()) {
       // The stream of an older node has all events, but doesn't mark where the history ends.
       result = noFollow ? publicHistory(client, past.position(), printer) : new Outcome.Done<>(0L);

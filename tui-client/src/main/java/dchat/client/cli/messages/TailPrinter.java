@@ -8,6 +8,7 @@ import dchat.client.api.Session;
 import dchat.client.api.events.Records;
 import dchat.client.cli.common.Answers;
 import dchat.client.text.PlainFormat;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ final class TailPrinter implements Records {
   private final CommandSpec spec;
   private final ClusterClient client;
   private final Optional<ConversationId> conversation;
+  private final Optional<RoomTracker> room;
   private final boolean direct;
   private final boolean json;
   private final Runnable onClosed;
@@ -41,14 +43,24 @@ final class TailPrinter implements Records {
     this.spec = spec;
     this.client = client;
     this.conversation = conversation;
+    this.room =
+        conversation
+            .filter(only -> !only.isDirect())
+            .map(only -> new RoomTracker(client, only.name()));
     this.direct = direct;
     this.json = json;
     this.onClosed = onClosed;
   }
 
+  /** Prepares for the events after an index. Fails if they can't be read. */
+  Outcome<Long> startAfter(long index) throws IOException, InterruptedException {
+    return room.isPresent() ? room.get().startAfter(index) : new Outcome.Done<>(0L);
+  }
+
   /** A snapshot may lack the messages of a quiet room, so a single conversation is read itself. */
   @Override
   public void past(List<JsonNode> lines) {
+    room.ifPresent(RoomTracker::startAtPresent);
     List<JsonNode> recent =
         newest().orElseGet(() -> lines.stream().filter(this::isWanted).toList());
     recent.stream().skip(Math.max(0, recent.size() - RECENT_LINES)).forEach(this::print);
@@ -76,7 +88,9 @@ final class TailPrinter implements Records {
 
   private Optional<List<JsonNode>> newest() {
     Optional<Outcome<List<JsonNode>>> page =
-        conversation.map(only -> client.library().newest(only, RECENT_LINES));
+        room.map(RoomTracker::id)
+            .or(() -> conversation)
+            .map(only -> client.library().newest(only, RECENT_LINES));
     if (page.orElse(null) instanceof Outcome.Rejected<?> rejected) {
       Answers.complain(spec, rejected.detail());
     }
@@ -85,14 +99,17 @@ final class TailPrinter implements Records {
 
   private boolean isWanted(JsonNode event) {
     if (event.has("room")) {
-      return conversation
-          .map(ConversationId.room(event.path("room").asText())::equals)
-          .orElse(true);
+      return conversation.isEmpty() || room.isPresent() && room.get().accept(event);
     }
-    String from = event.path("from").asText();
-    boolean isOwn = client.session().map(Session::name).equals(Optional.of(from));
-    String partner = ConversationId.direct(isOwn ? event.path("to").asText() : from).key();
-    return conversation.map(ConversationId::key).map(partner::equalsIgnoreCase).orElse(direct);
+    if (conversation.orElse(null) instanceof ConversationId.Direct wanted) {
+      String reader = client.session().map(Session::name).orElse("");
+      String everybody = event.path("from").asText() + "," + event.path("to").asText();
+      return ConversationId.direct(everybody)
+          .seenBy(reader)
+          .name()
+          .equalsIgnoreCase(wanted.seenBy(reader).name());
+    }
+    return conversation.isEmpty() && direct;
   }
 
   private void print(JsonNode event) {

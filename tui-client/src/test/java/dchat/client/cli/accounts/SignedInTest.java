@@ -91,8 +91,11 @@ class SignedInTest {
             event: dm
             data: {"index":35,"type":"dm","from":"ann","to":"bob","text":"two"}
 
+            event: dm
+            data: {"index":36,"type":"dm","from":"carl","to":"ann,bob","text":"three"}
+
             event: end
-            data: {"cursor":35}
+            data: {"cursor":36}
 
             """);
     assertThat(dchat("tail", "--after", "32", "--no-follow"))
@@ -103,7 +106,10 @@ class SignedInTest {
         .doesNotContain("\"index\":34", "add --direct");
     assertThat(dchat("tail", "--all", "--no-follow", "--room", "@Bob"))
         .contains("@bob ann: two")
-        .doesNotContain("one");
+        .doesNotContain("one", "three");
+    assertThat(dchat("tail", "--all", "--no-follow", "--room", "@Carl,ann,bob"))
+        .contains("three")
+        .doesNotContain("one", "two");
   }
 
   @Test

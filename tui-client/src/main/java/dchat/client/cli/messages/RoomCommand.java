@@ -1,0 +1,143 @@
+package dchat.client.cli.messages;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.rooms.RoomCalls;
+import dchat.client.cli.common.ApiOptions;
+import dchat.client.text.RoomText;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine.TypeConversionException;
+
+/** Lists, renames and archives rooms. */
+@Command(
+    name = "room",
+    description = {"List, rename and archive rooms.", "Uses your session, or the admin token."},
+    footer = {
+      "",
+      "Examples:",
+      "  dchat room rename ops operations",
+      "  dchat room archive launch-2025",
+      "  dchat room list --archived"
+    },
+    subcommands = {
+      RoomCommand.ListRooms.class,
+      RoomCommand.Rename.class,
+      RoomCommand.Archive.class,
+      RoomCommand.Unarchive.class
+    })
+public final class RoomCommand implements Runnable {
+  @Spec private CommandSpec spec;
+
+  @Override
+  public void run() {
+    throw new ParameterException(
+        spec.commandLine(), "add a command: list, rename, archive or unarchive");
+  }
+
+  /** Accepts a room's name with or without its {@code #}. */
+  static final class RoomName implements ITypeConverter<String> {
+    @Override
+    public String convert(String text) {
+      ConversationId room = ConversationId.parse(text);
+      if (room.isDirect() || !room.isValid()) {
+        throw new TypeConversionException(
+            "'" + text + "' isn't a room's name: use 1 to 32 characters of A-Z a-z 0-9 _ . -");
+      }
+      return room.name();
+    }
+  }
+
+  /** {@code dchat room list}. */
+  @Command(
+      name = "list",
+      description = "List the rooms that you can read, with their former names and topics.",
+      footer = {"", "Examples:", "  dchat room list", "  dchat room list --archived"})
+  static final class ListRooms implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+
+    @Option(names = "--archived", description = "List the archived rooms instead.")
+    private boolean archived;
+
+    @Override
+    public Integer call() {
+      return archived
+          ? api.run(RoomCalls.listArchived(), all -> RoomText.list(all, "no room is archived"))
+          : api.run(RoomCalls.list(), all -> RoomText.list(all, "there are no rooms"));
+    }
+  }
+
+  /** {@code dchat room rename}. */
+  @Command(
+      name = "rename",
+      description = {
+        "Rename a room. For its owner and moderators.",
+        "The former name keeps working until another room takes it."
+      },
+      footer = {"", "Example:", "  dchat room rename ops operations"})
+  static final class Rename implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+
+    @Parameters(
+        index = "0",
+        paramLabel = "ROOM",
+        converter = RoomName.class,
+        description = "The room.")
+    private String room;
+
+    @Parameters(
+        index = "1",
+        paramLabel = "NEW_NAME",
+        converter = RoomName.class,
+        description = "Its new name.")
+    private String name;
+
+    @Override
+    public Integer call() {
+      return api.run(RoomCalls.rename(room, name), RoomText.renamed(room, name));
+    }
+  }
+
+  /** {@code dchat room archive}. */
+  @Command(
+      name = "archive",
+      description = {
+        "Make a room read-only and remove it from the list of rooms.",
+        "For its owner and moderators. Its messages and files can still be read and searched."
+      },
+      footer = {"", "Example:", "  dchat room archive launch-2025"})
+  static final class Archive implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+
+    @Parameters(paramLabel = "ROOM", converter = RoomName.class, description = "The room.")
+    private String room;
+
+    @Override
+    public Integer call() {
+      return api.run(RoomCalls.setArchived(room, true), RoomText.archived(room, true));
+    }
+  }
+
+  /** {@code dchat room unarchive}. */
+  @Command(
+      name = "unarchive",
+      description = "Put an archived room back on the list, and let people post in it again.",
+      footer = {"", "Example:", "  dchat room unarchive launch-2025"})
+  static final class Unarchive implements Callable<Integer> {
+    @Mixin private ApiOptions api;
+
+    @Parameters(paramLabel = "ROOM", converter = RoomName.class, description = "The room.")
+    private String room;
+
+    @Override
+    public Integer call() {
+      return api.run(RoomCalls.setArchived(room, false), RoomText.archived(room, false));
+    }
+  }
+}

@@ -1,0 +1,135 @@
+package dchat.client.cli.messages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.cli.Main;
+import dchat.client.cli.common.ExitCode;
+import dchat.client.fake.Examples;
+import dchat.client.fake.FakeCluster;
+import dchat.client.fake.FakeNode;
+import dchat.client.fake.FakeNode.Request;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RoomCommandsTest {
+  /** The room "ops" becomes "old" and then "attic". Another room takes the name "ops". */
+  private static final List<String> HISTORY =
+      List.of(
+          "1 ops a1",
+          "2 old <ops",
+          "3 old a2",
+          "4 ops b1",
+          "5 attic <old",
+          "6 attic a3",
+          "7 ops b2");
+
+  private final FakeCluster cluster = new FakeCluster(1);
+  private final FakeNode node = cluster.node(0);
+  private final StringWriter out = new StringWriter();
+  private final StringWriter err = new StringWriter();
+
+  @AfterEach
+  void stop() {
+    cluster.close();
+  }
+
+  private int dchat(String words) {
+    String[] all = (words + " --node " + node.url()).split(" ");
+    return Main.run(new PrintWriter(out), new PrintWriter(err), all);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "rename #ops #work | {\"name\":\"work\"} | #ops is now #work",
+        "archive ops | {\"archived\":true} | #ops is archived",
+        "unarchive ops | {\"archived\":false} | #ops is active again"
+      })
+  void a_room_is_changed_by_one_request(String words, String body, String printed) {
+    node.respond("/v1/rooms/ops", "{\"index\":7}");
+    assertThat(dchat("room " + words)).as("%s", err).isZero();
+    assertThat(node.requests().getLast())
+        .isEqualTo(new Request("PATCH", "/v1/rooms/ops", body, ""));
+    assertThat(out.toString()).startsWith(printed);
+  }
+
+  @Test
+  void a_name_that_is_taken_is_reported() {
+    node.refuse("/v1/rooms/ops", "room-exists", "That room exists.");
+    assertThat(dchat("room rename ops general")).isEqualTo(ExitCode.REJECTED);
+    assertThat(err.toString()).contains("That room exists. (room-exists)");
+  }
+
+  @Test
+  void archived_rooms_are_listed_with_former_names_and_topics() {
+    node.respond(
+        "/v1/rooms",
+        """
+        {"rooms":[{"name":"attic","topic":"old\\u001b[2J things","private":true,"formerNames":["old"]},
+                  {"name":"launch"}]}
+        """);
+    assertThat(dchat("room list --archived")).as("%s", err).isZero();
+    assertThat(node.requests().getLast().path()).isEqualTo("/v1/rooms?archived=true");
+    assertThat(out).hasToString("#attic (private, formerly #old)   old[2J things\n#launch\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "room archive @bob",
+        "room rename ops a/b",
+        "send @bob, carl hi",
+        "pin @bob,,carl",
+        "save @,bob",
+        "tail --room @bob,c/d"
+      })
+  void a_malformed_name_is_wrong_usage_and_sends_nothing(String words) {
+    assertThat(dchat(words)).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("isn't a");
+    assertThat(node.requests()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "attic, attic, 0, 1, 1 2 3 5 6",
+    "old, attic, 0, 1, 1 2 3 5 6",
+    "old, attic, 2, 3, 3 5 6",
+    "attic, attic, 5, 6, 6",
+    "ops, ops, 0, 4, 4 7",
+    "ops, ops, 4, 7, 7"
+  })
+  void tail_prints_one_room_whichever_names_it_had(
+      String given, String present, int after, int firstMessage, String indexes) {
+    node.respond("/v1/rooms/" + present + "/messages", Examples.page(firstMessage));
+    node.respond("/v1/rooms/" + given, "{\"name\":\"" + present + "\"}");
+    String events = HISTORY.stream().map(RoomCommandsTest::frame).collect(Collectors.joining());
+    node.respond("/v1/events", events + "event: end\ndata: {\"cursor\":7}\n\n");
+
+    assertThat(dchat("tail --no-follow -o json --after " + after + " --room " + given))
+        .as("%s", err)
+        .isZero();
+
+    assertThat(out.toString().lines().map(line -> line.replaceAll("\\{\"index\":(\\d+).*", "$1")))
+        .containsExactly(indexes.split(" "));
+  }
+
+  private static String frame(String event) {
+    String[] words = event.split(" ");
+    boolean isRename = words[2].startsWith("<");
+    return "event: %s\ndata: {\"index\":%s,\"room\":\"%s\",\"%s\":\"%s\"}\n\n"
+        .formatted(
+            isRename ? "room_change" : "chat",
+            words[0],
+            words[1],
+            isRename ? "renamedFrom" : "text",
+            words[2].replace("<", ""));
+  }
+}
