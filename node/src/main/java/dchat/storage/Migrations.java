@@ -1,15 +1,23 @@
 package dchat.storage;
 
+import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.Optional;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
 import org.flywaydb.core.api.MigrationState;
+import org.flywaydb.core.api.callback.BaseCallback;
+import org.flywaydb.core.api.callback.Context;
+import org.flywaydb.core.api.callback.Event;
 import org.flywaydb.core.api.configuration.FluentConfiguration;
 import org.flywaydb.core.api.output.MigrateResult;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Migrates a database to this version's schema. */
 final class Migrations {
+  private static final Logger LOG = LoggerFactory.getLogger(Migrations.class);
+
   private Migrations() {}
 
   /**
@@ -29,6 +37,7 @@ final class Migrations {
             // Refuse the database of a newer version, because this version doesn't know all its
             // tables.
             .ignoreMigrationPatterns(new String[0])
+            .callbacks(new Progress(what))
             .load();
     try {
       MigrateResult migrated = flyway.migrate();
@@ -40,6 +49,34 @@ final class Migrations {
               ? "can't use " + what + ": " + RootCause.describe(e)
               : whyNotMigrated(flyway, what, e),
           e);
+    }
+  }
+
+  /** Logs that an upgrade begins, because it can take minutes. A new database gets no line. */
+  private static final class Progress extends BaseCallback {
+    private final String what;
+    private boolean begun;
+
+    Progress(String what) {
+      this.what = what;
+    }
+
+    @Override
+    public boolean supports(Event event, Context context) {
+      return event == Event.BEFORE_EACH_MIGRATE && !begun;
+    }
+
+    @Override
+    public void handle(Event event, Context context) {
+      begun = true;
+      var sql = new Statements(context.getConnection());
+      try {
+        if (sql.exists("SELECT 1 FROM flyway_schema_history WHERE type = 'SQL'")) {
+          LOG.info("migrating {} to this version's schema; the node starts after that", what);
+        }
+      } catch (SQLException e) {
+        throw new FlywayException(e);
+      }
     }
   }
 
