@@ -37,6 +37,8 @@ final class RandomChoices {
   /** Whether commands may repeat or be unstorable. Each of those makes its batch go one by one. */
   boolean rough;
 
+  int roomNames = 8;
+
   private final Random random;
   private final ChatStateMachine chat;
   private final TreeMap<Long, Room> everyRoom = new TreeMap<>();
@@ -194,7 +196,7 @@ final class RandomChoices {
   // --- rooms and messages
 
   String roomName() {
-    return (isWild() ? "Room" : "room") + below(8);
+    return (isWild() ? "Room" : "room") + below(roomNames);
   }
 
   private Stream<Room> rooms() {

@@ -70,6 +70,10 @@ final class RandomCommands {
 
   <C extends LogCommand> void add(int weight, Class<C> kind, Supplier<C> example) {
     examples.put(kind, example);
+    favour(weight, kind);
+  }
+
+  void favour(int weight, Class<?> kind) {
     for (int i = 0; i < weight; i++) {
       lots.add(kind);
     }

@@ -39,6 +39,7 @@ final class RandomLog {
   private final RandomChoices choices;
   private final RandomCommands commands;
   private int release;
+  private boolean upgrades = true;
   private long term = 1;
   private long realMillis = ChatFixture.T0;
   private long clockErrorMillis;
@@ -55,13 +56,25 @@ final class RandomLog {
     return commands.kinds();
   }
 
+  /** Writes as the release with this highest format does, until the next call. */
+  void useFormat(int format) {
+    release = FORMATS.indexOf(format);
+    upgrades = false;
+  }
+
+  /** Makes these commands more frequent, and lets all rooms share so many names. */
+  void focusOn(List<Class<? extends LogCommand>> kinds, int roomNames) {
+    kinds.forEach(kind -> commands.favour(8, kind));
+    choices.roomNames = roomNames;
+  }
+
   void append() {
     passTime();
     if (random.nextInt(choices.rough ? 40 : 80) == 0) {
       choices.rough = !choices.rough;
     }
     // The oldest releases know few commands, so little time is spent with them.
-    if (release < FORMATS.size() - 1 && random.nextInt(20 << 3 * release / 2) == 0) {
+    if (upgrades && release < FORMATS.size() - 1 && random.nextInt(20 << 3 * release / 2) == 0) {
       release++;
     }
     if (random.nextInt(60) == 0) {

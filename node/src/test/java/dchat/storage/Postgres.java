@@ -50,6 +50,11 @@ public final class Postgres implements BeforeAllCallback, AfterAllCallback {
     return server;
   }
 
+  /** Opens and migrates the databases of {@code node0} in cluster {@code test}. */
+  public static NodeData open(PostgresSettings database) {
+    return PostgresData.open(database, OWNER);
+  }
+
   /**
    * Returns the empty databases of {@code node0} in cluster {@code test}. Each name is created once
    * per class and then emptied, which is much faster. They are closed after the class.
