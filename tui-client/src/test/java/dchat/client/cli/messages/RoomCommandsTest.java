@@ -78,7 +78,7 @@ class RoomCommandsTest {
         """);
     assertThat(dchat("room list --archived")).as("%s", err).isZero();
     assertThat(node.requests().getLast().path()).isEqualTo("/v1/rooms?archived=true");
-    assertThat(out).hasToString("#attic (private, formerly #old)   old[2J things\n#launch\n");
+    assertThat(out).hasToString("#attic (private, formerly #old)  old[2J things\n#launch\n");
   }
 
   @ParameterizedTest
