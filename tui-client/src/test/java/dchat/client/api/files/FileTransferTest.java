@@ -87,7 +87,7 @@ class FileTransferTest {
         .extracting(FakeNode.Request::method)
         .containsOnly("PATCH");
     assertThat(cluster.node(0).requests().getFirst().path())
-        .isEqualTo("/v1/files/f1?name=a+b%2Bc.txt&size=" + content.length);
+        .isEqualTo("/v1/files/f1?name=a%20b%2Bc.txt&size=" + content.length);
   }
 
   @Test
