@@ -64,6 +64,11 @@ public sealed interface ConversationId {
     return this instanceof Direct;
   }
 
+  /** Returns whether these are direct messages among three or more people. */
+  default boolean isGroup() {
+    return this instanceof Direct(List<String> others) && others.size() > 1;
+  }
+
   /** Returns whether the cluster can have such a conversation. */
   default boolean isValid() {
     return switch (this) {

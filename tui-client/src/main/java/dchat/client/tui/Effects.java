@@ -109,6 +109,7 @@ final class Effects implements AutoCloseable {
           untilEnded(() -> people.weigh(preview, change));
       case Cmd.Count(ApiAction<?> preview) -> threads.execute(() -> people.count(preview));
       case Cmd.Restore restore -> untilEnded(() -> people.restore(restore.room(), restore.id()));
+      case Cmd.FindRoom find -> ask(() -> new Msg.RoomFound(find, people.find(find)));
       case Cmd.Lift(Restriction lifted) -> untilEnded(() -> people.lift(lifted));
       case Cmd.AllowUnencrypted a -> client.allowUnencryptedPasswords();
       case Cmd.Use use -> use(use);

@@ -7,11 +7,13 @@ import dchat.client.api.moderation.ModerationCalls;
 import dchat.client.api.moderation.ModerationCalls.Active;
 import dchat.client.api.moderation.ModerationCalls.Restrictions;
 import dchat.client.api.moderation.Restriction;
+import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.RoomCalls;
 import dchat.client.api.rooms.RoomCalls.DeletedRoom;
 import dchat.client.text.ModerationText;
 import dchat.client.text.Warnings;
 import dchat.client.tui.model.ApiAction;
+import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Msg;
 import dchat.client.unicode.Sanitizer;
 import java.time.Duration;
@@ -71,6 +73,19 @@ final class PeopleEffects {
                     .map(Warnings::restoring)
                     .orElse(List.of())),
         ApiAction.of(RoomCalls.restore(room, id), "#" + room + " is back"));
+  }
+
+  /** Looks up a room, and unarchives it if that is the purpose. */
+  Outcome<Room> find(Cmd.FindRoom request) {
+    Outcome<Room> found = client.library().room(request.room());
+    return request.purpose() instanceof Cmd.Purpose.Unarchive
+        ? found.flatMap(this::unarchive)
+        : found;
+  }
+
+  private Outcome<Room> unarchive(Room room) {
+    Room active = new Room(room.name(), room.createdAt(), room.topic(), room.formerNames(), false);
+    return send(RoomCalls.setArchived(room.name(), false)).map(reply -> active);
   }
 
   /** Lifts all restrictions of somebody, whichever client made them. */

@@ -259,6 +259,7 @@ public final class PlainChat {
       case Msg.Ended e -> questions--;
       case Msg.NamesFound n -> questions--;
       case Msg.PartCame p -> questions--;
+      case Msg.RoomFound r -> questions--;
       case Msg.Answered(String id, Outcome.Done(Reply c)) -> {
         hasCommitted = true;
         deletedRoom =
@@ -269,7 +270,8 @@ public final class PlainChat {
       }
       default -> {}
     }
-    ConversationId room = model.chat().current();
+    // A renamed room keeps its number.
+    int room = model.chat().number(model.chat().current());
     int rejected = model.outbox().rejected();
     apply(msg, effects);
     if (msg instanceof Msg.Polled && model.pane().mode() instanceof Mode.ClusterView) {
@@ -283,7 +285,8 @@ public final class PlainChat {
     over |= isPipe() && inCommand && model.outbox().rejected() > rejected;
     // Stop, because the room was deleted, and the following lines weren't meant for another one.
     boolean gone =
-        !model.chat().current().equals(room) || model.chat().currentRoom().gone().isPresent();
+        model.chat().number(model.chat().current()) != room
+            || model.chat().currentRoom().gone().isPresent();
     failed |= isPipe() && !inCommand && gone;
   }
 
@@ -345,6 +348,7 @@ public final class PlainChat {
         case Cmd.Search s -> ask(s, effects);
         case Cmd.FindNames f -> ask(f, effects);
         case Cmd.GetPart p -> ask(p, effects);
+        case Cmd.FindRoom f -> ask(f, effects);
         case Cmd.Save s -> ask(s, effects);
         case Cmd.Ask a -> ask(a, effects);
         case Cmd.Weigh w -> ask(w, effects);
@@ -372,7 +376,7 @@ public final class PlainChat {
         snapshot.unread().ifPresent(this::printUnread);
       }
       case Msg.PartCame(ConversationId conversation, Part part, Outcome.Done(MessagePage page))
-          when conversation.isDirect()
+          when isUnlisted(conversation)
               && (part instanceof Part.Newest || part instanceof Part.Before) ->
           page.lines().stream()
               .skip(Math.max(0, page.lines().size() - RECENT_LINES))
@@ -383,6 +387,11 @@ public final class PlainChat {
           out.println("!! rejected: " + detail);
       default -> {}
     }
+  }
+
+  /** Returns whether the snapshot leaves out the messages of a conversation. */
+  private boolean isUnlisted(ConversationId id) {
+    return id.isDirect() || model.chat().has(id) && model.chat().room(id).isArchived();
   }
 
   private void printUnread(Map<ConversationId, Integer> unread) {

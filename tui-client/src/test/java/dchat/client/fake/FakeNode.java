@@ -479,6 +479,10 @@ public final class FakeNode implements AutoCloseable {
     }
     String[] path = exchange.getRequestURI().getPath().split("/");
     String room = path[3];
+    if (path.length == 4 && !cluster.rooms().contains(room)) {
+      problem(exchange, 404, "unknown-room", "There is no such room.");
+      return;
+    }
     if (exchange.getRequestMethod().equals("PUT")) {
       JsonNode message = MAPPER.readTree(exchange.getRequestBody());
       List<SharedFile> files = new ArrayList<>();

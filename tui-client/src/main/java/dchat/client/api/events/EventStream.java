@@ -288,8 +288,7 @@ public final class EventStream implements AutoCloseable {
       }
       case "session-ended" ->
           throw new SessionOverException(Json.text(data, "code"), Json.text(data, "detail"));
-      case "typing" ->
-          listener.accept(new StreamEvent.Typing(Json.text(data, "user"), Json.conversation(data)));
+      case "typing" -> listener.accept(Json.typing(data, reader.map(Session::name).orElse("")));
       case "read" -> onEvent(data, Json.read(data));
       case "people" -> onEvent(data, new StreamEvent.PeopleChanged());
       case "role" -> onEvent(data, new StreamEvent.RoleChanged(Json.text(data, "role")));

@@ -7,10 +7,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A committed event in a room or between two people.
+ * A committed event in a room or a direct conversation.
  *
  * @param index its log index; unique and increasing
- * @param text the message, empty if it was deleted; or the topic or an emoji
+ * @param text the message, empty if it was deleted; or the topic, an emoji or a room's former name
  * @param id the id of its command; of a changed message, the id of that message
  * @param at time by the leader's clock
  * @param standing whether the user has an account
@@ -33,6 +33,8 @@ public record ChatEvent(
     ROOM_ADD("room_add", "", ""),
     ROOM_DELETE("room_delete", "", ""),
     ROOM_TOPIC("room_topic", "", "topic"),
+    /** A room was renamed, archived or unarchived. */
+    ROOM_CHANGE("room_change", "", "renamedFrom"),
     MESSAGE_DELETE("message_delete", "dm_delete", ""),
     /** Some flags of a message have changed. */
     MESSAGE_CHANGE("message_change", "message_change", ""),
@@ -124,6 +126,11 @@ public record ChatEvent(
       case ROOM_ADD -> "created the room";
       case ROOM_DELETE -> "deleted the room";
       case ROOM_TOPIC -> text.isEmpty() ? "removed the topic" : "set the topic: " + text;
+      case ROOM_CHANGE ->
+          Stream.concat(
+                  renamedFrom().map(old -> "renamed the room from " + old.label()).stream(),
+                  archived().map(is -> is ? "archived the room" : "unarchived the room").stream())
+              .collect(Collectors.joining(" and "));
       case MESSAGE_DELETE -> "deleted a message";
       case MESSAGE_CHANGE ->
           details.flags().entrySet().stream()
@@ -138,5 +145,18 @@ public record ChatEvent(
   /** Returns whether this is a deleted message. */
   public boolean isTakenBack() {
     return type == Type.CHAT && text.isEmpty();
+  }
+
+  /** Returns the room's former name, if this event renames it. */
+  public Optional<ConversationId> renamedFrom() {
+    return type == Type.ROOM_CHANGE && !text.isEmpty()
+        ? Optional.of(ConversationId.room(text))
+        : Optional.empty();
+  }
+
+  /** Returns whether the room is archived now, if this event changes that. */
+  public Optional<Boolean> archived() {
+    return Optional.ofNullable(details.flags().get("archived"))
+        .filter(is -> type == Type.ROOM_CHANGE);
   }
 }

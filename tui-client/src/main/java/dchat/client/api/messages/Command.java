@@ -3,6 +3,7 @@ package dchat.client.api.messages;
 import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.transport.Request;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,6 +89,14 @@ public sealed interface Command {
     /** Returns whether it deletes its room. */
     public boolean deletesRoom() {
       return "room_delete".equals(body.get("type"));
+    }
+
+    /** Returns the same change for its conversation under a new name. */
+    public Change to(ConversationId renamed) {
+      Map<String, String> fields = new HashMap<>(body);
+      fields.replace("room", renamed.name());
+      String moved = path.replace(conversation.path() + "/", renamed.path() + "/");
+      return new Change(id, user, renamed, method, moved, fields, shown, lasts);
     }
 
     /** Replaces the text of one of the user's messages. */

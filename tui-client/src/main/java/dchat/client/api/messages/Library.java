@@ -1,7 +1,6 @@
 package dchat.client.api.messages;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
@@ -9,14 +8,14 @@ import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.accounts.DisplayName;
-import dchat.client.api.rooms.RoomCalls;
-import dchat.client.api.rooms.RoomCalls.RoomInfo;
+import dchat.client.api.rooms.Room;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
 import dchat.client.api.transport.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Searches for messages and people, and reads older messages. Uses the session if there is one. */
@@ -41,7 +40,10 @@ public final class Library {
 
   /** Finds registered names with this prefix of at least two characters. */
   public Outcome<List<String>> names(String prefix) {
-    return ask("/v1/accounts?limit=50&prefix=" + Request.encoded(prefix), "names", Optional.empty())
+    return ask(
+            "/v1/accounts?limit=50&prefix=" + Request.encoded(prefix),
+            body -> body.path("names").isArray(),
+            Optional.empty())
         .map(Reply::body)
         .map(body -> Json.texts(body.path("names")));
   }
@@ -63,13 +65,10 @@ public final class Library {
     return ask("/v1/people", "people").map(Reply::body).map(Json::displayNames);
   }
 
-  /** Finds a room by its present or a former name. */
-  public Outcome<RoomInfo> room(String name) {
-    Call<RoomInfo> call = RoomCalls.get(name);
-    Request request = new Request(call.method(), call.path()).as(cluster.session());
-    return cluster
-        .askAnyNode(request.expecting(body -> body.path("name").isTextual()))
-        .flatMap(call::read);
+  /** Reads one room, also an archived one, by its present or a former name. */
+  public Outcome<Room> room(ConversationId room) {
+    return ask(room.path(), body -> body.has("name"), cluster.session())
+        .map(reply -> Json.room(reply.body()));
   }
 
   /** Reads a part of a conversation. */
@@ -114,18 +113,15 @@ public final class Library {
   }
 
   private Outcome<Reply> ask(String path, String array) {
-    return ask(path, array, cluster.session());
+    return ask(path, body -> body.path(array).isArray(), cluster.session());
   }
 
   /**
    * Asks a node that isn't behind the event stream, because the stream doesn't send its events
    * again. If there is none, asks any other.
-   *
-   * @param array the field that a valid answer must contain
    */
-  private Outcome<Reply> ask(String path, String array, Optional<Session> session) {
-    Supplier<Request> request =
-        () -> new Request("GET", path).as(session).expecting(body -> body.path(array).isArray());
+  private Outcome<Reply> ask(String path, Predicate<JsonNode> isValid, Optional<Session> session) {
+    Supplier<Request> request = () -> new Request("GET", path).as(session).expecting(isValid);
     long seen = cluster.seen();
     if (seen > 0) {
       Outcome<Reply> fresh =

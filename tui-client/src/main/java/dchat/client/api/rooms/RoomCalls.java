@@ -63,11 +63,6 @@ public final class RoomCalls {
     return Call.get("/v1/rooms?archived=true", RoomList.class);
   }
 
-  /** Reads one room, also an archived one, by its present or a former name. */
-  public static Call<RoomInfo> get(String room) {
-    return Call.get(path(room), RoomInfo.class);
-  }
-
   public static Call<Reply> rename(String room, String name) {
     return Call.of("PATCH", path(room), object().put("name", name));
   }

@@ -110,11 +110,17 @@ public final class Json {
     String user = text(node, direct ? "from" : "user");
     ConversationId conversation =
         direct
-            ? ConversationId.direct(user.equals(me) ? text(node, "to") : user)
+            ? direct(node, user.equals(me) ? text(node, "to") : user, me)
             : ConversationId.room(text(node, "room"));
     MessageDetails details = details(node.has("changes") ? node.path("changes") : node);
     return ChatEvent.Type.named(text(node, "type"))
         .filter(type -> node.path("index").isIntegralNumber())
+        // Other changes of a room, such as its slow mode, aren't shown.
+        .filter(
+            type ->
+                type != ChatEvent.Type.ROOM_CHANGE
+                    || node.has("renamedFrom")
+                    || node.has("archived"))
         .map(
             type ->
                 new ChatEvent(
@@ -127,6 +133,28 @@ public final class Json {
                     instant(node, "at"),
                     direct ? ChatEvent.Standing.MEMBER : standing(node),
                     details));
+  }
+
+  /** Returns the group that an event names, or otherwise the conversation with {@code other}. */
+  private static ConversationId direct(JsonNode node, String other, String me) {
+    return node.has("participants")
+        ? new ConversationId.Direct(texts(node.path("participants"))).seenBy(me)
+        : ConversationId.direct(other);
+  }
+
+  public static StreamEvent.Typing typing(JsonNode node, String me) {
+    String user = text(node, "user");
+    return new StreamEvent.Typing(
+        user, node.has("room") ? conversation(node) : direct(node, user, me));
+  }
+
+  public static Room room(JsonNode node) {
+    return new Room(
+        text(node, "name"),
+        instant(node, "createdAt"),
+        text(node, "topic"),
+        texts(node.path("formerNames")),
+        node.path("archived").asBoolean());
   }
 
   /** If nothing is left of a message after sanitizing, it must not look like a deleted one. */
@@ -200,10 +228,7 @@ public final class Json {
   }
 
   public static StreamEvent.Snapshot snapshot(JsonNode node) {
-    List<Room> rooms = new ArrayList<>();
-    node.path("rooms")
-        .forEach(
-            r -> rooms.add(new Room(text(r, "name"), instant(r, "createdAt"), text(r, "topic"))));
+    List<Room> rooms = node.path("rooms").valueStream().map(Json::room).toList();
     return new StreamEvent.Snapshot(
         node.path("cursor").asLong(),
         rooms,

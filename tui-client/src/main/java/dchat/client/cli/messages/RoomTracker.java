@@ -8,7 +8,7 @@ import dchat.client.api.events.PastEvents;
 import dchat.client.api.events.Records;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Part;
-import dchat.client.api.rooms.RoomCalls.RoomInfo;
+import dchat.client.api.rooms.Room;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -93,7 +93,7 @@ final class RoomTracker {
   }
 
   private Optional<String> lookUp(String room) {
-    return client.library().room(room).answer().map(RoomInfo::name);
+    return client.library().room(ConversationId.room(room)).answer().map(Room::name);
   }
 
   private Optional<Long> firstMessageAfter(long index) {

@@ -30,6 +30,10 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
   /** Ends the name of a conversation that is gone while another one has its name. */
   private static final String CLOSED = " (closed)";
 
+  private static final String MISSING = "was deleted or archived, or you were removed from it";
+
+  private static final String REPLACED = "was deleted; another room has its name now";
+
   public static final Chat EMPTY =
       new Chat(
           Conversations.NONE.with(Conversation.empty(ConversationId.GENERAL)),
@@ -126,6 +130,7 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
           known
               .existed(room.createdAt())
               .topic(room.topic())
+              .archived(false)
               .latest(lines.getOrDefault(name, List.of())));
     }
     Optional<Map<ConversationId, Integer>> unread = snapshot.unread();
@@ -136,7 +141,11 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
         boolean reads = name.isDirect() && unread.isPresent() && conversation.gone().isEmpty();
         all.putIfAbsent(name, reads ? conversation.latest(List.of()) : conversation);
       } else if (chat.isNeeded(conversation)) {
-        all.putIfAbsent(name, conversation.gone("was deleted, or you were removed from it"));
+        all.putIfAbsent(
+            name,
+            conversation.isArchived()
+                ? conversation.latest(List.of())
+                : conversation.gone(MISSING));
       }
     }
     unread.ifPresent(told -> told(all, told, snapshot.cursor(), me));
@@ -186,13 +195,15 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
             : said;
       }
       case ROOM_ADD -> {
-        boolean again = event.id().startsWith(OF_CLUSTER);
-        yield chat.exists(conversation, again ? Optional.empty() : Optional.of(event.at()))
+        yield chat.exists(
+                conversation, isReturn(event) ? Optional.empty() : Optional.of(event.at()))
             .withRoom(conversation)
             .change(conversation, room -> room.existed(event.at()))
             .said(event);
       }
       case ROOM_DELETE -> chat.without(event, me);
+      case ROOM_CHANGE ->
+          event.archived().map(is -> chat.archived(conversation, is)).orElse(chat).said(event);
       case ROOM_TOPIC ->
           chat.withRoom(conversation)
               .said(event)
@@ -201,6 +212,11 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
       case MESSAGE_CHANGE, MESSAGE_EDIT, REACTION_ADD, REACTION_DELETE ->
           chat.change(conversation, room -> room.changed(event));
     };
+  }
+
+  /** Returns whether an event shows the reader a room that existed before. */
+  public static boolean isReturn(ChatEvent event) {
+    return event.type() == ChatEvent.Type.ROOM_ADD && event.id().startsWith(OF_CLUSTER);
   }
 
   private Chat at(long index, Instant there, Instant now, boolean isNew) {
@@ -242,7 +258,10 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
             .conversation(id)
             .draft(new Draft(there.editor().withCutOf(typed.editor()), there.about()))
             .scroll(0, 0);
-    Chat rest = left.gone().isPresent() && typed.isEmpty() ? removing(left.id()) : update(left);
+    Chat rest =
+        (left.gone().isPresent() || left.isArchived()) && typed.isEmpty()
+            ? removing(left.id())
+            : update(left);
     return rest.pane(next).update(room(id).entered());
   }
 
@@ -269,6 +288,33 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
     return isNeeded(room(name)) ? update(room(name).gone(why)) : removing(name);
   }
 
+  /** Puts a room on the list, or takes it off unless the reader is there or has typed something. */
+  private Chat archived(ConversationId id, boolean archived) {
+    Chat with = withRoom(id).change(id, room -> room.archived(archived));
+    return archived && !isNeeded(with.room(id)) ? removing(id) : with;
+  }
+
+  /** Applies what a node reports about one room, and adds it if it is unknown. */
+  public Chat with(Room room) {
+    return exists(room.id(), Optional.of(room.createdAt()))
+        .withRoom(room.id())
+        .change(
+            room.id(),
+            known -> known.existed(room.createdAt()).topic(room.topic()).archived(room.archived()));
+  }
+
+  /** Takes a room off the list if it is archived, unless it is needed. */
+  public Chat tidied(ConversationId id) {
+    return archived(id, room(id).isArchived());
+  }
+
+  /** Records that the cluster doesn't have an archived room any more. */
+  public Chat missing(ConversationId id) {
+    return change(
+        id,
+        room -> room.isArchived() ? room.gone("was deleted, or you were removed from it") : room);
+  }
+
   /** Removes a conversation that isn't open. */
   Chat removing(ConversationId name) {
     return new Chat(conversations.without(name), panes, presence, lastIndex);
@@ -289,11 +335,7 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
     if (known.isEmpty()) {
       return this;
     }
-    return known
-        .get()
-        .back(created)
-        .map(this::update)
-        .orElseGet(() -> aside(name, "was deleted; another room has its name now"));
+    return known.get().back(created).map(this::update).orElseGet(() -> aside(name, REPLACED));
   }
 
   /** Gives a conversation that is gone a name that no other can have. */
@@ -305,14 +347,38 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
     while (has(free)) {
       free = ConversationId.parse(free.key() + "*");
     }
-    return update(room(name).gone(why)).moved(name, free);
+    return update(room(name).gone(why)).renamed(Map.of(name, free));
   }
 
-  /** Gives a conversation an id that is free. Its pane follows. */
-  private Chat moved(ConversationId from, ConversationId to) {
-    return removing(from)
-        .update(room(from).id(to))
-        .panes(panes.change(from, pane -> pane.conversation(to)));
+  /** Gives conversations new ids, all at once. Their panes follow. */
+  Chat renamed(Map<ConversationId, ConversationId> renames) {
+    Chat chat = this;
+    for (ConversationId id : renames.values()) {
+      if (chat.has(id) && !renames.containsKey(id)) {
+        chat = chat.aside(id, REPLACED);
+      }
+    }
+    UnaryOperator<ConversationId> rename = id -> renames.getOrDefault(id, id);
+    return new Chat(
+        chat.conversations.renamed(rename), chat.panes.renamed(rename), presence, lastIndex);
+  }
+
+  /** Makes one conversation of a room and what is known under one of its former names. */
+  Chat merged(ConversationId former, Room room) {
+    ConversationId id = room.id();
+    Optional<Instant> created = Optional.of(room.createdAt());
+    if (!has(former) || room(former).back(created).isEmpty() || isOpen(former) && isOpen(id)) {
+      return this;
+    }
+    Chat chat = exists(id, created);
+    Draft both =
+        chat.drafts().getOrDefault(id, Draft.EMPTY).and(drafts().getOrDefault(former, Draft.EMPTY));
+    Chat one =
+        isOpen(former) || !chat.has(id)
+            ? chat.removing(id).renamed(Map.of(former, id))
+            : chat.removing(former);
+    return one.change(id, known -> known.draft(both))
+        .panes(one.panes.change(id, pane -> pane.draft(both)));
   }
 
   /**

@@ -77,6 +77,28 @@ public sealed interface Cmd {
   /** Reads a part of a conversation. Ends in exactly one {@link Msg.PartCame}. */
   record GetPart(ConversationId conversation, Part part) implements Cmd {}
 
+  /**
+   * Looks up a room that may be archived or renamed. Ends in exactly one {@link Msg.RoomFound}.
+   *
+   * @param asOf the last log index that the reader knew when asking
+   */
+  record FindRoom(ConversationId room, Purpose purpose, long asOf) implements Cmd {}
+
+  /** Why a room is looked up. */
+  sealed interface Purpose {
+    /** To correct what the model knows about it. */
+    record Check() implements Purpose {}
+
+    /** To go there. */
+    record Join() implements Purpose {}
+
+    /** To go there, after it has been unarchived. */
+    record Unarchive() implements Purpose {}
+
+    /** To go to the message with this log index. */
+    record Show(long index) implements Purpose {}
+  }
+
   /** Moves the read marker. Ends in exactly one {@link Msg.Marked}. */
   record MarkRead(ConversationId conversation, long index) implements Cmd {}
 

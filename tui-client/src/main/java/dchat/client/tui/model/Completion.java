@@ -39,6 +39,9 @@ public record Completion(String head, List<String> candidates, int at) {
   /** A colon and the beginning of a name, but not a part of a time. */
   private static final Pattern EMOJI = Pattern.compile("(?<![\\w:]):([\\w+-]{2,}):?$");
 
+  /** A command, names up to a comma, and the next name. Tab leaves a blank before that comma. */
+  private static final Pattern LIST = Pattern.compile("(/\\S+) +((?:[^\\s,]+ ?,){1,8})([^\\s,]*)");
+
   public Completion {
     candidates = List.copyOf(candidates);
   }
@@ -51,6 +54,18 @@ public record Completion(String head, List<String> candidates, int at) {
       return named.isEmpty()
           ? Optional.empty()
           : Optional.of(new Completion(before.substring(0, emoji.start()), named, 0));
+    }
+    Matcher list = LIST.matcher(before);
+    if (list.matches() && parameter(commands, list.group(1), 1).equals("NAMES")) {
+      String head = list.group(1) + " " + list.group(2).replace(" ", "");
+      String begun = list.group(3);
+      List<String> listed = List.of(head.split("[ ,@]+"));
+      List<String> names =
+          people(chat, begun.startsWith("@") ? "@" : "", begun, " ")
+              .filter(name -> !listed.contains(name.replace("@", "").strip()))
+              .sorted()
+              .toList();
+      return names.isEmpty() ? Optional.empty() : Optional.of(new Completion(head, names, 0));
     }
     int start = before.lastIndexOf(' ') + 1;
     String word = before.substring(start);
@@ -69,18 +84,20 @@ public record Completion(String head, List<String> candidates, int at) {
       return fitting(commands.stream().map(Usage::name), "/", word, " ");
     }
     String[] typed = before.split(" +");
-    String parameter =
-        commands.stream()
-            .filter(usage -> usage.name().equals(typed[0]))
-            .map(usage -> usage.parameter(typed.length - 1))
-            .findFirst()
-            .orElse("");
-    return switch (parameter) {
+    return switch (parameter(commands, typed[0], typed.length - 1)) {
       case "KEY=VALUE..." -> fitting(POLICY.stream(), "", word, "");
       case "ROLE" -> fitting(ROLES.stream(), "", word, "");
       case "ROOM" -> fitting(chat.roomNames().stream(), word.startsWith("#") ? "#" : "", word, "");
       default -> inText(start, word, chat);
     };
+  }
+
+  private static String parameter(List<Usage> commands, String name, int position) {
+    return commands.stream()
+        .filter(usage -> usage.name().equals(name))
+        .map(usage -> usage.parameter(position))
+        .findFirst()
+        .orElse("");
   }
 
   private static Stream<String> inText(int start, String word, Chat chat) {

@@ -29,8 +29,8 @@ public record Conversation(
    *     that was created later is a different one
    * @param gone why nobody can write here any more; it is kept because of what the reader has typed
    */
-  record About(String topic, Instant existed, Optional<String> gone) {
-    static final About NOTHING = new About("", Instant.EPOCH, Optional.empty());
+  record About(String topic, Instant existed, Optional<String> gone, boolean archived) {
+    static final About NOTHING = new About("", Instant.EPOCH, Optional.empty(), false);
   }
 
   /**
@@ -93,6 +93,11 @@ public record Conversation(
   /** Returns why nobody can write here any more. */
   public Optional<String> gone() {
     return about.gone();
+  }
+
+  /** Returns whether the room can only be read. It is kept while it is open or has a draft. */
+  public boolean isArchived() {
+    return about.archived();
   }
 
   public int unread() {
@@ -268,24 +273,32 @@ public record Conversation(
         about.existed().equals(Instant.EPOCH)
             || created.filter(at -> at.isAfter(about.existed())).isEmpty();
     return same
-        ? Optional.of(about(new About(about.topic(), about.existed(), Optional.empty())))
+        ? Optional.of(
+            about(new About(about.topic(), about.existed(), Optional.empty(), about.archived())))
         : Optional.empty();
   }
 
   Conversation existed(Instant at) {
-    return about.existed().isBefore(at) ? about(new About(about.topic(), at, about.gone())) : this;
+    return about.existed().isBefore(at)
+        ? about(new About(about.topic(), at, about.gone(), about.archived()))
+        : this;
   }
 
   Conversation gone(String why) {
-    return about(new About(about.topic(), about.existed(), Optional.of(why)));
+    return about(new About(about.topic(), about.existed(), Optional.of(why), false));
+  }
+
+  Conversation archived(boolean archived) {
+    return about(new About(about.topic(), about.existed(), Optional.empty(), archived))
+        .news(archived ? news.counted(0, 0) : news);
   }
 
   Conversation topic(String topic) {
-    return about(new About(topic, about.existed(), about.gone()));
+    return about(new About(topic, about.existed(), about.gone(), about.archived()));
   }
 
   Conversation id(ConversationId next) {
-    return new Conversation(next, about, loaded, news, reading, draft);
+    return new Conversation(next, about, loaded.askingAgain(), news, reading, draft);
   }
 
   private Conversation about(About next) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -73,6 +74,17 @@ final class Conversations {
     List<Conversation> changed = new ArrayList<>(states);
     changed.set(place, conversation);
     return new Conversations(ids, places, List.copyOf(changed), numbers);
+  }
+
+  /** Gives conversations other ids, all at once. They keep their numbers. */
+  Conversations renamed(UnaryOperator<ConversationId> rename) {
+    Map<ConversationId, Integer> moved = new HashMap<>();
+    numbers.forEach((id, number) -> moved.put(rename.apply(id), number));
+    List<Conversation> all =
+        states.stream()
+            .map(c -> rename.apply(c.id()).equals(c.id()) ? c : c.id(rename.apply(c.id())))
+            .toList();
+    return new Conversations(ids, places, states, moved).only(all);
   }
 
   Conversations without(ConversationId id) {

@@ -2,17 +2,20 @@ package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.DisplayName;
+import dchat.client.unicode.Grapheme;
 import java.text.Normalizer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * What people are called, by the names of their accounts. Everything else in the model contains
  * only the names of accounts, so an old message shows the present name.
  */
 public record DisplayNames(Map<String, DisplayName> byAccount) {
-  static final DisplayNames NONE = new DisplayNames(Map.of());
+  public static final DisplayNames NONE = new DisplayNames(Map.of());
 
   public DisplayNames {
     byAccount = Map.copyOf(byAccount);
@@ -30,11 +33,35 @@ public record DisplayNames(Map<String, DisplayName> byAccount) {
     return shown == null || shown.mistakable() ? account : shown.name();
   }
 
-  /** Returns the label of a conversation: {@code #room} or the other person. */
+  /** Returns the label of a conversation: {@code #room} or the other people. */
   public String label(ConversationId conversation) {
-    return conversation.isDirect() && byAccount.containsKey(conversation.name())
-        ? of(conversation.name())
+    return conversation instanceof ConversationId.Direct(List<String> others)
+        ? label(others)
         : conversation.label();
+  }
+
+  private String label(List<String> people) {
+    return people.stream().anyMatch(byAccount::containsKey)
+        ? people.stream()
+            .map(name -> byAccount.containsKey(name) ? of(name) : "@" + name)
+            .collect(Collectors.joining(", "))
+        : "@" + String.join(",", people);
+  }
+
+  /** Returns a label that fits. A group shows its first people and counts the rest: "@bob +3". */
+  public String label(ConversationId conversation, int width) {
+    String label = label(conversation);
+    if (Grapheme.width(label) <= width
+        || !(conversation instanceof ConversationId.Direct(List<String> others))
+        || others.size() == 1) {
+      return Grapheme.fit(label, width);
+    }
+    int shown = others.size() - 1;
+    int space = Math.max(1, width - " +1".length());
+    while (shown > 1 && Grapheme.width(label(others.subList(0, shown))) > space) {
+      shown--;
+    }
+    return Grapheme.fit(label(others.subList(0, shown)), space) + " +" + (others.size() - shown);
   }
 
   /** Returns whether a word of somebody's display name begins like this, ignoring accents. */

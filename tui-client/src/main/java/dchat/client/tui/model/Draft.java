@@ -23,4 +23,12 @@ public record Draft(Editor editor, Optional<Mode.About> about) {
   public boolean isEmpty() {
     return editor.isEmpty() && about.isEmpty();
   }
+
+  /** Adds the message of another draft for the same conversation. */
+  Draft and(Draft other) {
+    if (isEmpty() || other.isEmpty()) {
+      return isEmpty() ? other : this;
+    }
+    return new Draft(Editor.of(editor.text() + "\n" + other.message().text()), about);
+  }
 }

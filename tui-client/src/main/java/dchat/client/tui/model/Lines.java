@@ -148,6 +148,11 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
     return wanted(Optional.of(new Wanted(part, State.ASKED)));
   }
 
+  /** Repeats a request whose answer won't arrive, because it was sent under another name. */
+  Lines askingAgain() {
+    return wanted(wanted.map(w -> new Wanted(w.part(), State.DUE)));
+  }
+
   Lines wantingAgain() {
     return wanted(wanted.map(w -> w.state() == State.LATER ? new Wanted(w.part(), State.DUE) : w));
   }

@@ -12,6 +12,7 @@ import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
 import dchat.client.api.messages.SearchResults;
+import dchat.client.api.rooms.Room;
 import dchat.client.tui.input.Enrolment;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
@@ -156,6 +157,9 @@ public sealed interface Msg {
   /** A part of a conversation was read, or not. */
   record PartCame(ConversationId conversation, Part part, Outcome<MessagePage> outcome)
       implements Msg {}
+
+  /** A room was looked up. */
+  record RoomFound(Cmd.FindRoom request, Outcome<Room> outcome) implements Msg {}
 
   /** A read marker was moved, or not. */
   record Marked(ConversationId conversation, long index, boolean done) implements Msg {}

@@ -42,6 +42,12 @@ public record Panes(List<Pane> all, int focus) {
         focus);
   }
 
+  Panes renamed(UnaryOperator<ConversationId> rename) {
+    return new Panes(
+        all.stream().map(pane -> pane.conversation(rename.apply(pane.conversation()))).toList(),
+        focus);
+  }
+
   Panes adding(Pane pane) {
     return new Panes(Stream.concat(all.stream(), Stream.of(pane)).toList(), all.size());
   }

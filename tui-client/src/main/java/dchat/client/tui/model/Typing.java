@@ -79,6 +79,7 @@ public record Typing(List<Notice> notices, ConversationId reported, Instant next
   private static boolean mayReport(Model model, ConversationId conversation) {
     return model.me().isPresent()
         && model.chat().currentRoom().gone().isEmpty()
+        && !model.chat().currentRoom().isArchived()
         && model.link().isConnected()
         && model.identity().maySend()
         && (model.identity() instanceof Identity.Member || !conversation.isDirect());

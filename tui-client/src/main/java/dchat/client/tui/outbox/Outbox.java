@@ -127,6 +127,16 @@ public record Outbox(
                 : p.rejected(reason));
   }
 
+  /** Addresses all commands and uploads to the new names of their conversations. */
+  public Outbox renamed(UnaryOperator<ConversationId> rename) {
+    return new Outbox(
+        pending.stream().map(p -> p.to(rename.apply(p.command().conversation()))).toList(),
+        inFlight.stream().map(f -> new Flight(f.id(), rename.apply(f.queue()), f.since())).toList(),
+        onDisk,
+        chat,
+        uploads.stream().map(upload -> upload.to(rename.apply(upload.conversation()))).toList());
+  }
+
   /**
    * Records which chat the nodes serve. Commands for another chat are held back until it is served
    * again, or until the reader decides.

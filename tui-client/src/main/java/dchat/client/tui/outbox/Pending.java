@@ -1,5 +1,6 @@
 package dchat.client.tui.outbox;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
 import java.time.Instant;
 import java.util.Optional;
@@ -51,6 +52,19 @@ public record Pending(
                   say.id(), user, say.conversation(), say.text(), say.replyTo(), say.files());
           case Command.AddRoom add -> new Command.AddRoom(add.id(), user, add.conversation());
           default -> command;
+        };
+    return new Pending(next, isStored, chat, mayBeCommitted, rejection, waitingFor, notBefore);
+  }
+
+  /** Returns the same command for its conversation under a new name. */
+  Pending to(ConversationId renamed) {
+    Command next =
+        switch (command) {
+          case Command.Say say ->
+              new Command.Say(
+                  say.id(), say.user(), renamed, say.text(), say.replyTo(), say.files());
+          case Command.AddRoom add -> add;
+          case Command.Change change -> change.to(renamed);
         };
     return new Pending(next, isStored, chat, mayBeCommitted, rejection, waitingFor, notBefore);
   }

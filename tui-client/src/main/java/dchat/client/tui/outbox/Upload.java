@@ -25,6 +25,10 @@ public record Upload(
     return new Upload(id, user, conversation, nextNames, nextSent, nextSize, reason);
   }
 
+  Upload to(ConversationId next) {
+    return new Upload(id, user, next, names, sent, size, waitingFor);
+  }
+
   /** Returns the state in one line. */
   public String label() {
     String progress =

@@ -13,9 +13,11 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Direct messages, and commands about people. */
 final class DirectMessages {
@@ -29,7 +31,12 @@ final class DirectMessages {
 
   /** Returns why a message can't be sent there, or empty if it can be sent or can wait. */
   static Optional<String> obstacle(Model model, ConversationId conversation) {
-    Optional<String> gone = Rooms.obstacle(model, conversation);
+    Optional<String> gone =
+        Rooms.obstacle(model, conversation)
+            .or(
+                () ->
+                    RoomLookup.readOnly(model, conversation)
+                        .map(why -> why + ". Your text stays here"));
     if (gone.isPresent()) {
       return gone;
     }
@@ -39,16 +46,35 @@ final class DirectMessages {
     return Optional.empty();
   }
 
-  /** {@code /dm NAME}, or {@code /dm NAME text}. */
+  /**
+   * {@code /dm NAMES}, or {@code /dm NAMES text}. Only commas make a group, because a word after a
+   * blank is the text.
+   */
   Step openOrSay(Model model, String argument) {
-    return argument.contains(" ") ? say(model, argument) : Step.of(open(model, argument));
+    String names = argument.replaceAll("\\s*+,\\s*", ",");
+    if (!names.contains(" ")) {
+      return Step.of(open(model, names));
+    }
+    List<String> words =
+        Stream.of(argument.split("\\s+")).map(word -> known(model, bare(word))).toList();
+    boolean mayMeanGroup = model.chat().people().containsAll(words);
+    return say(model, argument)
+        .then(
+            m ->
+                Step.of(
+                    mayMeanGroup
+                        ? m.note(
+                            "this is a message; commas make a group: /dm "
+                                + String.join(",", words))
+                        : m));
   }
 
-  private static Model open(Model model, String argument) {
-    String person = known(model, bare(argument));
-    ConversationId conversation = ConversationId.direct(person);
-    if (!Names.isValid(person)) {
-      return model.error("add a name: /dm NAME; /who and /users find names");
+  private static Model open(Model model, String names) {
+    ConversationId.Direct conversation = with(model, names);
+    if (!conversation.isValid()) {
+      return model.error(
+          invalid(
+              conversation, "add a name: /dm NAME or /dm bob,carl; /who and /users find names"));
     }
     Optional<String> obstacle = obstacle(model, conversation);
     if (obstacle.isPresent()) {
@@ -68,14 +94,28 @@ final class DirectMessages {
   /** {@code /msg NAME text}. */
   Step say(Model model, String argument) {
     String[] parts = argument.split("\\s+", 2);
-    String person = known(model, bare(parts[0]));
-    ConversationId conversation = ConversationId.direct(person);
-    if (parts.length < 2 || !Names.isValid(person)) {
-      return Step.of(model.error("add a name and a message: /msg NAME text"));
+    ConversationId.Direct conversation = with(model, parts[0]);
+    if (parts.length < 2 || !conversation.isValid()) {
+      return Step.of(
+          model.error(invalid(conversation, "add a name and a message: /msg NAME text")));
     }
     return obstacle(model, conversation)
         .map(why -> Step.of(model.error(why)))
         .orElseGet(() -> Outgoing.say(model, newId.get(), conversation, parts[1]));
+  }
+
+  /** Returns the conversation with the people in a list such as {@code bob,@carl}. */
+  private static ConversationId.Direct with(Model model, String names) {
+    List<String> people =
+        Stream.of(names.split(",", -1)).map(name -> known(model, bare(name))).toList();
+    return new ConversationId.Direct(people).seenBy(model.me().orElse(""));
+  }
+
+  private static String invalid(ConversationId.Direct conversation, String usage) {
+    return conversation.others().size() > ConversationId.Direct.MAX_OTHERS
+        ? "direct messages are for you and up to eight others; /create and /private make a room for"
+              + " more"
+        : usage;
   }
 
   /** {@code /users}. Moderators can list everybody; others get to know that from the answer. */

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Moves typed messages through the outbox to the cluster and into the timeline. */
 public final class Outgoing {
@@ -85,7 +86,11 @@ public final class Outgoing {
           lines == 1 ? "1 line from last time isn't" : lines + " lines from last time aren't";
       with = with.note(which + " committed yet");
     }
-    return pump(with);
+    // Before the first snapshot, that snapshot tells what has become of the rooms.
+    boolean started = model.chat().lastIndex() != Line.LOCAL;
+    return RoomLookup.check(
+            with, drafts.keySet().stream().filter(id -> started && !model.chat().has(id)))
+        .then(Outgoing::pump);
   }
 
   static Model onKeeping(Model model, Optional<String> reason) {
@@ -202,9 +207,11 @@ public final class Outgoing {
     Command command = pending.command();
     if (command instanceof Command.AddRoom add && code.equals(ROOM_EXISTS)) {
       Model without = model.outbox(model.outbox().without(command.id()));
-      return Step.of(
+      Model told =
           Rooms.enter(without, add.conversation())
-              .note(add.conversation().label() + " already exists"));
+              .note(add.conversation().label() + " already exists");
+      return RoomLookup.check(
+          told, Stream.of(add.conversation()).filter(id -> !told.chat().has(id)));
     }
     boolean deletes = command instanceof Command.Change c && c.method().equals("DELETE");
     if (code.equals(UNKNOWN_MESSAGE) && pending.mayBeCommitted() && deletes) {

@@ -9,6 +9,7 @@ import dchat.client.api.messages.Part;
 import dchat.client.api.messages.SearchResults;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Identity;
@@ -46,13 +47,14 @@ final class Picker {
   }
 
   /** Opens a conversation at one message, which may have to be loaded. */
-  Model open(Model model, ConversationId conversation, long index) {
+  Step open(Model model, ConversationId conversation, long index) {
     if (!conversation.isDirect() && !model.chat().has(conversation)) {
-      return model.error("there is no room " + conversation.label() + " any more");
+      return RoomLookup.find(model, conversation, new Cmd.Purpose.Show(index));
     }
     Model there = Rooms.enter(model.chat(model.chat().withRoom(conversation)), conversation);
     // Somebody has looked for words in it.
-    return seek(there.pane(there.pane().mode(new Mode.Picking(index)).unfolded(index, true)));
+    return Step.of(
+        seek(there.pane(there.pane().mode(new Mode.Picking(index)).unfolded(index, true))));
   }
 
   /** Shows the chosen message. If it isn't loaded, the part of the conversation around it is. */
@@ -226,6 +228,10 @@ final class Picker {
   }
 
   private static Optional<String> obstacle(Model model, Mode.Act act, Line line) {
+    Optional<String> readOnly = RoomLookup.readOnly(model, model.chat().current());
+    if (readOnly.isPresent()) {
+      return readOnly;
+    }
     boolean member = model.identity() instanceof Identity.Member;
     return switch (act) {
       case REPLY -> DirectMessages.obstacle(model, model.chat().current());
@@ -292,6 +298,10 @@ final class Picker {
   private Step pin(Model model, Line line) {
     if (!(model.identity() instanceof Identity.Member)) {
       return Step.of(model.error("sign in to pin messages: /login"));
+    }
+    Optional<String> readOnly = RoomLookup.readOnly(model, model.chat().current());
+    if (readOnly.isPresent()) {
+      return Step.of(model.error(readOnly.get()));
     }
     boolean pinned = line.details().is("pinned");
     ConversationId conversation = model.chat().current();

@@ -1,7 +1,9 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
+import dchat.client.api.Reply;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.Part;
 import dchat.client.api.rooms.RoomCalls;
@@ -13,11 +15,17 @@ import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The slash commands about rooms. */
 final class RoomCommands {
+  private static final String NAME_RULE =
+      "a room's name has 1 to 32 letters, digits, dots, dashes, underscores";
+
   private final Supplier<String> newId;
 
   RoomCommands(Supplier<String> newId) {
@@ -27,8 +35,7 @@ final class RoomCommands {
   Step create(Model model, String argument) {
     String room = bare(argument);
     if (!Names.isValid(room)) {
-      return Step.of(
-          model.error("a room's name has 1 to 32 letters, digits, dots, dashes, underscores"));
+      return Step.of(model.error(NAME_RULE));
     }
     Optional<ConversationId> known = model.chat().roomNamed(room);
     if (known.isPresent()) {
@@ -40,10 +47,7 @@ final class RoomCommands {
 
   /** Asks whether to delete a room for everybody. */
   static Step askToDelete(Model model, String argument) {
-    ConversationId room =
-        argument.isEmpty()
-            ? model.chat().current()
-            : model.chat().roomNamed(bare(argument)).orElse(ConversationId.parse(argument));
+    ConversationId room = argument.isEmpty() ? model.chat().current() : meant(model, argument);
     if (room.isDirect()) {
       return Step.of(model.error("only rooms can be deleted"));
     }
@@ -65,24 +69,81 @@ final class RoomCommands {
     return Outgoing.add(model, Command.Change.deleteRoom(newId.get(), model.me().orElse(""), room));
   }
 
-  static Model join(Model model, String argument) {
+  /** Goes to a room by its name or number. One that isn't listed may be archived or renamed. */
+  static Step join(Model model, String argument) {
     String room = bare(argument);
-    ConversationId meant = model.chat().roomNamed(room).orElse(ConversationId.parse(room));
+    ConversationId meant = meant(model, argument);
     if (model.chat().has(meant)) {
-      return Rooms.enter(model, meant);
+      return Step.of(Rooms.enter(model, meant));
     }
     if (room.matches("\\d{1,4}")) {
       int number = Integer.parseInt(room);
-      return model
-          .listing()
-          .numbered(number)
-          .map(name -> Rooms.enter(model, name))
-          .orElseGet(() -> model.error("there is no room number " + number));
+      Optional<ConversationId> numbered = model.listing().numbered(number);
+      return Step.of(
+          numbered
+              .map(id -> Rooms.enter(model, id))
+              .orElseGet(() -> model.error("there is no room number " + number)));
     }
-    return model.error(
-        room.isEmpty()
-            ? "add a room; /rooms lists them"
-            : "there is no room #" + room + "; /create " + room + " makes it");
+    return Names.isValid(room)
+        ? RoomLookup.find(model, meant, new Cmd.Purpose.Join())
+        : Step.of(model.error(room.isEmpty() ? "add a room; /rooms lists them" : noSuchRoom(room)));
+  }
+
+  static String noSuchRoom(String name) {
+    return "there is no room #" + name + "; /create " + name + " makes it";
+  }
+
+  private static ConversationId meant(Model model, String typed) {
+    return model.chat().roomNamed(bare(typed)).orElse(ConversationId.parse(typed));
+  }
+
+  static Step rename(Model model, String argument) {
+    String name = bare(argument);
+    return Names.isValid(name)
+        ? change(model, "renamed", room -> RoomCalls.rename(room, name))
+        : Step.of(model.error(name.isEmpty() ? "add the new name: /rename NEW" : NAME_RULE));
+  }
+
+  static Step archive(Model model, String argument) {
+    // Otherwise "/archive ops" would archive whichever room is open.
+    return argument.isEmpty()
+        ? change(model, "archived", room -> RoomCalls.setArchived(room, true))
+        : Step.of(model.error("/archive archives the open room; go there first"));
+  }
+
+  /** Changes the current room. The event stream shows the result. */
+  private static Step change(Model model, String changed, Function<String, Call<Reply>> call) {
+    ConversationId room = model.chat().current();
+    if (room.isDirect() || room.equals(ConversationId.GENERAL)) {
+      return Step.of(
+          model.error((room.isDirect() ? "only rooms can be " : "#general can't be ") + changed));
+    }
+    return Step.of(
+        model, new Cmd.Ask(new ApiAction<>(call.apply(room.name()), reply -> List.of())));
+  }
+
+  static Step unarchive(Model model, String argument) {
+    ConversationId room = argument.isEmpty() ? model.chat().current() : meant(model, argument);
+    boolean active =
+        model.chat().has(room)
+            && model.chat().room(room).gone().isEmpty()
+            && !model.chat().room(room).isArchived();
+    return active || room.isDirect() || !room.isValid()
+        ? Step.of(model.error(room.label() + " isn't an archived room; /archived lists them"))
+        : RoomLookup.find(model, room, new Cmd.Purpose.Unarchive());
+  }
+
+  static Step listArchived(Model model) {
+    return Step.of(
+        model, new Cmd.Ask(new ApiAction<>(RoomCalls.listArchived(), RoomCommands::archived)));
+  }
+
+  private static List<String> archived(RoomCalls.RoomList all) {
+    List<String> lines = new ArrayList<>(RoomText.list(all, "no room is archived"));
+    if (!all.rooms().isEmpty()) {
+      lines.addFirst("archived rooms; /join ROOM opens one to read:");
+    }
+    return lines;
   }
 
   Step topic(Model model, String topic) {
@@ -96,6 +157,10 @@ final class RoomCommands {
     }
     if (model.identity() instanceof Identity.Guest) {
       return Step.of(model.error("sign in to set a topic"));
+    }
+    Optional<String> readOnly = RoomLookup.readOnly(model, room);
+    if (readOnly.isPresent()) {
+      return Step.of(model.error(readOnly.get()));
     }
     return Outgoing.add(
         model, Command.Change.topic(newId.get(), model.me().orElse(""), room, topic));

@@ -54,7 +54,7 @@ final class Rooms {
       return model.error("#general always stays; /mute silences it");
     }
     Model away = enter(model, ConversationId.GENERAL);
-    if (model.chat().currentRoom().gone().isPresent()) {
+    if (model.chat().currentRoom().gone().isPresent() || model.chat().currentRoom().isArchived()) {
       return away;
     }
     Settings settings = away.ui().settings();
@@ -98,7 +98,9 @@ final class Rooms {
       return enter(free, ConversationId.GENERAL)
           .note(
               own ? Line.Kind.NOTE : Line.Kind.WARNING,
-              what + (own ? room.gone().get() : "doesn't exist") + "; you are in #general now");
+              what
+                  + (own ? room.gone().get() : "doesn't exist or is archived")
+                  + "; you are in #general now");
     }
     return free.warning(
         what
@@ -138,7 +140,13 @@ final class Rooms {
     List<Presence.Active> active = model.chat().active(model.now());
     String here = names(model, active.stream().filter(Presence.Active::here).toList());
     String before = names(model, active.stream().filter(a -> !a.here()).toList());
-    String now = here.isEmpty() ? "nobody is here" : "here: " + here;
+    String group =
+        model.chat().current().isGroup()
+            ? "in this group: you, "
+                + model.chat().displayNames().label(model.chat().current())
+                + "; "
+            : "";
+    String now = group + (here.isEmpty() ? "nobody is here" : "here: " + here);
     return before.isEmpty() ? now : now + "; posted in the last five minutes: " + before;
   }
 

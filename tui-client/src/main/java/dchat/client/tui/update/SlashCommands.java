@@ -53,8 +53,8 @@ final class SlashCommands {
   }
 
   private void addConversations(RoomCommands rooms, DirectMessages directs) {
-    add("/join ROOM", "go to a room", local(RoomCommands::join));
-    add("/room ROOM", "the same; also by number: /room 2 or /2", local(RoomCommands::join));
+    add("/join ROOM", "go to a room", RoomCommands::join);
+    add("/room ROOM", "the same; also by number: /room 2 or /2", RoomCommands::join);
     add(
         "/rooms",
         "list the rooms",
@@ -65,13 +65,17 @@ final class SlashCommands {
     add("/mute", "silence this conversation", muteOr(true, restrict("mute")));
     add("/unmute", "let it ring again", muteOr(false, lift("mute")));
     add("/create NEW", "create a public room", rooms::create);
+    add("/rename NEW", "rename this room", inRoom(member(RoomCommands::rename)));
+    add("/archive", "make this room read-only and hide it", inRoom(member(RoomCommands::archive)));
+    add("/unarchive [ROOM]", "reopen an archived room", member(RoomCommands::unarchive));
+    add("/archived", "list the archived rooms", (m, a) -> RoomCommands.listArchived(m));
     add("/delete-room [ROOM]", "delete a room for everyone", RoomCommands::askToDelete);
     add("/topic [TEXT]", "set the room's topic", inRoom(rooms::topic));
-    add("/dm NAME", "open a direct conversation (also /query)", directs::openOrSay);
-    add("/msg NAME TEXT", "send one direct message", directs::say);
+    add("/dm NAMES", "open direct messages: /dm bob,carl (also /query)", directs::openOrSay);
+    add("/msg NAMES TEXT", "send one direct message", directs::say);
     add("/ignore NAME", "silence someone's direct messages", local(DirectMessages::ignore));
     add("/me TEXT", "describe an action", inRoom(this::act));
-    add("/who", "who is online (also /names)", note(Rooms::who));
+    add("/who", "who is online, or in this group (also /names)", note(Rooms::who));
     add("/users PREFIX", "find registered names (also /whois)", DirectMessages::find);
     add("/search WORDS", "search all rooms and direct messages", SlashCommands::search);
     add("/upload FILE", "send files", inRoom((m, a) -> Attachments.upload(m, newId.get(), a)));
@@ -162,7 +166,7 @@ final class SlashCommands {
     String name = parts[0].substring(1);
     String argument = parts.length > 1 ? parts[1].strip() : "";
     if (name.matches("\\d{1,4}")) {
-      return Optional.of(Step.of(RoomCommands.join(model, name)));
+      return Optional.of(RoomCommands.join(model, name));
     }
     return Optional.ofNullable(handlers.get(parts[0]))
         .map(handler -> handler.run(model, argument))

@@ -25,6 +25,7 @@ import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Presence;
 import dchat.client.tui.model.Question;
+import dchat.client.tui.model.Renames;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Typing;
 import dchat.client.tui.outbox.Outbox;
@@ -40,6 +41,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Computes the next model and the commands to run from each message. Has no side effects: even new
@@ -48,6 +50,8 @@ import java.util.function.Supplier;
 public final class Update {
   /** The maximum length of a notification, in columns. */
   private static final int LONGEST_NOTIFICATION = 200;
+
+  private static final int LONGEST_GROUP = 40;
 
   /** Older messages don't ring, for example after a laptop has slept. */
   private static final Duration YOUNG = Duration.ofMinutes(1);
@@ -115,6 +119,7 @@ public final class Update {
       case Msg.NamesFound found -> FoundNames.onNames(model, found);
       case Msg.PartCame came ->
           Step.of(model.inPaneOf(came.conversation(), m -> picker.onPart(m, came)));
+      case Msg.RoomFound found -> Step.of(RoomLookup.onFound(model, found, picker));
       case Msg.Marked marked -> Step.of(Marks.onMarked(model, marked));
       case Msg.PeopleCame(ActivePeople people) ->
           Step.of(model.chat(model.chat().presence(model.chat().presence().with(people))));
@@ -175,8 +180,10 @@ public final class Update {
           Step.of(model.link(model.link().offline(failures, retryIn, model.now())));
       case StreamEvent.Heartbeat beat -> onHeartbeat(model, beat);
       case StreamEvent.OtherChat o -> onOtherChat(model);
-      case StreamEvent.Snapshot snapshot -> onSnapshot(model, snapshot);
-      case StreamEvent.Happened(ChatEvent happened) -> onEvent(model, happened);
+      case StreamEvent.Snapshot snapshot ->
+          onSnapshot(Renames.follow(model, snapshot.rooms()), snapshot);
+      case StreamEvent.Happened(ChatEvent happened) ->
+          onEvent(followName(model, happened), happened);
       case StreamEvent.Typing(String user, ConversationId conversation) ->
           Step.of(onTyping(model, user, conversation));
       case StreamEvent.PeopleChanged p -> Step.of(model, new Cmd.ReadDisplayNames());
@@ -248,7 +255,22 @@ public final class Update {
     for (ChatEvent line : snapshot.lines()) {
       after = after.outbox(after.outbox().without(line.id()));
     }
-    return Outgoing.pump(Rooms.settle(model, after, Optional.empty()));
+    Chat chat = after.chat();
+    Stream<ConversationId> unlisted =
+        chat.ids().stream()
+            .filter(id -> chat.room(id).isArchived() || chat.room(id).gone().isPresent());
+    return RoomLookup.check(Rooms.settle(model, after, Optional.empty()), unlisted)
+        .then(Outgoing::pump);
+  }
+
+  /** Moves a renamed room, or a direct conversation that the reader has spelled differently. */
+  private static Model followName(Model model, ChatEvent event) {
+    ConversationId id = event.conversation();
+    Optional<ConversationId> old =
+        id.isDirect() && !model.chat().has(id)
+            ? model.chat().roomNamed(id.key())
+            : event.renamedFrom();
+    return old.map(from -> Renames.follow(model, from, id)).orElse(model);
   }
 
   private Step onEvent(Model model, ChatEvent event) {
@@ -284,9 +306,18 @@ public final class Update {
     if (event.type() == ChatEvent.Type.ROOM_DELETE && own) {
       after = after.note(conversation.label() + " is deleted");
     }
+    if (event.archived().isPresent() && conversation.equals(after.chat().current())) {
+      after = RoomLookup.sayIfArchived(after);
+    }
     after = missed(after, event);
     Step step = rings(model, event) ? ringing(after, event) : Step.of(after);
-    return step.then(Outgoing::pump);
+    return step.then(m -> RoomLookup.check(m, reappeared(model, event))).then(Outgoing::pump);
+  }
+
+  /** Returns the room that an event puts back on the list, without its topic or its state. */
+  private static Stream<ConversationId> reappeared(Model before, ChatEvent event) {
+    boolean back = Chat.isReturn(event) || event.archived().equals(Optional.of(false));
+    return Stream.of(event.conversation()).filter(id -> back && !before.chat().has(id));
   }
 
   /** Rings once for messages that come at the same time. */
@@ -294,7 +325,9 @@ public final class Update {
     if (model.ui().rang().plus(BETWEEN_RINGS).isAfter(model.now())) {
       return Step.of(model);
     }
-    String room = event.conversation().isDirect() ? "" : event.conversation().label() + " ";
+    ConversationId id = event.conversation();
+    String room =
+        id.isDirect() && !id.isGroup() ? "" : DisplayNames.NONE.label(id, LONGEST_GROUP) + " ";
     String beginning = Grapheme.fit(Sanitizer.line(event.text()), LONGEST_NOTIFICATION);
     return Step.of(
         model.ui(model.ui().rang(model.now())),

@@ -1,8 +1,10 @@
 package dchat.client.tui.view;
 
+import dchat.client.api.ConversationId;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Form;
 import dchat.client.tui.input.Secret;
+import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
@@ -104,7 +106,9 @@ public final class InputLine {
 
   public static String prompt(Model model, Layout layout) {
     boolean gone = model.chat().currentRoom().gone().isPresent();
-    String room = model.chat().current().label() + (gone ? " x" : "");
+    String room =
+        brief(model.chat().current(), layout)
+            + (gone ? " x" : model.chat().currentRoom().isArchived() ? " archived" : "");
     return switch (model.pane().mode()) {
       case Mode.Typing t when model.pane().about().isPresent() ->
           prompt(model.pane().about().get());
@@ -128,8 +132,9 @@ public final class InputLine {
               : "j k, r reply, e edit, d delete, p pin, " + keys() + "+, Esc ";
       case Mode.Browsing b ->
           layout.isNarrow()
-              ? b.room().label() + "? arrows Enter + - Esc"
-              : b.room().label() + "?  arrows choose, Enter opens, + new, - delete, Esc back ";
+              ? brief(b.room(), layout) + "? arrows Enter + - Esc"
+              : brief(b.room(), layout)
+                  + "?  arrows choose, Enter opens, + new, - delete, Esc back ";
       case Mode.Help h -> "PgUp PgDn, Esc closes ";
       case Mode.Search s ->
           s.hits().isEmpty()
@@ -139,6 +144,11 @@ public final class InputLine {
                   : "arrows choose, Enter goes there, PgUp PgDn, Esc closes ";
       case Mode.ClusterView c -> "Esc closes ";
     };
+  }
+
+  /** Shortens the label of a group, which could fill the whole row. */
+  private static String brief(ConversationId id, Layout layout) {
+    return id.isGroup() ? DisplayNames.NONE.label(id, layout.columns() / 3) : id.label();
   }
 
   private static boolean hasFiles(Model model, long index) {

@@ -1,8 +1,10 @@
 package dchat.client.tui.view;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.SearchResults;
+import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
@@ -71,12 +73,14 @@ public final class SearchPage {
   }
 
   private static List<Row> rows(Timeline timeline, ChatEvent line, boolean chosen, int width) {
+    ConversationId id = line.conversation();
+    String where = id.isGroup() ? DisplayNames.NONE.label(id, width / 2) : id.label();
     List<Row> rows = new ArrayList<>();
     rows.add(
         new Row(
             List.of(
                 new Row.Span(
-                    timeline.dayAndTime(line.at()) + " " + line.conversation().label() + " ",
+                    timeline.dayAndTime(line.at()) + " " + where + " ",
                     chosen ? Tone.SELECTED : Tone.QUIET),
                 new Row.Span(line.user(), Tone.of(line.user())))));
     rows.addAll(

@@ -64,16 +64,29 @@ public final class View {
     Chat chat = model.chat();
     canvas.fill(0, 0, layout.columns(), Tone.BAR);
     int number = chat.number(chat.current());
-    int at =
-        canvas.put(0, 1, number + ":" + chat.displayNames().label(chat.current()), Tone.BAR) + 3;
+    String label =
+        chat.current().isGroup()
+            ? chat.displayNames().label(chat.current(), layout.columns() * 3 / 5)
+            : chat.displayNames().label(chat.current());
+    int at = canvas.put(0, 1, number + ":" + label, Tone.BAR) + 3;
     String active = chat.active(model.now()).size() + " active ";
     int end =
         canvas.putBefore(
                 0, layout.columns(), layout.isNarrow() ? active : "F1 help   " + active, Tone.BAR)
             - 3;
-    String topic = chat.currentRoom().topic();
+    String topic = subject(model);
     String words = layout.isNarrow() || !topic.isEmpty() ? topic : whoAmI(model);
     canvas.put(0, at, end, Grapheme.fit(words, end - at), Tone.BAR);
+  }
+
+  private static String subject(Model model) {
+    Conversation room = model.chat().currentRoom();
+    if (room.isArchived()) {
+      return "ARCHIVED, read-only   " + room.topic();
+    }
+    return model.me().map(ConversationId::direct).filter(room.id()::equals).isPresent()
+        ? "notes to yourself"
+        : room.topic();
   }
 
   private static String whoAmI(Model model) {
@@ -130,7 +143,7 @@ public final class View {
     Tone tone =
         name.equals(marked)
             ? Tone.SELECTED
-            : model.listing().isMuted(name) || room.gone().isPresent()
+            : model.listing().isMuted(name) || room.gone().isPresent() || room.isArchived()
                 ? Tone.QUIET
                 : room.mentions() > 0
                     ? Tone.MENTION
@@ -138,14 +151,13 @@ public final class View {
     String count =
         room.gone().isPresent()
             ? " x"
-            : room.unread() == 0 ? "" : " " + number(room) + (room.mentions() > 0 ? "!" : "");
+            : room.isArchived()
+                ? " ro"
+                : room.unread() == 0 ? "" : " " + number(room) + (room.mentions() > 0 ? "!" : "");
     canvas.fill(row, 0, end, tone == Tone.SELECTED ? tone : Tone.NORMAL);
-    String label =
-        (here ? ">" : " ")
-            + model.chat().number(name)
-            + " "
-            + model.chat().displayNames().label(name);
-    canvas.put(row, 0, Grapheme.fit(label, end - count.length()), tone);
+    String number = (here ? ">" : " ") + model.chat().number(name) + " ";
+    int space = end - count.length() - number.length();
+    canvas.put(row, 0, number + model.chat().displayNames().label(name, space), tone);
     canvas.putBefore(row, end, count, tone);
   }
 

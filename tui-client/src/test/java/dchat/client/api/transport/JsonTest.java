@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
+import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
 import java.util.List;
@@ -83,5 +84,24 @@ class JsonTest {
         """;
     assertThat(Json.snapshot(tree(snapshot)).unread())
         .contains(Map.of(ConversationId.room("ops"), 1, ConversationId.direct("bob"), 3));
+  }
+
+  @Test
+  void a_group_is_named_after_the_others() {
+    String group = "\"participants\":[\"ann\",\"Bob\",\"carl\"]}";
+    String message = "{\"index\":1,\"type\":\"dm\",\"from\":\"carl\",\"to\":\"ann,Bob\"," + group;
+    assertThat(talk(message, "ann")).contains("@Bob,carl");
+    assertThat(talk(message, "carl")).contains("@ann,Bob");
+    assertThat(Json.typing(tree("{\"user\":\"carl\"," + group), "Bob"))
+        .isEqualTo(new StreamEvent.Typing("carl", ConversationId.direct("ann,carl")));
+  }
+
+  @Test
+  void only_renaming_and_archiving_are_shown_of_the_changes_of_a_room() {
+    String change = "{\"index\":1,\"type\":\"room_change\",\"room\":\"sre\",\"member\":true";
+    assertThat(Json.event(tree(change + "}"), "")).isEmpty();
+    assertThat(Json.event(tree(change + ",\"renamedFrom\":\"ops\",\"archived\":false}"), ""))
+        .map(ChatEvent::deed)
+        .contains("renamed the room from #ops and unarchived the room");
   }
 }

@@ -221,7 +221,8 @@ class RoomsTest {
         new StreamEvent.Snapshot(
             41, List.of(new Room("general", TestClient.START)), List.of(later)));
     assertThat(c.texts("general")).containsExactly("after");
-    assertThat(c.lastNote()).startsWith("#ops was deleted, or you were removed from it");
+    assertThat(c.lastNote())
+        .startsWith("#ops was deleted or archived, or you were removed from it");
     c.press(Key.control('n'));
     assertThat(c.model.chat().ids()).map(ConversationId::key).containsExactly("general");
   }
@@ -261,7 +262,7 @@ class RoomsTest {
         .doesNotContain("old news");
     assertThat(c.model.chat().ids())
         .map(ConversationId::key)
-        .containsExactly("ops (closed)", "general", "lunch");
+        .containsExactly("general", "ops (closed)", "lunch");
     c.press(Key.Name.ENTER);
     assertThat(c.model.outbox().waiting()).as("it isn't posted in the new chat").isZero();
     assertThat(c.commands)

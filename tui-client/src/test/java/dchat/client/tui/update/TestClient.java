@@ -9,6 +9,7 @@ import dchat.client.api.cluster.Survey;
 import dchat.client.api.cluster.VerificationStatus;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.rooms.Room;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
@@ -240,5 +241,43 @@ public final class TestClient {
   /** Returns the key of the open conversation. */
   String current() {
     return model.chat().current().key();
+  }
+
+  /** Receives the change of a room. An empty former name means that it isn't renamed. */
+  TestClient roomChanged(String room, String former, Map<String, Boolean> flags) {
+    index += 2;
+    return stream(
+        new StreamEvent.Happened(
+            new ChatEvent(
+                index,
+                ChatEvent.Type.ROOM_CHANGE,
+                "bob",
+                former,
+                ConversationId.room(room),
+                "room " + index,
+                model.now(),
+                ChatEvent.Standing.MEMBER,
+                MessageDetails.NONE.flagged(flags))));
+  }
+
+  /** Receives a snapshot with these rooms besides general. */
+  TestClient snapshotOf(Room... rooms) {
+    List<Room> all = new ArrayList<>(List.of(rooms));
+    all.add(new Room(Room.GENERAL, START));
+    return stream(new StreamEvent.Snapshot(index, all, List.of()));
+  }
+
+  /** Returns the commands of one kind that were requested. */
+  <T extends Cmd> List<T> requested(Class<T> kind) {
+    return commands.stream().filter(kind::isInstance).map(kind::cast).toList();
+  }
+
+  /** Answers the last lookup of a room. */
+  TestClient found(Outcome<Room> outcome) {
+    return send(new Msg.RoomFound(requested(Cmd.FindRoom.class).getLast(), outcome));
+  }
+
+  List<String> listed() {
+    return model.listing().ids().stream().map(ConversationId::key).toList();
   }
 }

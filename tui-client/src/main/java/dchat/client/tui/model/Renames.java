@@ -1,0 +1,79 @@
+package dchat.client.tui.model;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.rooms.Room;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Moves everything that belongs to a room to its new name. */
+public final class Renames {
+  private Renames() {}
+
+  /** Follows one conversation to its new name. */
+  public static Model follow(Model model, ConversationId from, ConversationId to) {
+    return follow(model, Map.of(from, to));
+  }
+
+  /** Catches up with the renames that the stream hasn't reported. */
+  public static Model follow(Model model, List<Room> rooms) {
+    Model after = follow(model, byCreation(model.chat(), rooms));
+    Chat chat = after.chat();
+    Map<ConversationId, ConversationId> renames = new HashMap<>();
+    for (Room room : rooms) {
+      for (String former : room.formerNames()) {
+        chat = chat.merged(ConversationId.room(former), room);
+        renames.put(ConversationId.room(former), room.id());
+      }
+    }
+    // What is still there under a former name belongs to a deleted room.
+    renames.keySet().removeIf(chat::has);
+    return outboxAndSettings(after.chat(chat), renames);
+  }
+
+  private static Model follow(Model model, Map<ConversationId, ConversationId> renames) {
+    return renames.isEmpty()
+        ? model
+        : outboxAndSettings(model.chat(model.chat().renamed(renames)), renames);
+  }
+
+  /**
+   * Recognizes rooms by the time of their creation, where that is unique. A former name doesn't
+   * help once another room has taken it, and waiting messages would go to that room.
+   */
+  private static Map<ConversationId, ConversationId> byCreation(Chat chat, List<Room> rooms) {
+    Map<Instant, List<Conversation>> known =
+        chat.conversations().all().stream()
+            .filter(c -> c.about().existed().isAfter(Instant.EPOCH))
+            .collect(Collectors.groupingBy(c -> c.about().existed()));
+    Map<Instant, Long> listed =
+        rooms.stream().collect(Collectors.groupingBy(Room::createdAt, Collectors.counting()));
+    Set<ConversationId> taken = rooms.stream().map(Room::id).collect(Collectors.toSet());
+    Map<ConversationId, ConversationId> renames = new HashMap<>();
+    for (Room room : rooms) {
+      List<Conversation> same = known.getOrDefault(room.createdAt(), List.of());
+      if (same.size() == 1 && listed.get(room.createdAt()) == 1) {
+        ConversationId old = same.getFirst().id();
+        if (!old.equals(room.id())
+            && (taken.contains(old) || room.formerNames().contains(old.name()))) {
+          renames.put(old, room.id());
+        }
+      }
+    }
+    return renames;
+  }
+
+  private static Model outboxAndSettings(Model model, Map<ConversationId, ConversationId> renames) {
+    UnaryOperator<ConversationId> rename = id -> renames.getOrDefault(id, id);
+    Settings settings = model.ui().settings();
+    Settings moved =
+        settings
+            .muted(settings.muted().stream().map(rename).collect(Collectors.toSet()))
+            .closed(settings.closed().stream().map(rename).collect(Collectors.toSet()));
+    return model.outbox(model.outbox().renamed(rename)).ui(model.ui().settings(moved));
+  }
+}

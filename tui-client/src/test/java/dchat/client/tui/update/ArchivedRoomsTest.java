@@ -1,0 +1,121 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
+import dchat.client.api.Session;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Part;
+import dchat.client.api.messages.SearchResults;
+import dchat.client.api.rooms.Room;
+import dchat.client.api.rooms.RoomCalls;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Msg;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** An archived room leaves the list, can be read, and refuses changes without losing input. */
+class ArchivedRoomsTest {
+  private static final String READ_ONLY = "is archived and read-only";
+
+  private final TestClient c =
+      TestClient.live(80, 24, "ops", "lunch")
+          .signedIn(new Session("ann", "token", Optional.of("chat")));
+
+  private static Outcome<Room> found(String name, boolean archived) {
+    return new Outcome.Done<>(new Room(name, TestClient.START, "what broke", List.of(), archived));
+  }
+
+  private void archive(String room, boolean archived) {
+    c.roomChanged(room, "", Map.of("archived", archived));
+  }
+
+  @Test
+  void the_commands_call_the_api() {
+    assertThat(c.enter("/archive").lastNote()).isEqualTo("#general can't be archived");
+    assertThat(c.enter("/join ops").enter("/archive lunch").lastNote()).contains("go there first");
+    assertThat(c.enter("/unarchive").lastNote()).startsWith("#ops isn't an archived room");
+    c.enter("/archive").enter("/archived");
+    assertThat(c.requested(Cmd.Ask.class))
+        .<Object>map(ask -> ask.action().call())
+        .containsExactly(RoomCalls.setArchived("ops", true), RoomCalls.listArchived());
+    c.enter("/unarchive #old").found(found("old", false));
+    assertThat(c.requested(Cmd.FindRoom.class).getLast().purpose())
+        .isEqualTo(new Cmd.Purpose.Unarchive());
+    assertThat(c.current()).isEqualTo("old");
+  }
+
+  @Test
+  void a_room_leaves_the_list_and_returns_with_its_topic() {
+    archive("ops", true);
+    assertThat(c.listed()).containsExactly("general", "lunch");
+    archive("ops", false);
+    c.found(found("ops", false));
+    assertThat(c.listed()).containsExactly("general", "lunch", "ops");
+    assertThat(c.enter("/join ops").screen()).contains("what broke", "bob unarchived the room");
+  }
+
+  @Test
+  void a_draft_stays_and_can_be_sent_after_unarchiving() {
+    c.enter("/join ops").type("half");
+    archive("ops", true);
+    c.press(Key.Name.ENTER);
+    assertThat(c.screen()).contains("ARCHIVED, read-only", "[#ops archived] ann> half");
+    assertThat(c.sent()).isEmpty();
+    c.press(Key.control('n')).snapshotOf().enter("/join ops");
+    assertThat(c.screen()).contains("[#ops archived] ann> half");
+    archive("ops", false);
+    assertThat(c.press(Key.Name.ENTER).sent()).hasSize(1);
+  }
+
+  @Test
+  void nothing_but_deleting_changes_it() {
+    c.said("ann", "ops", "mine").enter("/join ops");
+    archive("ops", true);
+    for (String command : List.of("/topic x", "/me waves", "/upload a.txt")) {
+      assertThat(c.enter(command).lastNote()).as(command).contains(READ_ONLY);
+    }
+    for (String key : List.of("r", "e", "p", "1", "+")) {
+      assertThat(c.enter("/who").press(Key.control('x')).type(key).lastNote())
+          .as(key)
+          .contains(READ_ONLY);
+    }
+    assertThat(c.model.outbox().waiting()).isZero();
+    assertThat(c.enter("/del").enter("y").sent()).hasSize(1);
+  }
+
+  @Test
+  void a_search_result_opens_it_until_the_reader_leaves() {
+    ConversationId old = ConversationId.room("old");
+    ChatEvent hit =
+        new ChatEvent(7, ChatEvent.Type.CHAT, "bob", "red fish", old, "m", TestClient.START);
+    c.enter("/search fish")
+        .send(new Msg.Searched("fish", new Outcome.Done<>(new SearchResults(List.of(hit)))));
+    c.press(Key.Name.ENTER).found(found("old", true));
+    assertThat(c.commands).contains(new Cmd.GetPart(old, new Part.Around(7)));
+    assertThat(c.screen()).contains("ARCHIVED, read-only");
+    c.press(Key.Name.ESCAPE).enter("/join ops");
+    assertThat(c.listed()).doesNotContain("old");
+  }
+
+  @Test
+  void a_client_that_missed_the_event_finds_out_why_the_room_is_missing() {
+    c.enter("/join ops").type("half").snapshotOf().found(found("ops", true));
+    assertThat(c.lastNote()).contains(READ_ONLY, "What you typed stays here");
+    c.snapshotOf().found(new Outcome.Rejected<>("unknown-room", "no such room"));
+    assertThat(c.lastNote()).startsWith("#ops was deleted");
+    assertThat(c.model.pane().editor().text()).isEqualTo("half");
+  }
+
+  @Test
+  void a_late_answer_does_not_undo_a_newer_event() {
+    c.enter("/join old");
+    archive("old", false);
+    c.send(new Msg.RoomFound(c.requested(Cmd.FindRoom.class).getFirst(), found("old", true)));
+    assertThat(c.screen()).contains("[#old] ann>");
+  }
+}
