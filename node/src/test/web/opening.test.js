@@ -30,7 +30,7 @@ test('a room that reaches up to now, or leads to a known line, keeps its lines',
   const away = after(opened(), open('#ops'));
   assert.deepEqual(texts(after(away, open('#general'))), ['line 1', 'line 2']);
   const past = after(opened(), page('around', line(1)), open('#ops'), open('#general', { line: line(1) }));
-  assert.deepEqual([texts(past), past.atEnd], [['line 1'], false]);
+  assert.deepEqual([texts(past), past.panes.main.atEnd], [['line 1'], false]);
 });
 
 test('new messages below an old part are read once the reader has asked for the latest', () => {

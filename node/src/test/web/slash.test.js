@@ -35,7 +35,7 @@ test('a command works, or says why not', () => {
 function moderate(text, current = '#ops') {
   let given;
   const actions = new Proxy({}, { get: (_, name) => (argument) => { given = { [name]: argument }; } });
-  const model = { ...opened({ me: MEMBER }), current, data: { '/v1/accounts/me': { role: 'moderator' } } };
+  const model = { ...opened({ me: MEMBER, current }), data: { '/v1/accounts/me': { role: 'moderator' } } };
   const problem = run(parse(text), model, actions);
   assert.notEqual(Boolean(problem), Boolean(given));
   return problem || given;

@@ -5,12 +5,12 @@ import { h, render } from './preact.js';
 import { accounts } from './accounts/accounts.js';
 import { Connection } from './api/connection.js';
 import { effects } from './state/effects.js';
-import { PEOPLE, shownName } from './accounts/directory.js';
+import { PEOPLE, titleOf } from './accounts/directory.js';
 import { download, forget, forgetUnused, prepared, upload } from './files/files.js';
 import { isComposing } from './page/forms.js';
 import { Keeper } from './storage/keeper.js';
 import { Markers } from './messages/markers.js';
-import { calls, conversations, firstModel, isModerator, isRoom, nameOf, unreadInAll, whoOf } from './state/model.js';
+import { calls, conversations, firstModel, isModerator, unreadInAll, whoOf } from './state/model.js';
 import { Nodes, reasonOf } from './api/nodes.js';
 import { isSeen } from './notifications/notify.js';
 import { Outbox, newId } from './composer/outbox.js';
@@ -24,6 +24,10 @@ import { update } from './state/update.js';
 import { App } from './page/view.js';
 import { Watcher } from './cluster/watcher.js';
 import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
+import { GENERAL, conversationOf, directKey, roomKey } from './state/conversation.js';
+import { MAIN, inputId } from './state/panes.js';
+import { acceptFiles } from './composer/composer.js';
+/** @import { Key } from './state/conversation.js' */
 
 const route = readRoute();
 const demo = readDemo();
@@ -34,7 +38,7 @@ const last = recall('current', null);
 let model = firstModel({
   now: Date.now(),
   me,
-  current: route.chat ?? (last?.who === whoOf(me) ? last.chat : '#general'),
+  current: route.chat ?? (last?.who === whoOf(me) ? last.chat : GENERAL),
   panel: route.panel ?? (demo && innerWidth > 1000 ? 'cluster' : null),
   cluster: recall('cluster', null),
   urls: recall('nodes', []),
@@ -62,45 +66,72 @@ const connection = new Connection(world, () => {
   run({ do: 'people' });
   setTimeout(people, 500);
   // It may have been opened while no node answered.
-  if (model.started) run({ do: 'open', chat: model.current });
+  if (model.started) Object.values(model.panes).forEach(({ chat }) => run({ do: 'open', chat }));
   if (model.me?.token) doing.read('/v1/accounts/me');
 });
 
-/** Something that the reader does and that gets its own id. */
-const act = (type, more) => dispatch({ type, chat: model.current, id: newId(Date.now()), at: new Date().toISOString(), ...more });
 let preparing = 0;
 let attaching = Promise.resolve();
 
-const actions = {
+/** The actions of one pane. Those of the main pane also serve the rest of the page. @param {string} pane */
+function actionsIn(pane) {
+  const here = () => model.panes[pane].chat;
+  const tell = (message) => dispatch({ pane, ...message });
+  /** Something that the reader does and that gets its own id. */
+  const act = (type, more) => tell({ type, id: newId(Date.now()), at: new Date().toISOString(), ...more });
+  return {
+    ...shared,
+    dispatch: tell,
+    current: here,
+    open: (chat) => tell({ type: 'open', chat, panel: panelBeside() }),
+    jump: (chat, line) => tell({ type: 'open', chat, line, panel: panelBeside() }),
+    send: (chat, text, who) => act('send', { chat, text, who }),
+    tell: (chat, text) => act('tell', { chat, text }),
+    react: (line, emoji, chat = here()) => act('react', { chat, line, emoji }),
+    remove: (chat, target) => act('remove', { chat, target }),
+    attachHere(files) {
+      attach(pane, here(), files);
+      // The next key may be Enter.
+      if (matchMedia('(hover: hover)').matches) document.getElementById(inputId(pane))?.focus();
+    },
+    draft: (chat) => draftOf(model, chat, pane).text,
+    attached: (chat) => attachedTo(model, chat, pane),
+    /** Whether the reader may delete what others wrote here. */
+    rules: () => isModerator(model) || model.chats[here()]?.owner === model.me?.name,
+    about: (what, line) => tell({ type: 'about', about: { act: what, line } }),
+    toQuoted(line) {
+      const quoted = model.chats[here()].lines.find((other) => other.id === line.replyTo);
+      if (quoted) this.jump(here(), quoted);
+      else actions.set({ notice: 'That message is older than those loaded here. Scroll up to find it.' });
+    },
+  };
+}
+
+/** Adds files to the next message, one after the other. @param {string} pane @param {Key} chat @param {File[]} files @returns {Promise<unknown>} */
+function attach(pane, chat, files) {
+  if (!model.me?.token) return Promise.resolve(actions.set({ notice: 'Sign in to send files.' }));
+  if (draftOf(model, chat, pane).about?.act === 'edit') return Promise.resolve(actions.set({ notice: 'Files can’t be added to a message that was sent. Finish editing, then send them.' }));
+  const who = whoOf(model.me);
+  const add = async () => {
+    for (const file of files) {
+      // Earlier files may have been added only now.
+      if (attachedTo(model, chat, pane).length >= MOST_FILES) return actions.set({ notice: `A message can have ${MOST_FILES} files. Send the others with the next one.` });
+      const ready = await prepared(file);
+      if (who !== whoOf(model.me)) return;
+      if (typeof ready === 'string') actions.set({ notice: ready });
+      else dispatch({ type: 'attach', pane, chat, files: [ready] });
+    }
+  };
+  preparing++;
+  return (attaching = attaching.then(add).finally(() => preparing--));
+}
+
+const shared = {
   ...doing,
   ...push,
-  dispatch,
+  inPane: actionsIn,
   set: (change) => dispatch({ type: 'set', change }),
   dialog: (dialog) => dispatch({ type: 'dialog', dialog }),
-  open: (chat) => dispatch({ type: 'open', chat, panel: panelBeside() }),
-  jump: (chat, line) => dispatch({ type: 'open', chat, line, panel: panelBeside() }),
-  send: (chat, text, who) => act('send', { chat, text, who }),
-  tell: (chat, text) => act('tell', { chat, text }),
-  react: (line, emoji, chat = model.current) => act('react', { chat, line, emoji }),
-  remove: (chat, target) => act('remove', { chat, target }),
-  /** Adds files to the next message, one after the other. @param {string} chat @param {File[]} files @returns {Promise<unknown>} */
-  attach(chat, files) {
-    if (!model.me?.token) return Promise.resolve(actions.set({ notice: 'Sign in to send files.' }));
-    if (draftOf(model, chat).about?.act === 'edit') return Promise.resolve(actions.set({ notice: 'Files can’t be added to a message that was sent. Finish editing, then send them.' }));
-    const who = whoOf(model.me);
-    const add = async () => {
-      for (const file of files) {
-        // Earlier files may have been added only now.
-        if (attachedTo(model, chat).length >= MOST_FILES) return actions.set({ notice: `A message can have ${MOST_FILES} files. Send the others with the next one.` });
-        const ready = await prepared(file);
-        if (who !== whoOf(model.me)) return;
-        if (typeof ready === 'string') actions.set({ notice: ready });
-        else dispatch({ type: 'attach', chat, files: [ready] });
-      }
-    };
-    preparing++;
-    return (attaching = attaching.then(add).finally(() => preparing--));
-  },
   /** Someone who pastes a picture and presses Enter wants to send it. @returns {Promise<unknown> | null} */
   attaching: () => (preparing ? attaching : null),
   /** Sends a refused text as a file. @param {import('./state/model.js').Outgoing} line */
@@ -130,20 +161,11 @@ const actions = {
     link.click();
     setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
   },
-  current: () => model.current,
-  draft: (chat) => draftOf(model, chat).text,
-  attached: (chat) => attachedTo(model, chat),
   member: () => Boolean(model.me?.token),
-  /** Whether the reader may delete what others wrote here. */
-  rules: () => isModerator(model) || model.chats[model.current]?.owner === model.me?.name,
-  about: (what, line) => dispatch({ type: 'about', about: { act: what, line } }),
-  toQuoted(line) {
-    const quoted = model.chats[model.current].lines.find((other) => other.id === line.replyTo);
-    if (quoted) actions.jump(model.current, quoted);
-    else actions.set({ notice: 'That message is older than those loaded here. Scroll up to find it.' });
-  },
   demo: (deed) => watcher.askDemo(deed),
 };
+const actions = actionsIn(MAIN);
+acceptFiles((files, pane) => actionsIn(pane).attachHere(files));
 
 /** On a small screen, a panel covers the conversation, so it closes when one is opened. */
 const panelBeside = () => (matchMedia('(max-width: 1000px)').matches ? null : model.panel);
@@ -170,8 +192,8 @@ function dispatch(message) {
 
 /** Whether typing goes to another place now, or means something else. @param {typeof model} before @param {typeof model} after */
 const takesKeysElsewhere = (before, after) =>
-  before.dialog !== after.dialog || before.current !== after.current || before.panel !== after.panel || before.me !== after.me
-  || draftOf(before).about !== draftOf(after).about;
+  before.dialog !== after.dialog || before.panel !== after.panel || before.me !== after.me
+  || Object.values(after.panes).some(({ id, chat }) => before.panes[id]?.chat !== chat || draftOf(before, chat, id).about !== draftOf(after, chat, id).about);
 
 let painting = false;
 
@@ -188,7 +210,7 @@ function paintSoon() {
 function paint() {
   render(h(App, { model, actions }), /** @type {HTMLElement} */ (document.getElementById('app')));
   const unread = unreadInAll(model);
-  const title = isRoom(model.current) ? model.current : shownName(model, nameOf(model.current));
+  const title = titleOf(model, conversationOf(actions.current()));
   document.title = `${calls(model) ? `(${calls(model)}) ` : unread ? '· ' : ''}${title} – DChat`;
   showRoute();
   watcher.watch(model.panel === 'cluster');
@@ -199,7 +221,6 @@ setInterval(() => {
   // Other tabs may have been closed before they could send their lines.
   if (model.link.phase !== 'offline') run({ do: 'deliver' });
 }, 1000);
-
 
 async function people() {
   if (document.hidden) return;
@@ -212,14 +233,14 @@ function readRoute() {
   const [, chat, panel, index, id] = location.hash.match(/^#\/(@?[\w.-]+)(?:\/(\w+))?(?:\/(\d+)-(.+))?$/) ?? [];
   // A notification leads to its message.
   const line = index ? { index: Number(index), id: decodeURIComponent(id) } : null;
-  return { chat: chat && (chat.startsWith('@') ? chat : '#' + chat), panel, line };
+  return { chat: chat ? (chat.startsWith('@') ? directKey(chat.slice(1)) : roomKey(chat)) : null, panel, line };
 }
 
 let routed = false;
 
 function showRoute() {
-  const chat = isRoom(model.current) ? nameOf(model.current) : model.current;
-  const hash = `#/${chat}${model.panel ? '/' + model.panel : ''}`;
+  const { kind, name, key } = conversationOf(actions.current());
+  const hash = `#/${kind === 'room' ? name : key}${model.panel ? '/' + model.panel : ''}`;
   // The first address isn't a step to which anybody wants to go back.
   if (location.hash !== hash) history[routed ? 'pushState' : 'replaceState'](null, '', hash);
   routed = true;
@@ -253,7 +274,7 @@ addEventListener('keydown', (event) => {
 function neighbour(step) {
   const { rooms, directs } = conversations(model);
   const keys = [...rooms, ...directs].map((chat) => chat.key);
-  return keys[(keys.indexOf(model.current) + step + keys.length) % keys.length];
+  return keys[(keys.indexOf(actions.current()) + step + keys.length) % keys.length];
 }
 
 addEventListener('online', () => nodes.check());

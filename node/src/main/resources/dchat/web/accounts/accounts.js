@@ -11,6 +11,8 @@ import { includes, liftedWords, restrictionWords, subjectOf } from '../moderatio
 import { sessionReader } from '../api/session.js';
 import { keep } from '../storage/storage.js';
 import { roleWords } from '../messages/text.js';
+import { GENERAL, roomKey } from '../state/conversation.js';
+import { MAIN } from '../state/panes.js';
 
 /** The address under which the chat invites people. @param {{code: string, link?: string}} invitation */
 export const linkOf = ({ code, link }) => link ?? `${location.origin}/#invite=${code}`;
@@ -139,11 +141,11 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
         ? await attempt('PUT', path`/v1/rooms/${name}`, access ? { private: true } : undefined)
         : await attempt('POST', '/chat', { type: 'room_add', room: name, user: me?.name, id: key() });
       // Somebody else's private room has the same name, but can't be opened.
-      const known = answer.data?.code === 'room-exists' && model().chats['#' + name];
+      const known = answer.data?.code === 'room-exists' && model().chats[roomKey(name)];
       if (!answer.status && !known) return;
       if (access && !(await ensurePrivate(name, answer.status === 201))) return;
       close();
-      dispatch({ type: 'open', chat: '#' + name });
+      dispatch({ type: 'open', chat: roomKey(name) });
     },
 
     async deleteRoom({ room }) {
@@ -153,7 +155,7 @@ export function accounts({ nodes, markers, model, dispatch, restart }) {
         : await attempt('POST', '/chat', { type: 'room_delete', room, user: me?.name, id: key() });
       if (!answer.status) return;
       close();
-      if (model().current === '#' + room) dispatch({ type: 'open', chat: '#general' });
+      if (model().panes[MAIN].chat === roomKey(room)) dispatch({ type: 'open', chat: GENERAL });
     },
 
     /** Makes a room private or public. */

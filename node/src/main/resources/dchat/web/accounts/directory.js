@@ -43,6 +43,9 @@ export function shownName(model, name, member = true) {
   return displayName && mistakable ? `${displayName} @${name}` : displayName ?? name;
 }
 
+/** Returns what a conversation is called on the screen. @param {Model} model @param {import('../state/conversation.js').Conversation} chat */
+export const titleOf = (model, { kind, key, name }) => (kind === 'room' ? key : shownName(model, name));
+
 /** "Müller" and "MULLER" are the same to somebody who types in a hurry. @param {string} text */
 const plain = (text) => text.normalize('NFKD').replace(/\p{M}+/gu, '').toLowerCase();
 

@@ -6,11 +6,12 @@ import { PEOPLE, personOf, pictureOf } from './directory.js';
 import { faceOf, nameWithAccount } from './faces.js';
 import { Pages, Remote, choice, field, form, readFrom } from '../page/forms.js';
 import { listButtons } from '../page/listing.js';
-import { isModerator, isRoom, nameOf, roleOf } from '../state/model.js';
+import { chatOf, isModerator, roleOf } from '../state/model.js';
 import { path } from '../api/paths.js';
 import { ownerQuestion } from '../rooms/questions.js';
 import { restrictionWords, subjectOf } from '../moderation/restrictions.js';
 import { dayIn, momentOf } from '../messages/text.js';
+import { directKey } from '../state/conversation.js';
 
 const ROLES = ['owner', 'moderator', 'bot', 'member'];
 
@@ -77,9 +78,9 @@ export const PERSON_DIALOG = {
       h('h2', null, nameWithAccount(model, name, member))),
     !member && h(WithoutAccount, { name, model, actions }),
     member && model.me?.token && name !== model.me.name && h('p', { class: 'buttons' },
-      model.current !== '@' + name &&
-        h('button', { class: 'main', autofocus: true, onClick: () => { actions.dialog(null); actions.open('@' + name); } }, `Write to ${personOf(model, name)?.displayName ?? name}`),
-      model.chats['@' + name] && listButtons('@' + name, model, actions)),
+      actions.current() !== directKey(name) &&
+        h('button', { class: 'main', autofocus: true, onClick: () => { actions.dialog(null); actions.open(directKey(name)); } }, `Write to ${personOf(model, name)?.displayName ?? name}`),
+      model.chats[directKey(name)] && listButtons(directKey(name), model, actions)),
     isModerator(model) && !(member && name === model.me?.name) && h(ForModerators, { key: name, actions, model, name, member, code, state }),
   ],
 
@@ -117,6 +118,7 @@ function WithoutAccount({ name, model, actions }) {
 
 /** @param {any} props */
 function ForModerators({ actions, model, name, member, code, state }) {
+  const here = chatOf(model, actions.current());
   const restrict = async (/** @type {any} */ given) => {
     await actions.restrict({ name, member, ...given, ...(given.kind === 'kick' && { duration: '' }) });
     shown(model).forEach(actions.read);
@@ -135,7 +137,7 @@ function ForModerators({ actions, model, name, member, code, state }) {
       form({ done: 'Apply', submit: restrict, ...state, problem: '' },
         choice('What', 'kind', [['mute', 'Mute: can read, but not write'], ['kick', 'Kick: no access for a minute'], ['ban', 'Ban: no access']]),
         choice('How long', 'duration', [['1h', 'an hour'], ['1d', 'a day'], ['7d', 'a week'], ['', 'permanently']]),
-        choice('Where', 'room', [['', 'Everywhere'], ...(isRoom(model.current) ? [[nameOf(model.current), `Only in ${model.current}${model.chats[model.current]?.private ? '' : ', which everyone can still read'}`]] : [])]),
+        choice('Where', 'room', [['', 'Everywhere'], ...(here.kind === 'room' ? [[here.name, `Only in ${here.key}${here.private ? '' : ', which everyone can still read'}`]] : [])]),
         field('Reason', { name: 'reason', required: false, autocomplete: 'off' }))),
     member && (personOf(model, name)?.displayName || pictureOf(model, name)) && h('p', { class: 'buttons' },
       pictureOf(model, name) && h('button', { onClick: () => actions.change('DELETE', path`/v1/accounts/${name}/picture`, undefined, PEOPLE) }, 'Remove the picture'),

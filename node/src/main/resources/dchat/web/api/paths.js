@@ -1,7 +1,8 @@
 // @ts-check
 /** Addresses of the API. */
 
-import { isRoom, nameOf } from '../state/model.js';
+import { conversationOf } from '../state/conversation.js';
+/** @import { Key } from '../state/conversation.js' */
 
 /**
  * A template for a path. Each value becomes one segment, whatever it contains: ids may have "#", "?" or "/".
@@ -14,8 +15,8 @@ export const path = (fixed, ...values) =>
 /** Browsers shorten a path with "." or "..", even if they are encoded, and would ask for something else. @param {string} value */
 const segment = (value) => (/^\.{1,2}$/.test(value) ? value.replaceAll('.', '%252E') : encodeURIComponent(value));
 
-/** The path of a conversation. @param {string} chat "#general" or "@ann" */
-export const chatPath = (chat) => (isRoom(chat) ? path`/v1/rooms/${nameOf(chat)}` : path`/v1/dms/${nameOf(chat)}`);
+/** The path of a conversation. @param {Key} chat */
+export const chatPath = (chat, { kind, name } = conversationOf(chat)) => (kind === 'room' ? path`/v1/rooms/${name}` : path`/v1/dms/${name}`);
 
-/** @param {string} chat @param {string} id */
+/** @param {Key} chat @param {string} id */
 export const messagePath = (chat, id) => chatPath(chat) + path`/messages/${id}`;

@@ -6,20 +6,23 @@ import { Attached } from '../files/attachments.js';
 import { ICONS } from '../messages/deeds.js';
 import { emojis, namedAtEnd, remember, suggested, withEmoji } from '../emoji/emoji.js';
 import { copy, isComposing, isEnter } from '../page/forms.js';
-import { shownName } from '../accounts/directory.js';
-import { isRoom, nameOf, whoOf } from '../state/model.js';
+import { shownName, titleOf } from '../accounts/directory.js';
+import { whoOf } from '../state/model.js';
 import { namesFor } from './names.js';
 import { parse, run } from './slash.js';
 import { Suggestions, choiceOf, nameChoice } from './suggestions.js';
 import { oneLine, writable } from '../messages/text.js';
 import { MembersOnly, Welcome } from '../page/welcome.js';
 import { attachedTo, draftOf, obstacle } from './writing.js';
+import { GENERAL } from '../state/conversation.js';
+import { MAIN, inputId } from '../state/panes.js';
+/** @import { Key } from '../state/conversation.js' */
 
 /** How long a typing notice stays visible. */
 const TYPING = 5000;
 const GROWS = CSS.supports('field-sizing', 'content');
 
-/** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat}} Props */
+/** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat, pane: import('../state/panes.js').Pane}} Props */
 
 /** @typedef {{choices: import('./suggestions.js').Choice[], at: number, problem: string}} State */
 
@@ -34,25 +37,25 @@ export class Composer extends Component {
     /** The text isn't an attribute, because an earlier one would replace what was typed since the last painting. */
     this.take = (/** @type {HTMLTextAreaElement | null} */ input) => {
       this.input = input;
-      if (input) input.value = draftOf(this.props.model, this.props.chat.key).text;
+      if (input) input.value = draftIn(this.props).text;
     };
   }
 
   /** @param {Props} props @param {State} state */
-  render({ model, actions, chat }, { choices, at, problem }) {
+  render({ model, actions, chat, pane }, { choices, at, problem }) {
     if (!model.me) return h(model.membersOnly ? MembersOnly : Welcome, { actions });
-    if (!isRoom(chat.key) && !model.me.token && !model.me.ended) {
+    if (chat.kind === 'direct' && !model.me.token && !model.me.ended) {
       return h('footer', { class: 'composer' }, h('p', null, 'Direct messages need an account. ',
         h('button', { onClick: () => actions.dialog({ kind: 'register', name: model.me?.name }) }, 'Create one')));
     }
-    const place = isRoom(chat.key) ? chat.key : shownName(model, nameOf(chat.key));
-    const { text, about } = draftOf(model, chat.key);
-    const files = attachedTo(model, chat.key);
+    const place = titleOf(model, chat);
+    const { text, about } = draftIn(this.props);
+    const files = attachedTo(model, chat.key, pane.id);
     const typing = Object.keys(chat.typing).filter((name) => model.now - chat.typing[name] < TYPING).map((name) => shownName(model, name));
     return h('footer', { class: 'composer' },
       h('p', { class: 'typing' }, typing.length > 3 ? 'Several people are typing …' : typing.length > 0 &&
         `${typing.join(' and ')} ${typing.length === 1 ? 'is' : 'are'} typing …`),
-      h(Obstacle, { model, actions, chat, text }),
+      h(Obstacle, { ...this.props, text }),
       problem && h('p', { class: 'problem', role: 'alert' }, problem),
       about && h('p', { class: 'about' },
         h('span', null, about.act === 'edit' ? 'Editing your message' : ['Replying to ', h('b', null, shownName(model, about.line.user)), ': ', oneLine(about.line.text)]),
@@ -60,7 +63,7 @@ export class Composer extends Component {
       files.length > 0 && h(Attached, { files, actions, remove: (file) => actions.dispatch({ type: 'detach', chat: chat.key, id: file.id }) }),
       choices.length > 0 && h(Suggestions, { choices, at, choose: (value) => this.complete(value) }),
       h('textarea', {
-        id: 'line',
+        id: inputId(pane.id),
         rows: 1,
         dir: 'auto',
         enterKeyHint: 'send',
@@ -86,14 +89,13 @@ export class Composer extends Component {
         'aria-label': 'Files',
         ref: (/** @type {HTMLInputElement | null} */ input) => { this.chooser = input; },
         onChange: (/** @type {any} */ { currentTarget }) => {
-          this.attach([...currentTarget.files]);
+          actions.attachHere([...currentTarget.files]);
           currentTarget.value = '';
         },
       }));
   }
 
   componentDidMount() {
-    acceptFiles((files) => this.attach(files));
     this.fit();
     // On a phone this would open the keyboard over the messages.
     if (matchMedia('(hover: hover)').matches) this.input?.focus({ preventScroll: true });
@@ -101,12 +103,12 @@ export class Composer extends Component {
 
   /** @param {Props} old */
   componentDidUpdate(old) {
-    const { model, chat } = this.props;
-    const { text } = draftOf(model, chat.key);
+    const { model, pane } = this.props;
+    const { text } = draftIn(this.props);
     // The old draft may lack the last keys, which must not follow into another conversation or to another person.
-    const replaced = old.chat.key !== chat.key || old.model.me !== model.me || text !== draftOf(old.model, old.chat.key).text;
+    const replaced = old.pane.visit !== pane.visit || old.model.me !== model.me || text !== draftIn(old).text;
     if (this.input && replaced && text !== this.input.value) this.input.value = text;
-    if (old.chat.key !== chat.key || Boolean(old.model.me) !== Boolean(model.me)) {
+    if (old.pane.visit !== pane.visit || Boolean(old.model.me) !== Boolean(model.me)) {
       this.setState({ choices: [], problem: '' });
       this.componentDidMount();
     } else if (old.model.drafts !== model.drafts) this.fit();
@@ -131,9 +133,9 @@ export class Composer extends Component {
     actions.dispatch({ type: 'draft', chat: chat.key, text });
     const begun = begunIn(input);
     const name = begun.startsWith('@') ? begun.slice(1) : null;
-    this.setState({ choices: namesFor(model, name).map(nameChoice(model)), at: 0, problem: '' });
+    this.setState({ choices: namesFor(model, name, [], chat.key).map(nameChoice(model)), at: 0, problem: '' });
     actions.namesLike(name ?? '').then((/** @type {string[]} */ found) => {
-      if (found.length && begunIn(input) === begun) this.setState({ choices: namesFor(this.props.model, name, found).map(nameChoice(this.props.model)) });
+      if (found.length && begunIn(input) === begun) this.setState({ choices: namesFor(this.props.model, name, found, chat.key).map(nameChoice(this.props.model)) });
     });
     if (begun.startsWith(':')) this.suggestEmoji(input, begun);
   }
@@ -173,8 +175,8 @@ export class Composer extends Component {
     } else if (event.key === 'Tab' && event.shiftKey) {
       // Otherwise the focus would go to the last link or reaction, from where the arrows choose no message.
       event.preventDefault();
-      /** @type {HTMLElement | null} */ (document.querySelector('.lines'))?.focus({ preventScroll: true });
-    } else if (event.key === 'Escape' && draftOf(this.props.model).about) {
+      /** @type {HTMLElement | null} */ (input.closest('.pane')?.querySelector('.lines'))?.focus({ preventScroll: true });
+    } else if (event.key === 'Escape' && draftIn(this.props).about) {
       this.leave();
     } else if (event.key === 'ArrowUp' && !input.value && !event.altKey) {
       event.preventDefault();
@@ -187,14 +189,6 @@ export class Composer extends Component {
     const { model, actions, chat } = this.props;
     const last = chat.lines.findLast((line) => line.member && line.user === model.me?.name && !line.deleted);
     if (last && chat.live && model.me?.token) actions.about('edit', last);
-  }
-
-  /** @param {File[]} files */
-  attach(files) {
-    const { actions, chat } = this.props;
-    actions.attach(chat.key, files);
-    // The next key may be Enter.
-    if (matchMedia('(hover: hover)').matches) this.input?.focus();
   }
 
   leave() {
@@ -236,14 +230,14 @@ export class Composer extends Component {
     const files = actions.attached(chat.key);
     if (!typed.trim() && !files.length) return;
     if (obstacle(model, chat.key)) {
-      document.querySelector('.obstacle')?.animate([{ outline: '3px solid currentColor' }, {}], 600);
+      this.input.parentElement?.querySelector('.obstacle')?.animate([{ outline: '3px solid currentColor' }, {}], 600);
       return;
     }
-    const command = draftOf(model, chat.key).about?.act === 'edit' ? { text: typed } : parse(typed);
+    const command = draftIn(this.props).about?.act === 'edit' ? { text: typed } : parse(typed);
     const say = (/** @type {string} */ text) => actions.send(chat.key, text, whoOf(model.me));
     if ('text' in command) say(command.text);
     else {
-      const problem = files.length ? 'A command can’t have files. Remove them, or begin with two slashes to send this as a text.' : run(command, model, { ...actions, say });
+      const problem = files.length ? 'A command can’t have files. Remove them, or begin with two slashes to send this as a text.' : run(command, model, { ...actions, say }, this.props.pane);
       this.setState({ problem });
       if (problem) return;
       actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
@@ -253,7 +247,7 @@ export class Composer extends Component {
     this.input.focus();
   }
 
-  /** Sends what waited for its files. Meanwhile, the reader may write in another conversation, or be somebody else. @param {string} key @param {string} who */
+  /** Sends what waited for its files. Meanwhile, the reader may write in another conversation, or be somebody else. @param {Key} key @param {string} who */
   sendFrom(key, who) {
     const { model, actions, chat } = this.props;
     if (who !== whoOf(model.me)) return;
@@ -268,19 +262,23 @@ export class Composer extends Component {
   }
 }
 
+/** @param {Props} props */
+const draftIn = ({ model, pane }) => draftOf(model, pane.chat, pane.id);
+
 /**
  * Takes files that are pasted or dropped anywhere. Otherwise the browser would leave the chat and open what is dropped.
  *
- * @param {(files: File[]) => void} take
+ * @param {(files: File[], pane: string) => void} take
  */
-function acceptFiles(take) {
+export function acceptFiles(take) {
+  const paneOf = (/** @type {any} */ { target }) => target.closest?.('.pane')?.dataset.pane ?? MAIN;
   document.onpaste = (event) => {
     const files = [...(event.clipboardData?.files ?? [])];
     const text = event.clipboardData?.getData('text/plain') ?? '';
     // Office programs add a picture to a copied text, and macOS adds the name to a copied file.
     if (!files.length || document.querySelector('dialog') || text && !files.every(({ name }) => text.includes(name))) return;
     event.preventDefault();
-    take(files);
+    take(files, paneOf(event));
   };
   const isFiles = (/** @type {DragEvent} */ event) => Boolean(event.dataTransfer?.types.includes('Files'));
   const show = (/** @type {boolean} */ dropping) => document.body.classList.toggle('dropping', dropping);
@@ -294,7 +292,7 @@ function acceptFiles(take) {
     show(false);
     if (!isFiles(event)) return;
     event.preventDefault();
-    take([...(event.dataTransfer?.files ?? [])]);
+    take([...(event.dataTransfer?.files ?? [])], paneOf(event));
   };
 }
 
@@ -318,6 +316,6 @@ function Obstacle({ model, actions, chat, text }) {
       : [
           text.trim() && h('button', { onClick: (/** @type {any} */ event) => copy(text, event.target) }, 'Copy it'),
           text.trim() && button('Discard it', () => actions.dispatch({ type: 'leave', chat: chat.key })),
-          button('Go to #general', () => actions.open('#general')),
+          button('Go to #general', () => actions.open(GENERAL)),
         ]);
 }

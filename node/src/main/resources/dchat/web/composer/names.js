@@ -2,6 +2,7 @@
 /** The names that are suggested after "@". */
 
 import { accountsLike, isCalled } from '../accounts/directory.js';
+import { MAIN } from '../state/panes.js';
 
 const MOST = 6;
 
@@ -12,12 +13,12 @@ const MOST = 6;
  * @param {import('../state/model.js').Model} model @param {string | null} begun @param {string[]} [registered] names that a node has found
  * @returns {string[]}
  */
-export function namesFor(model, begun, registered = []) {
+export function namesFor(model, begun, registered = [], chat = model.panes[MAIN].chat) {
   if (begun === null) return [];
   // A full stop may end the sentence, or go on with the name.
   const name = begun.replace(/[.-]+$/, '');
   const isComplete = (/** @type {string} */ one) => one.toLowerCase() === name.toLowerCase();
-  const lines = model.chats[model.current]?.lines ?? [];
+  const lines = model.chats[chat]?.lines ?? [];
   const all = [...lines.map((line) => line.user).reverse(), ...model.people.connected, ...model.people.spoke.map(({ user }) => user), ...accountsLike(model, name), ...registered];
   if (name !== begun && all.some(isComplete)) return [];
   const fitting = [...new Set(all)]

@@ -2,8 +2,9 @@
 /** Sends what the reader has written: in order, until the outcome is certain, and never twice. */
 
 import { isPassing, paceOf, pause, reasonOf } from '../api/nodes.js';
-import { isRoom, nameOf, whoOf } from '../state/model.js';
+import { whoOf } from '../state/model.js';
 import { messagePath, path } from '../api/paths.js';
+import { conversationOf } from '../state/conversation.js';
 
 /** Another tab that wrote a line sends it, unless it has been closed or hangs. */
 const FOREIGN_AFTER = 10_000;
@@ -43,8 +44,8 @@ function requestFor({ id, kind, target = '', emoji = '', chat, user, text, reply
     case 'unreact': return ['DELETE', message + path`/reactions/${emoji}`, undefined];
     default:
       if (files?.length) return ['PUT', messagePath(chat, id), { text, replyTo, files: files.map((file) => file.id) }];
-      return isRoom(chat)
-      ? ['POST', '/chat', { type: 'chat', user, room: nameOf(chat), text, id, replyTo }]
+      return conversationOf(chat).kind === 'room'
+      ? ['POST', '/chat', { type: 'chat', user, room: conversationOf(chat).name, text, id, replyTo }]
       : ['PUT', messagePath(chat, id), { text, replyTo }];
   }
 }

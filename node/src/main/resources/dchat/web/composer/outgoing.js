@@ -7,6 +7,7 @@ import { content } from '../messages/content.js';
 import { Files } from '../files/attachments.js';
 import { faceOf, nameTag } from '../accounts/faces.js';
 import { MOST_FILES } from './writing.js';
+/** @import { Key } from '../state/conversation.js' */
 
 const MOST_OF_A_REFUSED_LINE = 600;
 
@@ -48,7 +49,7 @@ function outgoing(line, model, actions) {
     h('span', { class: 'mark', title: words }, mark, h('span', { class: 'unseen' }, words)));
 }
 
-/** @param {import('../state/model.js').Model} model @param {string} chat */
+/** @param {import('../state/model.js').Model} model @param {Key} chat */
 const chatIsGone = (model, chat) => Boolean(model.chats[chat]?.gone);
 
 /** @param {Outgoing} line @returns {[string, string]} */

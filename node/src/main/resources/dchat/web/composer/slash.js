@@ -4,8 +4,10 @@
  */
 
 import { PEOPLE, isName } from '../accounts/directory.js';
-import { isModerator, isRoom, nameOf } from '../state/model.js';
+import { chatOf, isModerator } from '../state/model.js';
 import { parseRestriction } from '../moderation/restrictions.js';
+import { conversationOf, directKey, roomKey } from '../state/conversation.js';
+import { MAIN } from '../state/panes.js';
 
 /**
  * @typedef {import('../state/model.js').Model} Model
@@ -13,47 +15,47 @@ import { parseRestriction } from '../moderation/restrictions.js';
  * @prop {string[]} names     the first one is shown
  * @prop {string} [what]      what has to follow; in brackets if it may be missing
  * @prop {string} does
- * @prop {(what: string, model: Model, actions: any) => string | void} run   returns why it can't be done
+ * @prop {(what: string, model: Model, actions: any, chat: import('../state/model.js').Chat) => string | void} run   gets the pane's conversation, and returns why it can't be done
  */
 
 /** Asks whether a ban, kick or mute is meant as it was read. @param {string} kind @returns {Command['run']} */
-const restrict = (kind) => (typed, model, actions) => {
+const restrict = (kind) => (typed, model, actions, chat) => {
   if (!isModerator(model)) return 'Only moderators can do this.';
-  const restriction = parseRestriction(kind, typed, model.current);
+  const restriction = parseRestriction(kind, typed, chat);
   return typeof restriction === 'string' ? restriction : actions.dialog({ kind: 'restrict', restriction });
 };
 
 /** @param {string} kind @returns {Command['run']} */
-const lift = (kind) => (typed, model, actions) => {
+const lift = (kind) => (typed, model, actions, chat) => {
   if (!isModerator(model)) return 'Only moderators can do this.';
   if (!/^\S+(\s+here)?$/i.test(typed)) return `Write /un${kind} NAME, or /un${kind} NAME here.`;
-  const restriction = parseRestriction(kind, typed, model.current);
+  const restriction = parseRestriction(kind, typed, chat);
   return typeof restriction === 'string' ? restriction : void actions.lift(restriction);
 };
 
 /** Without a name, the command is about notifications. @param {boolean} muted @param {Command['run']} withName @returns {Command['run']} */
-const muting = (muted, withName) => (typed, model, actions) =>
-  typed ? withName(typed, model, actions) : actions.dispatch({ type: 'mute', chat: model.current, muted });
+const muting = (muted, withName) => (typed, model, actions, chat) =>
+  typed ? withName(typed, model, actions, chat) : actions.dispatch({ type: 'mute', chat: chat.key, muted });
 
 /** @type {Command[]} */
 export const COMMANDS = [
   { names: ['join', 'room'], what: 'ROOM', does: 'go to a room', run(name, model, actions) {
-    const key = name.replace(/^#?/, '#');
-    if (!model.chats[key]) return `There is no room ${key}. To create it, write /create ${nameOf(key)}`;
+    const key = roomKey(name.replace(/^#/, ''));
+    if (!model.chats[key]) return `There is no room ${key}. To create it, write /create ${conversationOf(key).name}`;
     actions.open(key);
   } },
   { names: ['create'], what: 'ROOM', does: 'create a room', run: (name, model, actions) =>
     actions.dialog({ kind: 'new-room', name: name.replace(/^#/, '') }) },
-  { names: ['topic'], what: '[TEXT]', does: 'show or change the topic of this room', run: (topic, model, actions) =>
-    isRoom(model.current) ? actions.dialog({ kind: 'room', room: nameOf(model.current), ...(topic && { wanted: topic }) }) : 'Only rooms have a topic.' },
+  { names: ['topic'], what: '[TEXT]', does: 'show or change the topic of this room', run: (topic, model, actions, chat) =>
+    chat.kind === 'room' ? actions.dialog({ kind: 'room', room: chat.name, ...(topic && { wanted: topic }) }) : 'Only rooms have a topic.' },
   { names: ['dm', 'msg', 'query'], what: 'NAME [TEXT]', does: 'write to one person', run(what, model, actions) {
     const [, name = '', text = ''] = what.match(/^@?(\S+)\s*([^]*)$/) ?? [];
     if (!model.me?.token) return 'Direct messages need an account.';
     if (!isName(name)) return `${name} isn’t the name of an account.`;
-    const gone = model.chats['@' + name]?.gone;
+    const gone = model.chats[directKey(name)]?.gone;
     if (gone) return gone;
-    actions.open('@' + name);
-    if (text) actions.tell('@' + name, text);
+    actions.open(directKey(name));
+    if (text) actions.tell(directKey(name), text);
   } },
   { names: ['me'], what: 'TEXT', does: 'say what you are doing', run: (text, model, actions) => actions.say(`* ${model.me?.name} ${text}`) },
   { names: ['search'], what: 'WORDS', does: 'search all messages', run(text, model, actions) {
@@ -68,7 +70,7 @@ export const COMMANDS = [
   { names: ['kick'], what: 'NAME …', does: 'for moderators: as /ban, by default for a minute', run: restrict('kick') },
   { names: ['invite'], does: 'for moderators: invite people', run: (_, model, actions) =>
     isModerator(model) ? actions.set({ panel: 'manage' }) : 'Only moderators can invite people.' },
-  { names: ['close'], does: 'take this conversation off the list', run: (_, model, actions) => actions.dispatch({ type: 'close', chat: model.current }) },
+  { names: ['close'], does: 'take this conversation off the list', run: (_, model, actions, chat) => actions.dispatch({ type: 'close', chat: chat.key }) },
   { names: ['name', 'nick'], what: '[NAME]', does: 'change the name that others see', run: (name, model, actions) =>
     name && model.me?.token ? void actions.change('PUT', '/v1/accounts/me/display-name', { displayName: name }, PEOPLE) : actions.dialog({ kind: 'account' }) },
   { names: ['login', 'register', 'logout'], does: 'your account', run: (_, model, actions) => actions.dialog({ kind: 'account' }) },
@@ -93,9 +95,9 @@ export function parse(typed) {
 }
 
 /** Runs a command. @param {{name: string, what: string}} typed @param {Model} model @param {any} actions @returns {string} why it can't be done */
-export function run({ name, what }, model, actions) {
+export function run({ name, what }, model, actions, pane = model.panes[MAIN]) {
   const command = COMMANDS.find(({ names }) => names.includes(name));
   if (!command) return `There is no command /${name} here; /help lists them. To send this as a text, begin with two slashes.`;
   if (command.what && !command.what.startsWith('[') && !what) return `Something is missing: ${usageOf(command)}`;
-  return command.run(what, model, actions) || '';
+  return command.run(what, model, actions, chatOf(model, pane.chat)) || '';
 }

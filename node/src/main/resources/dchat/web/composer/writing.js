@@ -5,7 +5,10 @@
  * stays there until that person decides.
  */
 
-import { chatOf, isRoom, nameOf, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
+import { chatOf, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
+import { GENERAL, conversationOf } from '../state/conversation.js';
+import { MAIN, chatOfDraft, draftKey, isOpen, panesOn, turned, withPane } from '../state/panes.js';
+/** @import { Key } from '../state/conversation.js' */
 
 /**
  * @typedef {import('../state/model.js').Model} Model
@@ -15,21 +18,22 @@ import { chatOf, isRoom, nameOf, whoOf, withChat, withoutPast, withoutSecrets } 
  * @typedef {import('../state/update.js').Result} Result
  */
 
-/** @param {Model} model @param {string} [chat] @returns {Draft} */
-export const draftOf = (model, chat = model.current) => model.drafts[chat] ?? { text: '' };
+/** @param {Model} model @param {Key} [chat] @returns {Draft} */
+export const draftOf = (model, chat = model.panes[MAIN].chat, pane = MAIN) => model.drafts[draftKey(chat, pane)] ?? { text: '' };
 
-/** @param {Model} model @param {string} chat @param {Draft} draft @returns {Model} */
-function withDraft(model, chat, draft) {
-  const { [chat]: before, ...drafts } = model.drafts;
-  return { ...model, drafts: draft.text || draft.about || draft.files?.length ? { ...drafts, [chat]: draft } : drafts };
+/** @param {Model} model @param {Key} chat @param {string} pane @param {Draft} draft @returns {Model} */
+function withDraft(model, chat, pane, draft) {
+  const key = draftKey(chat, pane);
+  const { [key]: before, ...drafts } = model.drafts;
+  return { ...model, drafts: draft.text || draft.about || draft.files?.length ? { ...drafts, [key]: draft } : drafts };
 }
 
 /** A message has at most so many files. */
 export const MOST_FILES = 10;
 
-/** Files that go with the next message. An edited one keeps its own. @param {Model} model @param {string} [chat] */
-export function attachedTo(model, chat) {
-  const { about, files = [] } = draftOf(model, chat);
+/** Files that go with the next message. An edited one keeps its own. @param {Model} model @param {Key} [chat] */
+export function attachedTo(model, chat, pane = MAIN) {
+  const { about, files = [] } = draftOf(model, chat, pane);
   return about?.act === 'edit' ? [] : files;
 }
 
@@ -39,33 +43,34 @@ const alone = ({ text, about, aside = '', files }) => ({ text: about?.act === 'e
 /** @param {Draft} draft @param {import('../files/files.js').SharedFile[]} more @returns {Draft} */
 const withFiles = (draft, more) => ({ ...draft, files: [...(draft.files ?? []), ...more].slice(0, MOST_FILES) });
 
-/** Why the reader can't write there now; empty if nothing is in the way. @param {Model} model @param {string} chat */
+/** Why the reader can't write there now; empty if nothing is in the way. @param {Model} model @param {Key} chat */
 export const obstacle = (model, chat) => model.me?.ended || model.chats[chat]?.gone || '';
 
 /** @param {Outgoing} line */
 const isText = (line) => !line.kind || line.kind === 'edit';
 
-/** Whether a conversation has a text that nobody else has. @param {Model} model @param {string} chat */
+/** Whether a conversation has a text that nobody else has. @param {Model} model @param {Key} chat */
 export const hasText = (model, chat) =>
-  Boolean(draftOf(model, chat).text.trim() || draftOf(model, chat).files?.length) || model.outbox.some((line) => line.chat === chat && isText(line));
+  Object.entries(model.drafts).some(([key, { text, files }]) => chatOfDraft(key) === chat && (text.trim() || files?.length))
+  || model.outbox.some((line) => line.chat === chat && isText(line));
 
 /**
  * Notes that the reader can't use a conversation any more. It disappears, unless the reader is there or has written there.
  *
- * @param {Model} model @param {string} key @param {string} gone the reason
+ * @param {Model} model @param {Key} key @param {string} gone the reason
  * @returns {Model}
  */
 export function lost(model, key, gone) {
-  if (key === model.current || hasText(model, key)) {
+  if (isOpen(model, key) || hasText(model, key)) {
     return withChat(model, key, { gone, loading: false, unread: 0, mention: false, typing: {} });
   }
   const { [key]: removed, ...chats } = model.chats;
   return { ...model, chats };
 }
 
-/** @param {string} key */
-export const goneWords = (key) =>
-  isRoom(key) ? `${key} was deleted, or you can’t see it any more.` : `${nameOf(key)} has no account any more.`;
+/** @param {Key} key */
+export const goneWords = (key, { kind, name } = conversationOf(key)) =>
+  kind === 'room' ? `${key} was deleted, or you can’t see it any more.` : `${name} has no account any more.`;
 
 /** Gives each text a conversation to stand in. @param {Model} model @returns {Model} */
 export function placed(model) {
@@ -74,9 +79,9 @@ export function placed(model) {
     line.cluster && line.cluster !== model.cluster && line.state !== 'rejected'
       ? { ...line, state: /** @type {const} */ ('rejected'), reason: 'You wrote this for a different chat, which was at this address before.' }
       : line);
-  const keys = new Set([...Object.keys(model.drafts), ...outbox.filter(isText).map((line) => line.chat)]);
+  const keys = new Set([...Object.keys(model.drafts).map(chatOfDraft), ...outbox.filter(isText).map((line) => line.chat)]);
   return [...keys].filter((key) => !model.chats[key]).reduce(
-    (next, key) => withChat(next, key, isRoom(key) ? { gone: goneWords(key) } : {}), { ...model, outbox });
+    (next, key) => withChat(next, key, conversationOf(key).kind === 'room' ? { gone: goneWords(key) } : {}), { ...model, outbox });
 }
 
 /** What is under way for earlier messages, by their ids. @param {Outgoing[]} outbox */
@@ -126,48 +131,49 @@ const queued = (model, line) => {
 
 /** @type {Record<string, (model: Model, message: any) => Model | Result>} */
 export const WRITING = {
-  draft: (model, { chat, text }) => [
-    withDraft(model, chat, { ...draftOf(model, chat), text }),
-    [{ do: 'check' }, ...(text && draftOf(model, chat).about?.act !== 'edit' ? [{ do: 'typing', chat }] : [])],
+  draft: (model, { pane, chat, text }) => [
+    withDraft(model, chat, pane, { ...draftOf(model, chat, pane), text }),
+    [{ do: 'check' }, ...(text && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat }] : [])],
   ],
 
   /** The reader adds files to the next message, or removes one. */
-  attach: (model, { chat, files }) => withDraft(model, chat, withFiles(draftOf(model, chat), files)),
-  detach(model, { chat, id }) {
-    const draft = draftOf(model, chat);
-    return withDraft(model, chat, { ...draft, files: draft.files?.filter((file) => file.id !== id) });
+  attach: (model, { pane, chat, files }) => withDraft(model, chat, pane, withFiles(draftOf(model, chat, pane), files)),
+  detach(model, { pane, chat, id }) {
+    const draft = draftOf(model, chat, pane);
+    return withDraft(model, chat, pane, { ...draft, files: draft.files?.filter((file) => file.id !== id) });
   },
 
   /** Answers or edits a message, or stops with null. */
-  about(model, { about }) {
-    const draft = alone(draftOf(model));
+  about(model, { pane, about }) {
+    const { chat } = model.panes[pane];
+    const draft = alone(draftOf(model, chat, pane));
     // With a correction that waits for a node.
     const shown = about && changed(about.line, changesIn(model.outbox).get(about.line.id));
     const line = about && { id: shown.id, user: shown.user, text: shown.text };
     const next = about?.act === 'edit'
       ? { ...draft, text: line.text, about: { act: about.act, line }, aside: draft.text }
       : { ...draft, about: about && { act: about.act, line } };
-    return [withDraft(model, model.current, next), [{ do: 'focus' }]];
+    return [withDraft(model, chat, pane, next), [{ do: 'focus', pane }]];
   },
 
   /** The page says who has pressed Enter, because another tab may have signed in someone else a moment ago. */
-  send(model, { chat, text, id, at, who }) {
+  send(model, { pane, chat, text, id, at, who }) {
     if (who !== whoOf(model.me) || obstacle(model, chat)) return model;
-    const draft = draftOf(model, chat);
+    const draft = draftOf(model, chat, pane);
     const { about } = draft;
     if (about?.act === 'edit') {
-      const next = withDraft(model, chat, alone(draft));
+      const next = withDraft(model, chat, pane, alone(draft));
       const target = chatOf(model, chat).lines.find((line) => line.id === about.line.id);
       const same = target && text === changed(target, changesIn(model.outbox).get(target.id)).text;
       return same ? next : queued(next, { id, chat, at, text, kind: 'edit', target: about.line.id });
     }
-    const files = attachedTo(model, chat);
+    const files = attachedTo(model, chat, pane);
     const [next, commands] = queued(
-      withDraft(model, chat, { text: '' }),
+      withDraft(model, chat, pane, { text: '' }),
       { id, chat, text, at, replyTo: about?.line.id, ...(files.length && { files }) });
     // Files may be ready only after the reader has opened another conversation.
-    if (chat !== model.current) return [next, commands];
-    const here = { ...withChat(next, chat, { newAfter: null, unread: 0, mention: false }), atEnd: true, jump: null };
+    if (chat !== model.panes[pane]?.chat) return [next, commands];
+    const here = withPane(withChat(next, chat, { newAfter: null, unread: 0, mention: false }), pane, { atEnd: true, jump: null });
     const { live, unread, lastIndex, lines } = chatOf(model, chat);
     // Nodes don't take an answer for a sign that the messages before it were read.
     if (unread) commands.push({ do: 'mark-read', chat, index: Math.max(lastIndex, lines.at(-1)?.index ?? 0) });
@@ -219,24 +225,25 @@ export const WRITING = {
   },
 
   /** Takes a line back into the input, above the present draft. */
-  rewrite(model, { id }) {
+  rewrite(model, { pane, id }) {
     const line = model.outbox.find((waiting) => waiting.id === id);
     if (!line) return model;
     const { chat, text } = line;
-    const { text: before, files = [] } = alone(draftOf(model, chat));
+    const { text: before, files = [] } = alone(draftOf(model, chat, pane));
     const target = chatOf(model, chat).lines.find((other) => other.id === line.target && !other.deleted);
     const draft = target
       ? { text, about: { act: /** @type {const} */ ('edit'), line: { id: target.id, user: target.user, text } }, aside: before, files }
       : withFiles({ text: [text, before].filter(Boolean).join('\n'), files: line.files }, files);
-    return [withDraft(withLine(model, id), chat, draft), [{ do: 'focus' }]];
+    return [withDraft(withLine(model, id), chat, pane, draft), [{ do: 'focus', pane }]];
   },
 
   /** Gives up what was written in a conversation that is gone, and goes to #general. */
   leave(model, { chat }) {
     const { [chat]: removed, ...chats } = model.chats;
     const outbox = model.outbox.filter((line) => line.chat !== chat);
-    const next = { ...withDraft(model, chat, { text: '' }), outbox, chats, current: '#general', atEnd: true, jump: null };
-    return [withoutPast(next, '#general'), [{ do: 'open', chat: '#general' }]];
+    const drafts = Object.fromEntries(Object.entries(model.drafts).filter(([key]) => chatOfDraft(key) !== chat));
+    const next = withoutPast({ ...model, drafts, outbox, chats }, GENERAL);
+    return [panesOn(model, chat).reduce((rest, { id }) => turned(rest, id, GENERAL), next), [{ do: 'open', chat: GENERAL }]];
   },
 
   /** Texts and settings of this person, from the store or from another tab. */
@@ -260,14 +267,14 @@ export const WRITING = {
     // A guest has registered the name, and goes on writing.
     if (before === `~${after}`) return next;
     const left = before.startsWith('~') ? leftBehind(model, before, id) : [];
+    const direct = Object.values(model.panes).filter(({ chat }) => conversationOf(chat).kind === 'direct');
     return {
-      ...next,
+      ...direct.reduce((rest, pane) => turned(rest, pane.id, GENERAL), next),
       drafts: {},
       marks: {},
       muted: {},
       closed: {},
       outbox: [...model.outbox.filter((line) => line.who.startsWith('~')), ...left],
-      current: isRoom(model.current) ? model.current : '#general',
       notice: changeWords(model, before, after, elsewhere),
     };
   },
@@ -275,8 +282,8 @@ export const WRITING = {
 
 /** Offers the texts that a guest hasn't sent to whoever comes next: probably the same person. @param {Model} model @param {string} who @param {string} id @returns {Outgoing[]} */
 const leftBehind = (model, who, id) =>
-  Object.entries(model.drafts).filter(([, draft]) => draft.text.trim()).map(([chat, { text }], index) => ({
-    id: `${id}-${index}`, chat, who, user: nameOf(who), cluster: model.cluster, text, at: new Date(model.now).toISOString(), state: 'rejected', reason: '',
+  Object.entries(model.drafts).filter(([, draft]) => draft.text.trim()).map(([key, { text }], index) => ({
+    id: `${id}-${index}`, chat: chatOfDraft(key), who, user: who.slice(1), cluster: model.cluster, text, at: new Date(model.now).toISOString(), state: 'rejected', reason: '',
   }));
 
 /** @param {Model} model @param {string} before @param {string} after @param {boolean} elsewhere */

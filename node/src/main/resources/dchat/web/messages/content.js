@@ -102,6 +102,6 @@ class Folding extends Component {
     const { id } = this.props;
     if (!unfolded.delete(id)) unfolded.add(id);
     // The end of the conversation may be farther away now, and new messages mustn't move what is being read.
-    this.setState({}, () => document.querySelector('.lines')?.dispatchEvent(new Event('scroll')));
+    this.setState({}, () => this.base?.parentElement?.closest('.lines')?.dispatchEvent(new Event('scroll')));
   }
 }

@@ -3,6 +3,7 @@
 
 import { isPassing } from '../api/nodes.js';
 import { chatPath } from '../api/paths.js';
+/** @import { Key } from '../state/conversation.js' */
 
 /** Other devices learn at once that unread messages were read. That others go on being read is less urgent. */
 const SOON = 800;
@@ -15,7 +16,7 @@ export class Markers {
   /** @param {import('../api/nodes.js').Nodes} nodes */
   constructor(nodes) {
     this.nodes = nodes;
-    /** The last message that was read, by conversation. @type {Map<string, number>} */
+    /** The last message that was read, by conversation. @type {Map<Key, number>} */
     this.waiting = new Map();
     /** Whose markers they are. */
     this.token = '';
@@ -24,7 +25,7 @@ export class Markers {
     for (const leaving of ['pagehide', 'blur']) addEventListener(leaving, () => this.send());
   }
 
-  /** @param {{chat: string, index: number, calm?: boolean}} read @param {string} token */
+  /** @param {{chat: Key, index: number, calm?: boolean}} read @param {string} token */
   add({ chat, index, calm = false }, token) {
     if (token !== this.token) this.send();
     this.token = token;

@@ -6,9 +6,10 @@ import { Picture, sizeWords } from '../files/attachments.js';
 import { EmojiPicker } from '../emoji/emoji-picker.js';
 import { Remote, field, form } from '../page/forms.js';
 import { shownName } from '../accounts/directory.js';
-import { chatOf, nameOf } from '../state/model.js';
+import { chatOf } from '../state/model.js';
 import { messagePath } from '../api/paths.js';
 import { clean, momentOf } from './text.js';
+import { conversationOf } from '../state/conversation.js';
 
 /** @param {string} text */
 const beginning = (text) => h('blockquote', null, clean(text).slice(0, 200));
@@ -24,7 +25,7 @@ export const MESSAGE_DIALOGS = {
   ],
 
   report: ({ actions, chat, line, ...state }) =>
-    form({ title: 'Report this message', done: 'Send to the moderators', submit: ({ reason }) => actions.report({ room: nameOf(chat), message: line.id, reason }), ...state },
+    form({ title: 'Report this message', done: 'Send to the moderators', submit: ({ reason }) => actions.report({ room: conversationOf(chat).name, message: line.id, reason }), ...state },
       beginning(line.text),
       field('What is wrong with it?', { name: 'reason', required: false, autocomplete: 'off', autofocus: true })),
 

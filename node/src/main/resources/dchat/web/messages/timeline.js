@@ -11,6 +11,7 @@ import { OutgoingLines } from '../composer/outgoing.js';
 import { Component, h } from '../preact.js';
 import { changed, changesIn } from '../composer/writing.js';
 import { dayOf, dayWords, mentions, momentOf, oneLine, timeOf } from './text.js';
+import { inputId } from '../state/panes.js';
 
 /** One person's lines within this time are shown without repeating the name. */
 const TOGETHER = 5 * 60_000;
@@ -31,7 +32,7 @@ export class Timeline extends Component {
     this.touchedAt = 0;
   }
 
-  render({ model, actions, chat }, { active }) {
+  render({ model, actions, chat, pane }, { active }) {
     const rows = [];
     let before = null;
     if (this.outbox !== model.outbox) this.changes = changesIn((this.outbox = model.outbox));
@@ -68,15 +69,15 @@ export class Timeline extends Component {
           chat.lines.length === 0 && !chat.loading && !chat.older && !chat.gone && h(FirstSteps, { model, actions, chat }),
           rows,
           chat.live && h(OutgoingLines, { model, actions, chat }))),
-      !(model.atEnd && chat.live) &&
+      !(pane.atEnd && chat.live) &&
         h('button', { class: 'latest', onClick: () => { actions.dispatch({ type: 'latest' }); this.toEnd(); } },
           chat.unread > 0 ? `${chat.unread} new` : 'Latest', ' ↓'));
   }
 
   line(line, before, model, active, actions) {
-    const { me, jump } = model;
+    const { me } = model;
     const people = model.data[PEOPLE];
-    const found = line.id === jump?.id;
+    const found = line.id === this.props.pane.jump?.id;
     const changes = this.changes.get(line.id);
     const zone = new Date(line.at).getTimezoneOffset();
     const known = this.drawn.get(line);
@@ -89,7 +90,7 @@ export class Timeline extends Component {
   /** Remembers a line on the screen, because others may come and go above it. */
   getSnapshotBeforeUpdate(old) {
     const [now, then] = [this.props.chat.lines, old.chat.lines];
-    if (!this.list || this.props.model.atEnd || now[0] === then[0]) return null;
+    if (!this.list || this.props.pane.atEnd || now[0] === then[0]) return null;
     const top = this.list.getBoundingClientRect().top;
     const row = [...this.inner.children].find(
       (child) => child.dataset.id && child.getBoundingClientRect().bottom > top && now.some((line) => line.id === child.dataset.id));
@@ -109,10 +110,10 @@ export class Timeline extends Component {
 
   place(anchor) {
     if (!this.list) return;
-    const { model, chat } = this.props;
-    const target = model.jump && this.row(model.jump.id);
-    if (target && this.jumped !== model.jump) {
-      this.jumped = model.jump;
+    const { pane, chat } = this.props;
+    const target = pane.jump && this.row(pane.jump.id);
+    if (target && this.jumped !== pane.jump) {
+      this.jumped = pane.jump;
       target.scrollIntoView({ block: 'center' });
       target.focus({ preventScroll: true });
       // If it was there already, nothing has moved, and no event says whether this is the end.
@@ -120,7 +121,7 @@ export class Timeline extends Component {
     } else if (anchor) {
       const row = this.row(anchor.id);
       if (row) this.list.scrollTop += row.getBoundingClientRect().top - anchor.top;
-    } else if (model.atEnd && !this.left && chat.live && (!model.jump || this.jumped === model.jump)) {
+    } else if (pane.atEnd && !this.left && chat.live && (!pane.jump || this.jumped === pane.jump)) {
       this.toEnd();
     }
     if (!this.placed && chat.lines.length) {
@@ -167,12 +168,12 @@ export class Timeline extends Component {
 
   key(event) {
     const step = { ArrowUp: -1, ArrowDown: 1, k: -1, j: 1 }[event.key];
-    if (event.key === 'Escape') focusInput();
+    if (event.key === 'Escape') focusInput(this.props.pane);
     if (event.altKey || event.ctrlKey || event.metaKey || event.target.closest('button, a')) return;
     const rows = [...this.list.querySelectorAll('[data-id]')];
     const at = rows.indexOf(document.activeElement?.closest('[data-id]'));
     if (at >= 0 && !this.chosen && event.key.length === 1 && event.key !== ' ') {
-      focusInput();
+      focusInput(this.props.pane);
       return;
     }
     if (!step) {
@@ -192,7 +193,7 @@ export class Timeline extends Component {
   }
 }
 
-const focusInput = () => /** @type {HTMLElement | null} */ (document.querySelector('#line'))?.focus();
+const focusInput = (pane) => document.getElementById(inputId(pane.id))?.focus();
 
 function drawLine(line, before, person, { active, found, pending, model }, actions) {
   const me = person?.name;

@@ -2,7 +2,7 @@
 /** Bans, kicks and mutes as people type and read them. The terminal client has the same grammar. */
 
 import { isName } from '../accounts/directory.js';
-import { isRoom, nameOf } from '../state/model.js';
+/** @import { Conversation } from '../state/conversation.js' */
 
 /**
  * @typedef {object} Restriction
@@ -31,7 +31,7 @@ function durationOf(word) {
 /**
  * Reads a name, then a duration and "here" in any order, then the reason.
  *
- * @param {string} kind @param {string} typed @param {string} chat the conversation that "here" means
+ * @param {string} kind @param {string} typed @param {Conversation} chat the conversation that "here" means
  * @returns {Restriction | string} or why it is refused
  */
 export function parseRestriction(kind, typed, chat) {
@@ -44,8 +44,8 @@ export function parseRestriction(kind, typed, chat) {
     const word = words.shift() ?? '';
     if (word.startsWith('#')) return `To limit this to ${word}, go there and write “here”.`;
     if (word.toLowerCase() === 'here') {
-      if (!isRoom(chat)) return '“here” works only in a room.';
-      restriction.room = nameOf(chat);
+      if (chat.kind !== 'room') return '“here” works only in a room.';
+      restriction.room = chat.name;
     } else if (restriction.duration) return `Give one duration, and begin the reason with a word instead of ${word}.`;
     else if (durationOf(word)) restriction.duration = durationOf(word);
     else return `${word} isn’t a duration. Write one such as 30m, 2h, 3d or 1w.`;

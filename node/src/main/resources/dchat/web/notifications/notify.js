@@ -1,15 +1,16 @@
 // @ts-check
 /** Notifications about messages that nobody sees. Phones allow only a service worker to show them. */
 
-import { isRoom } from '../state/model.js';
 import { isSilent } from './push.js';
+import { conversationOf } from '../state/conversation.js';
+/** @import { Key } from '../state/conversation.js' */
 
 /** After a laptop has slept, many messages arrive at once. */
 const TOGETHER = 400;
 
 /**
- * @typedef {{chat: string, user: string, text: string, id: string, index: number}} News
- * @typedef {(chat: string, line: {id: string, index: number}) => void} Open
+ * @typedef {{chat: Key, user: string, text: string, id: string, index: number}} News
+ * @typedef {(chat: Key, line: {id: string, index: number}) => void} Open
  */
 
 /** Returns a function that notifies of the latest message in a conversation. @param {Open} open */
@@ -38,7 +39,7 @@ export const isSeen = () => !document.hidden && document.hasFocus();
 /** @param {News} news @param {Open} open */
 function showAlone({ chat, user, text, id, index }, open) {
   try {
-    const note = new Notification(isRoom(chat) ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: chat });
+    const note = new Notification(conversationOf(chat).kind === 'room' ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: chat });
     note.onclick = () => {
       window.focus();
       open(chat, { id, index });

@@ -2,13 +2,14 @@
 /** What stands beside a conversation: people, search and pinned messages. */
 
 import { Component, h } from '../preact.js';
-import { shownName } from '../accounts/directory.js';
+import { titleOf } from '../accounts/directory.js';
 import { faceOf, nameTag, nameWithAccount } from '../accounts/faces.js';
 import { Pages, Remote } from './forms.js';
-import { chatOf, isModerator, isRoom } from '../state/model.js';
+import { chatOf, isModerator } from '../state/model.js';
 import { chatPath } from '../api/paths.js';
 import { Everyone } from '../accounts/people.js';
-import { momentOf, dayWords, searchStatus, timeOf, clean } from '../messages/text.js';
+import { clean, dayWords, momentOf, searchStatus, timeOf } from '../messages/text.js';
+import { conversationOf, keyIn } from '../state/conversation.js';
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function PeoplePanel({ model, actions }) {
@@ -70,17 +71,17 @@ export class SearchPanel extends Component {
 
 function hit(line, model, actions) {
   const { me, now } = model;
-  const chat = line.room ? '#' + line.room : '@' + (line.from === me?.name ? line.to : line.from);
-  return h('button', { class: 'hit', onClick: () => actions.jump(chat, line) },
+  const chat = conversationOf(keyIn(line, me?.name));
+  return h('button', { class: 'hit', onClick: () => actions.jump(chat.key, line) },
     h('span', { class: 'place' },
-      nameTag(model, line.user, Boolean(line.member)), ' in ', line.room ? chat : h('bdi', null, shownName(model, chat.slice(1))),
+      nameTag(model, line.user, Boolean(line.member)), ' in ', h('bdi', null, titleOf(model, chat)),
       h('time', { dateTime: line.at, title: momentOf(line.at) }, `${dayWords(line.at, now)}, ${timeOf(line.at)}`)),
     h('span', { class: 'what', dir: 'auto' }, clean(line.text).replace(/```[\w+#-]*\n?/g, '').slice(0, 300)));
 }
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function PinsPanel({ model, actions }) {
-  const chat = model.current;
+  const chat = actions.current();
   const pins = chatPath(chat) + '/messages?pinned=true&limit=200';
   const who = chatPath(chat) + '/pinning';
   const only = ({ restricted }) =>
@@ -96,5 +97,5 @@ export function PinsPanel({ model, actions }) {
             h('li', { key: line.index }, hit(line.from ? { ...line, user: line.from, member: true } : line, model, actions))))
         : h('p', { class: 'faint' }, 'Nothing is pinned here.', model.me?.token && ' To pin a message, choose it and press P.'),
     }),
-    isRoom(chat) && model.me?.token && actions.rules() && h(Remote, { key: who, model, actions, path: who, show: only }));
+    conversationOf(chat).kind === 'room' && model.me?.token && actions.rules() && h(Remote, { key: who, model, actions, path: who, show: only }));
 }

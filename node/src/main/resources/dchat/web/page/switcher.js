@@ -2,9 +2,10 @@
 /** Goes to any room or person with a few keys. */
 
 import { Component, h } from '../preact.js';
-import { accountsLike, isCalled, isName, shownName } from '../accounts/directory.js';
+import { accountsLike, isCalled, isName, titleOf } from '../accounts/directory.js';
 import { isEnter } from './forms.js';
-import { conversations, nameOf } from '../state/model.js';
+import { conversations } from '../state/model.js';
+import { conversationOf, directKey, roomKey } from '../state/conversation.js';
 
 export class Switcher extends Component {
   state = { text: '', at: 0, names: [] };
@@ -14,16 +15,16 @@ export class Switcher extends Component {
     const typed = this.state.text.trim();
     const text = typed.replace(/^[#@]/, '');
     const sign = typed.slice(0, typed.length - text.length);
-    const matches = (key) => key.startsWith(sign)
-      && (nameOf(key).toLowerCase().includes(text.toLowerCase()) || (key.startsWith('@') && isCalled(model, nameOf(key), text)));
+    const matches = ({ key, kind, name }) => key.startsWith(sign)
+      && (name.toLowerCase().includes(text.toLowerCase()) || (kind === 'direct' && isCalled(model, name, text)));
     /** A whole name comes before one that begins like it, and that before all others. */
-    const rank = (key) => (nameOf(key).toLowerCase().startsWith(text.toLowerCase()) ? (nameOf(key).length === text.length ? 2 : 1) : 0);
-    const go = (key) => ({ key, label: key.startsWith('@') ? shownName(model, nameOf(key)) : key, act: () => actions.open(key) });
+    const rank = ({ name }) => (name.toLowerCase().startsWith(text.toLowerCase()) ? (name.length === text.length ? 2 : 1) : 0);
+    const go = (chat) => ({ key: chat.key, label: titleOf(model, chat), act: () => actions.open(chat.key) });
     const { rooms, directs } = conversations({ ...model, closed: {} });
     const known = [...rooms, ...directs].map((chat) => chat.key);
-    const people = model.me?.token ? [...model.people.connected, ...accountsLike(model, text), ...this.state.names].map((name) => '@' + name) : [];
-    const places = [...new Set([...known, ...people])].filter((key) => matches(key) && key !== '@' + model.me?.name);
-    const isNew = isName(text) && !model.chats['#' + text];
+    const people = model.me?.token ? [...model.people.connected, ...accountsLike(model, text), ...this.state.names].map((name) => directKey(name)) : [];
+    const places = [...new Set([...known, ...people])].map(conversationOf).filter((chat) => matches(chat) && chat.key !== directKey(model.me?.name));
+    const isNew = isName(text) && !model.chats[roomKey(text)];
     return [
       ...(text ? places.sort((a, b) => rank(b) - rank(a)) : places).slice(0, 9).map(go),
       ...(text ? [{ label: `Search for “${text}”`, act: () => { actions.set({ panel: 'search', drawer: false }); actions.dispatch({ type: 'search', text }); } }] : []),

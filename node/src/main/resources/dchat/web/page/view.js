@@ -5,14 +5,15 @@ import { h } from '../preact.js';
 import { ClusterPage } from '../cluster/cluster.js';
 import { Composer } from '../composer/composer.js';
 import { Dialogs } from './dialogs.js';
-import { shownName } from '../accounts/directory.js';
-import { chatOf, conversations, isModerator, isRoom, nameOf } from '../state/model.js';
+import { titleOf } from '../accounts/directory.js';
+import { chatOf, conversations, isModerator } from '../state/model.js';
 import { nameTag } from '../accounts/faces.js';
 import { ManagePanel } from '../moderation/manage.js';
 import { PeoplePanel, PinsPanel, SearchPanel } from './panels.js';
 import { spanWords } from '../messages/text.js';
 import { Timeline } from '../messages/timeline.js';
 import { PATIENCE, Trouble } from './trouble.js';
+import { MAIN } from '../state/panes.js';
 
 /** @type {Record<string, [string, any]>} */
 const PANELS = {
@@ -25,22 +26,26 @@ const PANELS = {
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function App({ model, actions }) {
-  const chat = chatOf(model, model.current);
   const [title, Panel] = PANELS[model.panel ?? ''] ?? [];
   return h('div', { class: `page ${model.drawer ? 'with-drawer' : ''} ${Panel ? 'with-' + model.panel : ''}` },
     h(Conversations, { model, actions }),
     h('div', { class: 'shade', onClick: () => actions.set({ drawer: false }) }),
-    h('main', null,
-      h(Header, { model, actions, chat }),
-      h(Trouble, { model, actions }),
-      h(Timeline, { key: chat.key, model, actions, chat }),
-      h(Composer, { model, actions, chat })),
+    h('main', null, Object.values(model.panes).map((pane) => h(Pane, { key: pane.id, model, pane, actions: actions.inPane(pane.id) }))),
     Panel && h('aside', { class: model.panel, 'aria-label': title },
       h('header', null,
         h('h2', null, title),
         h('button', { class: 'quiet', 'aria-label': 'Close', onClick: () => actions.set({ panel: null }) }, '×')),
       h(Panel, { model, actions })),
     h(Dialogs, { model, actions }));
+}
+
+function Pane({ model, pane, actions }) {
+  const props = { model, pane, actions, chat: chatOf(model, pane.chat) };
+  return h('div', { class: 'pane', 'data-pane': pane.id },
+    h(Header, props),
+    pane.id === MAIN && h(Trouble, props),
+    h(Timeline, { ...props, key: pane.visit }),
+    h(Composer, props));
 }
 
 function Header({ model, actions, chat }) {
@@ -51,15 +56,15 @@ function Header({ model, actions, chat }) {
       title: label,
       onClick: () => actions.set({ panel: model.panel === panel ? null : panel }),
     }, icon(glyph), h('span', { class: 'label' }, label));
-  const name = nameOf(chat.key);
-  const about = () => actions.dialog(isRoom(chat.key) ? { kind: 'room', room: name } : { kind: 'person', name, member: true });
+  const { name } = chat;
+  const about = () => actions.dialog(chat.kind === 'room' ? { kind: 'room', room: name } : { kind: 'person', name, member: true });
   const wanted = model.me?.token && actions.rules() ? 'Set a topic' : '';
-  const words = isRoom(chat.key) ? chat.topic || wanted : 'Only you two can read this.';
+  const words = chat.kind === 'room' ? chat.topic || wanted : 'Only you two can read this.';
   return h('header', { class: 'top' },
     h('button', { class: 'quiet menu', 'aria-label': 'Conversations', onClick: () => actions.set({ drawer: true }) }, icon('menu')),
-    h('h1', null, chat.private && icon('lock'), isRoom(chat.key) ? chat.key : h('bdi', { title: name }, shownName(model, name))),
+    h('h1', null, chat.private && icon('lock'), h('bdi', { title: name }, titleOf(model, chat))),
     words ? h('button', { class: 'topic', title: words, onClick: about }, words) : h('span', { class: 'topic' }),
-    h('button', { class: 'quiet', title: isRoom(chat.key) ? 'Topic, members, mute, hide, delete' : 'Mute, close', 'aria-label': `About ${chat.key}`, onClick: about }, icon('more')),
+    h('button', { class: 'quiet', title: chat.kind === 'room' ? 'Topic, members, mute, hide, delete' : 'Mute, close', 'aria-label': `About ${chat.key}`, onClick: about }, icon('more')),
     isModerator(model) && toggle('manage', 'Manage', 'manage'),
     toggle('search', 'Search', 'search'),
     toggle('pins', 'Pinned', 'pin'),
@@ -95,7 +100,7 @@ function Conversations({ model, actions }) {
       h('ul', null, rooms.map((chat) => entry(chat, model, actions, h('span', { class: 'hash', title: chat.private ? 'private' : undefined }, chat.private ? icon('lock') : '#')))),
       directs.length > 0 && h('h2', null, 'Direct messages'),
       h('ul', null, directs.map((chat) =>
-        entry(chat, model, actions, h('span', { class: online.has(nameOf(chat.key)) ? 'here' : 'away', title: online.has(nameOf(chat.key)) ? 'online' : 'away' }))))),
+        entry(chat, model, actions, h('span', { class: online.has(chat.name) ? 'here' : 'away', title: online.has(chat.name) ? 'online' : 'away' }))))),
     h('footer', null,
       model.me
         ? h('button', { class: 'me', onClick: () => actions.dialog({ kind: 'account' }) },
@@ -110,19 +115,20 @@ const reveal = (button) => button?.scrollIntoView({ block: 'nearest' });
 
 function entry(chat, model, actions, sign) {
   const muted = model.muted[chat.key];
-  const calls = !muted && (chat.mention || !isRoom(chat.key));
+  const current = chat.key === actions.current();
+  const calls = !muted && (chat.mention || chat.kind === 'direct');
   const unread = chat.unread > 0 && { class: calls ? 'count call' : 'count' };
   const { text, files } = model.drafts[chat.key] ?? {};
-  const draft = (text || files?.length) && chat.key !== model.current;
+  const draft = (text || files?.length) && !current;
   const refused = model.outbox.some((line) => line.chat === chat.key && line.state === 'rejected');
   return h('li', { key: chat.key },
     h('button', {
       class: [muted && 'muted', chat.gone && 'gone', !muted && chat.unread > 0 && 'unread'].filter(Boolean).join(' '),
-      'aria-current': chat.key === model.current ? 'page' : undefined,
-      ref: chat.key === model.current ? reveal : undefined,
+      'aria-current': current ? 'page' : undefined,
+      ref: current ? reveal : undefined,
       onClick: () => actions.open(chat.key),
     },
-      sign, h('span', { class: 'text' }, isRoom(chat.key) ? nameOf(chat.key) : h('bdi', null, shownName(model, nameOf(chat.key)))),
+      sign, h('span', { class: 'text' }, chat.kind === 'room' ? chat.name : h('bdi', null, titleOf(model, chat))),
       muted && h('span', { class: 'sign', title: 'Muted' }, icon('muted'), h('span', { class: 'unseen' }, 'muted')),
       draft && h('span', { class: 'sign', title: 'Unsent draft' }, '✎'),
       refused && h('span', { class: 'sign alarm', title: 'A message wasn’t sent' }, '!', h('span', { class: 'unseen' }, 'not sent')),

@@ -4,7 +4,7 @@
 import { h } from '../preact.js';
 import { NAME, accountFor, shownName } from '../accounts/directory.js';
 import { NAME_HINT, submitTo } from './forms.js';
-import { isRoom, nameOf, roleOf } from '../state/model.js';
+import { roleOf } from '../state/model.js';
 
 /** @param {{actions: any}} props */
 export const MembersOnly = ({ actions }) =>
@@ -30,9 +30,9 @@ export function FirstSteps({ model, actions, chat }) {
   /** @param {string} label @param {() => void} act */
   const step = (label, act) => h('li', null, h('button', { onClick: act }, label));
   return h('div', { class: 'empty' },
-    h('p', null, isRoom(chat.key) ? `Nobody has written in ${chat.key} yet. The first message is yours.` : `You and ${shownName(model, nameOf(chat.key))} haven’t written to each other yet.`),
-    isRoom(chat.key) && model.me?.token && h('ul', null,
+    h('p', null, chat.kind === 'room' ? `Nobody has written in ${chat.key} yet. The first message is yours.` : `You and ${shownName(model, chat.name)} haven’t written to each other yet.`),
+    chat.kind === 'room' && model.me?.token && h('ul', null,
       owner && step('Invite people', () => actions.set({ panel: 'manage' })),
       step('Create a room', () => actions.dialog({ kind: 'new-room' })),
-      actions.rules() && !chat.topic && step(`Say what ${chat.key} is for`, () => actions.dialog({ kind: 'room', room: nameOf(chat.key) }))));
+      actions.rules() && !chat.topic && step(`Say what ${chat.key} is for`, () => actions.dialog({ kind: 'room', room: chat.name }))));
 }

@@ -10,6 +10,7 @@ import { isModerator, roleOf } from '../state/model.js';
 import { path } from '../api/paths.js';
 import { deletingWords, erasingWords, hidingWords, leavingWords, roomOwnerQuestion } from './questions.js';
 import { momentOf } from '../messages/text.js';
+import { roomKey } from '../state/conversation.js';
 
 const SLOW = [['0', 'no limit'], ['10', 'one in 10 seconds'], ['60', 'one a minute'], ['600', 'one in 10 minutes']];
 
@@ -24,7 +25,7 @@ export const ROOM_DIALOGS = {
       : h('p', null, 'Choose a name first. Then you can create rooms.'),
 
   room: ({ actions, model, room, wanted, ...state }) => {
-    const { topic, owner, private: closed, slowMode = 0, retention } = model.chats['#' + room] ?? {};
+    const { topic, owner, private: closed, slowMode = 0, retention } = model.chats[roomKey(room)] ?? {};
     const owns = model.me?.token && owner === model.me.name;
     const mine = owns || isModerator(model);
     const governs = room !== 'general' && (owns || roleOf(model) === 'owner');
@@ -38,7 +39,7 @@ export const ROOM_DIALOGS = {
       retention ? h('p', { class: 'faint' }, keptWords(retention)) : h(Remote, { model, actions, path: '/v1/policy', show: (policy) => h('p', { class: 'faint' }, keptWords(policy.retention)) }),
       closed && h(Remote, { model, actions, path: path`/v1/rooms/${room}/members`, show: ({ members }) => h(Members, { members, room, mine, model, actions }) }),
       h('p', { class: 'buttons more' },
-        listButtons('#' + room, model, actions),
+        listButtons(roomKey(room), model, actions),
         governs && !closed && h('button', { onClick: () => actions.dialog({ kind: 'hide-room', room }) }, 'Make it private …'),
         governs && closed && h(Remote, { model, actions, path: path`/v1/rooms/${room}/preview`, show: ({ wasPublic }) =>
           wasPublic && h('button', { onClick: () => actions.dialog({ kind: 'show-room', room }) }, 'Make it public again …') }),

@@ -10,6 +10,9 @@ import { chatPath } from '../api/paths.js';
 import { sessionReader } from '../api/session.js';
 import { keep } from '../storage/storage.js';
 import { mentions } from '../messages/text.js';
+import { roomKey } from './conversation.js';
+import { MAIN, inputId } from './panes.js';
+/** @import { Key } from './conversation.js' */
 
 const PAGE = 100;
 
@@ -56,7 +59,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
   /** @type {any} */ let readingNames = 0;
   let namesAt = 0;
 
-  /** @param {string} chat @param {string} query */
+  /** @param {Key} chat @param {string} query */
   async function page(chat, query) {
     const place = `${chatPath(chat)}/messages?limit=${PAGE}${query}`;
     // The stream doesn't repeat what a node lacks that is behind.
@@ -79,7 +82,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
   /** @type {Record<string, (command: any) => void>} */
   const commands = {
     async open({ chat }) {
-      keep('current', { chat, who: whoOf(model().me) });
+      keep('current', { chat: model().panes[MAIN].chat, who: whoOf(model().me) });
       const known = model().chats[chat];
       if (!known?.lines.length && known?.older !== false && !known?.gone) await commands.load({ chat, latest: true });
       dispatch({ type: 'visible', visible: isSeen() });
@@ -126,7 +129,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
       const name = model().me?.name ?? '';
       const answer = await get(`/v1/search?limit=50&q=${encodeURIComponent(name)}`);
       for (const { room, index, text, user } of answer?.status === 200 ? answer.data.messages : []) {
-        if (room && index > since[`#${room}`] && user !== name && mentions(text, name)) dispatch({ type: 'mentioned', chat: `#${room}` });
+        if (room && index > since[roomKey(room)] && user !== name && mentions(text, name)) dispatch({ type: 'mentioned', chat: roomKey(room) });
       }
     },
 
@@ -185,7 +188,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
       dispatch({ type: 'become', me: left, id: newId(Date.now()) });
       restart();
     },
-    focus: () => queueMicrotask(() => /** @type {HTMLElement | null} */ (document.querySelector('#line'))?.focus()),
+    focus: ({ pane }) => queueMicrotask(() => document.getElementById(inputId(pane))?.focus()),
 
     notify: notifier((chat, line) => dispatch({ type: 'open', chat, line })),
   };

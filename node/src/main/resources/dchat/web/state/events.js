@@ -1,10 +1,13 @@
 // @ts-check
 /** What an event from a node changes. Pure: returns the next model and the commands to run. */
 
-import { MOST_LINES, MOST_LINES_IN_BACKGROUND, aboutRoom, chatOf, isRoom, isWatching, newChat, withChat } from './model.js';
+import { MOST_LINES, MOST_LINES_IN_BACKGROUND, aboutRoom, chatOf, isWatching, newChat, withChat } from './model.js';
 import { shownName } from '../accounts/directory.js';
 import { mentions, roleWords } from '../messages/text.js';
 import { goneWords, hasText, lost, placed, withReaction } from '../composer/writing.js';
+import { GENERAL, conversationOf, directKey, keyIn, roomKey } from './conversation.js';
+import { isOpen, turned } from './panes.js';
+/** @import { Key } from './conversation.js' */
 
 /**
  * @typedef {import('./model.js').Model} Model
@@ -24,33 +27,34 @@ export function onEvent(model, event) {
 const HANDLERS = {
   snapshot,
   cluster,
-  chat: (model, line) => arrived(model, '#' + line.room, line),
-  dm: (model, line) => arrived(model, partnerIn(model, line), { ...line, user: line.from, member: true }),
+  chat: (model, line) => arrived(model, chatIn(model, line), line),
+  dm: (model, line) => arrived(model, chatIn(model, line), { ...line, user: line.from, member: true }),
   room_add: (model, { id, room, user, member }) => {
-    const there = withChat(model, '#' + room, { gone: undefined });
+    const there = withChat(model, roomKey(room), { gone: undefined });
     // A room that was restored, or to which the reader was added, may belong to someone else.
     // Messages may have been written before that.
     return id.startsWith('room ')
-      ? changedRoom(there, '#' + room)
-      : withChat(there, '#' + room, { owner: member ? user : `~${user}` });
+      ? changedRoom(there, roomKey(room))
+      : withChat(there, roomKey(room), { owner: member ? user : `~${user}` });
   },
-  room_change: (model, { room }) => changedRoom(model, '#' + room),
-  room_delete: (model, { room }) => lost(model, '#' + room, goneWords('#' + room)),
-  room_topic: (model, { room, topic }) => withChat(model, '#' + room, { topic }),
-  message_delete: (model, { room, message }) => deleted(model, '#' + room, message),
-  message_edit: (model, { room, ...change }) => edited(model, '#' + room, change),
-  reaction_add: (model, { room, ...change }) => reacted(model, '#' + room, change, true),
-  reaction_delete: (model, { room, ...change }) => reacted(model, '#' + room, change, false),
+  room_change: (model, { room }) => changedRoom(model, roomKey(room)),
+  room_delete: (model, { room }) => lost(model, roomKey(room), goneWords(roomKey(room))),
+  room_topic: (model, { room, topic }) => withChat(model, roomKey(room), { topic }),
+  message_delete: deleted,
+  message_edit: edited,
+  reaction_add: (model, event) => reacted(model, event, true),
+  reaction_delete: (model, event) => reacted(model, event, false),
   message_change: (model, event) =>
-    revised(model, event.room ? '#' + event.room : partnerIn(model, event), (line) =>
+    revised(model, chatIn(model, event), (line) =>
       line.id === event.message && !line.deleted ? { ...line, ...event.changes } : line),
-  dm_delete: (model, event) => deleted(model, partnerIn(model, event), event.message),
-  dm_edit: (model, event) => edited(model, partnerIn(model, event), event),
-  dm_reaction_add: (model, event) => reacted(model, partnerIn(model, event), { ...event, user: event.from }, true),
-  dm_reaction_delete: (model, event) => reacted(model, partnerIn(model, event), { ...event, user: event.from }, false),
-  read: (model, { room, user, marker }) => readElsewhere(model, room ? '#' + room : '@' + user, marker),
-  typing(model, { room, user }) {
-    const key = room ? '#' + room : '@' + user;
+  dm_delete: deleted,
+  dm_edit: edited,
+  dm_reaction_add: (model, event) => reacted(model, event, true),
+  dm_reaction_delete: (model, event) => reacted(model, event, false),
+  read: (model, event) => readElsewhere(model, chatIn(model, event), event.marker),
+  typing(model, event) {
+    const { user } = event;
+    const key = chatIn(model, event);
     const chat = model.chats[key];
     if (!chat || user === model.me?.name) return model;
     return withChat(model, key, { typing: { ...chat.typing, [user]: model.now } });
@@ -64,17 +68,17 @@ const HANDLERS = {
   'session-ended': (model, { detail }) => [model, [{ do: 'end-session', detail }]],
 };
 
-/** Settings have changed, or old messages were imported, which the stream doesn't send. @param {Model} model @param {string} key @returns {Result} */
+/** Settings have changed, or old messages were imported, which the stream doesn't send. @param {Model} model @param {Key} key @returns {Result} */
 function changedRoom(model, key) {
   const chat = model.chats[key];
   if (!chat) return [model, [{ do: 'rooms' }]];
   const next = withChat(model, key, chat.lines.length ? { live: false } : { older: true });
   const load = { do: 'load', chat: key, ...(chat.lines.length ? { newer: true } : { latest: true }) };
-  return [next, [{ do: 'rooms' }, ...(key === model.current ? [load] : [])]];
+  return [next, [{ do: 'rooms' }, ...(isOpen(model, key) ? [load] : [])]];
 }
 
-/** @param {Model} model @param {{from: string, to: string}} event */
-const partnerIn = (model, { from, to }) => '@' + (from === model.me?.name ? to : from);
+/** @param {Model} model @param {any} event */
+const chatIn = (model, event) => keyIn(event, model.me?.name);
 
 /**
  * Everything from one moment: the beginning of a stream.
@@ -86,7 +90,7 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   const marks = { ...model.marks };
   for (const room of rooms) {
     const { name } = room;
-    const key = '#' + name;
+    const key = roomKey(name);
     const own = lines.filter((/** @type {any} */ line) => line.type === 'chat' && line.room === name);
     // Guests' read positions are only known in this browser. What was there before the first visit isn't new.
     if (!unread) marks[key] ??= cursor;
@@ -97,30 +101,28 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
     chats[key] = { ...newChat(key), ...aboutRoom(room), lines: own, lastIndex: own.at(-1)?.index ?? 0, countedTo: cursor, ...newSince(model, own, count, unread ? known?.marker : marks[key]) };
   }
   for (const direct of livingFirst(unread?.dms ?? [])) {
-    chats['@' + direct.user] ??= { ...newChat('@' + direct.user), unread: direct.unread, lastIndex: direct.lastIndex, countedTo: cursor, newAfter: direct.unread ? direct.marker : null };
+    chats[directKey(direct.user)] ??= { ...newChat(directKey(direct.user)), unread: direct.unread, lastIndex: direct.lastIndex, countedTo: cursor, newAfter: direct.unread ? direct.marker : null };
   }
-  if (!isRoom(model.current) && model.me?.token) chats[model.current] ??= newChat(model.current);
+  for (const { chat } of Object.values(model.panes)) if (conversationOf(chat).kind === 'direct' && model.me?.token) chats[chat] ??= newChat(chat);
   // Only a copy of the chat, such as a restored backup, knows this session. So the texts were meant for it.
   const same = model.me?.token && model.cluster && model.cluster !== clusterId;
   const outbox = same ? model.outbox.map((line) => (line.cluster === model.cluster ? { ...line, cluster: clusterId } : line)) : model.outbox;
   const next = { ...model, chats, marks, cursor, outbox, cluster: clusterId, started: true };
-  const whole = placed(chats[model.current] ? next : withoutCurrent(next, model));
+  const whole = placed(Object.values(model.panes).reduce((rest, pane) => (chats[pane.chat] ? rest : withoutOpen(rest, pane, model)), next));
   return [
     withoutKnown(whole, lines),
-    [{ do: 'open', chat: whole.current }, { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...earlierMentions(whole, unread)],
+    [...Object.values(whole.panes).map(({ chat }) => ({ do: 'open', chat })), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...earlierMentions(whole, unread)],
   ];
 }
 
 /**
- * The open conversation isn't there any more. Readers stay in it, so that the rest of their sentence goes nowhere else.
+ * A pane's conversation isn't there any more. Readers stay in it, so that the rest of their sentence goes nowhere else.
  *
- * @param {Model} next @param {Model} before @returns {Model}
+ * @param {Model} next @param {import('./panes.js').Pane} pane @param {Model} before @returns {Model}
  */
-function withoutCurrent(next, { chats, current, me }) {
-  const stays = chats[current] ?? (me?.ended || hasText(next, current) ? newChat(current) : null);
-  return stays
-    ? lost({ ...next, chats: { ...next.chats, [current]: stays } }, current, goneWords(current))
-    : { ...next, current: '#general', atEnd: true, jump: null };
+function withoutOpen(next, { id, chat }, { chats, me }) {
+  const stays = chats[chat] ?? (me?.ended || hasText(next, chat) ? newChat(chat) : null);
+  return stays ? lost({ ...next, chats: { ...next.chats, [chat]: stays } }, chat, goneWords(chat)) : turned(next, id, GENERAL);
 }
 
 /** An account may have the name of a deleted one. @param {any[]} directs */
@@ -129,10 +131,10 @@ const livingFirst = (directs) => [...directs].sort((a, b) => Number(a.gone ?? fa
 /** The snapshot has only the newest lines. A mention may be above them. @param {Model} model @param {any} unread */
 const earlierMentions = (model, unread) => {
   const rooms = (unread?.rooms ?? []).filter((/** @type {any} */ { room, marker, unread: count }) => {
-    const chat = model.chats['#' + room];
+    const chat = model.chats[roomKey(room)];
     return marker !== undefined && !chat?.mention && count > 0 && (chat?.lines[0]?.index ?? 0) > marker + 1;
   });
-  return rooms.length ? [{ do: 'find-mentions', since: Object.fromEntries(rooms.map((/** @type {any} */ { room, marker }) => ['#' + room, marker])) }] : [];
+  return rooms.length ? [{ do: 'find-mentions', since: Object.fromEntries(rooms.map((/** @type {any} */ { room, marker }) => [roomKey(room), marker])) }] : [];
 };
 
 /**
@@ -140,7 +142,7 @@ const earlierMentions = (model, unread) => {
  *
  * @param {Model} model @param {Line[]} lines @param {number} unread
  * @param {number} [marker]   the last message that was read, which may be above these lines
- * @returns {Partial<Chat>}
+ * @returns {Partial<import('./model.js').ChatState>}
  */
 function newSince(model, lines, unread, marker = 0) {
   if (unread === 0) return {};
@@ -171,15 +173,15 @@ function cluster(model, { leader, term, node, nodes, clusterId, commitIndex = In
   ];
 }
 
-/** A new message, from someone else or from the reader. @param {Model} model @param {string} key @param {Line} line @returns {Result} */
+/** A new message, from someone else or from the reader. @param {Model} model @param {Key} key @param {Line} line @returns {Result} */
 function arrived(model, key, line) {
   const chat = chatOf(model, key);
   // It may have been read from the history a moment ago.
   if (line.index <= (chat.lines.at(-1)?.index ?? 0)) return [withoutKnown(model, [line]), []];
   const own = line.user === model.me?.name;
   const seen = own || isWatching(model, key);
-  const called = !seen && (!isRoom(key) || callsMe(model, line));
-  const most = key === model.current ? MOST_LINES : MOST_LINES_IN_BACKGROUND;
+  const called = !seen && (chat.kind === 'direct' || callsMe(model, line));
+  const most = isOpen(model, key) ? MOST_LINES : MOST_LINES_IN_BACKGROUND;
   const lines = chat.live ? trimmed([...chat.lines, line], most) : chat.lines;
   const change = {
     typing: { ...chat.typing, [line.user]: 0 },
@@ -187,7 +189,7 @@ function arrived(model, key, line) {
     older: chat.older || lines.length <= chat.lines.length,
     lastIndex: line.index,
     unread: seen || line.index <= chat.countedTo ? chat.unread : chat.unread + 1,
-    mention: chat.mention || (called && isRoom(key)),
+    mention: chat.mention || (called && chat.kind === 'room'),
     newAfter: seen || chat.unread > 0 ? chat.newAfter : line.index - 1,
     gone: undefined,
   };
@@ -209,7 +211,7 @@ export function withoutKnown(model, lines) {
     : model;
 }
 
-/** @param {Model} model @param {string} key @param {(line: Line) => Line} change @returns {Model} */
+/** @param {Model} model @param {Key} key @param {(line: Line) => Line} change @returns {Model} */
 const withLines = (model, key, change) =>
   model.chats[key] ? withChat(model, key, { lines: model.chats[key].lines.map(change) }) : model;
 
@@ -217,9 +219,9 @@ const withLines = (model, key, change) =>
 const revised = (model, key, change) =>
   model.chats[key] ? withChat(withLines(model, key, change), key, { revision: (model.chats[key].revision ?? 0) + 1 }) : model;
 
-/** Corrects a search result, or removes it if there is no text. @param {Model} model @param {string} key @param {string} id @param {string} [text] @returns {Model} */
+/** Corrects a search result, or removes it if there is no text. @param {Model} model @param {Key} key @param {string} id @param {string} [text] @returns {Model} */
 function withHit(model, key, id, text) {
-  const isMeant = (/** @type {any} */ hit) => hit.id === id && key === (hit.room ? '#' + hit.room : partnerIn(model, hit));
+  const isMeant = (/** @type {any} */ hit) => hit.id === id && key === chatIn(model, hit);
   if (!model.search.found?.some(isMeant)) return model;
   const found = model.search.found.flatMap((hit) => (!isMeant(hit) ? hit : text === undefined ? [] : { ...hit, text }));
   return { ...model, search: { ...model.search, found } };
@@ -229,8 +231,9 @@ function withHit(model, key, id, text) {
 const stubOf = ({ index, id, user, at, room, member, replyTo, quote }) =>
   ({ index, id, user, at, room, member, replyTo, quote, text: '', deleted: true });
 
-/** @param {Model} model @param {string} key @param {string} id @returns {Model | Result} */
-function deleted(model, key, id) {
+/** @param {Model} model @param {any} event @returns {Model | Result} */
+function deleted(model, event) {
+  const [key, id] = [chatIn(model, event), event.message];
   const next = revised(withHit(model, key, id), key, (line) => {
     if (line.id === id) return stubOf(line);
     return line.replyTo === id ? { ...line, quote: { user: line.quote?.user ?? '' } } : line;
@@ -245,18 +248,21 @@ function deleted(model, key, id) {
   return withChat(next, key, { unread: chat.unread - 1, mention: callsMe(model, chat.lines[at]) ? Boolean(mention) : chat.mention });
 }
 
-/** @param {Model} model @param {string} key @param {any} change */
-const edited = (model, key, { message, text, at }) =>
-  revised(withHit(model, key, message, text), key, (line) => {
+/** @param {Model} model @param {any} event */
+function edited(model, event) {
+  const { message, text, at } = event;
+  const key = chatIn(model, event);
+  return revised(withHit(model, key, message, text), key, (line) => {
     if (line.id === message) return line.deleted ? line : { ...line, text, editedAt: at };
     return line.replyTo === message && line.quote?.text ? { ...line, quote: { ...line.quote, text } } : line;
   });
+}
 
-/** @param {Model} model @param {string} key @param {any} change @param {boolean} added */
-const reacted = (model, key, { message, user, emoji }, added) =>
-  withLines(model, key, (line) => (line.id === message ? withReaction(line, emoji, user, added) : line));
+/** @param {Model} model @param {any} event @param {boolean} added */
+const reacted = (model, event, added) =>
+  withLines(model, chatIn(model, event), (line) => (line.id === event.message ? withReaction(line, event.emoji, event.from ?? event.user, added) : line));
 
-/** The reader has read these messages on another device. @param {Model} model @param {string} key @param {number} marker @returns {Model | Result} */
+/** The reader has read these messages on another device. @param {Model} model @param {Key} key @param {number} marker @returns {Model | Result} */
 function readElsewhere(model, key, marker) {
   const chat = chatOf(model, key);
   if (!chat.unread) return model;

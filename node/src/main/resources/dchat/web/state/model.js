@@ -18,8 +18,10 @@
  * @prop {boolean} [pinned]
  * @prop {import('../files/files.js').SharedFile[]} [files]
  *
- * @typedef {object} Chat         a room or a direct conversation
- * @prop {string} key             "#general" or "@ann"
+ * @import { Conversation, Key } from './conversation.js'
+ * @typedef {Conversation & ChatState} Chat
+ *
+ * @typedef {object} ChatState    what the page knows about a conversation
  * @prop {string} topic
  * @prop {Line[]} lines           an unbroken part of the conversation, oldest first
  * @prop {boolean} older          there may be more before it
@@ -54,7 +56,7 @@
  * @prop {'edit' | 'react' | 'unreact' | 'delete'} [kind]   what happens to an earlier message; otherwise it is a new one
  * @prop {string} [target]        id of the earlier message
  * @prop {string} [emoji]
- * @prop {string} chat
+ * @prop {Key} chat
  * @prop {string} who             the person who wrote it, see whoOf
  * @prop {string} user            the same without a mark for guests
  * @prop {string | null} cluster  the id of the chat for which it was written
@@ -79,6 +81,9 @@
  * @typedef {ReturnType<typeof firstModel>} Model
  */
 
+import { conversationOf } from './conversation.js';
+import { MAIN, isOpen, newPane, panesOn } from './panes.js';
+
 /** How many lines the open conversation keeps, and how many all others; the rest is read again when needed. */
 export const MOST_LINES = 500;
 export const MOST_LINES_IN_BACKGROUND = 100;
@@ -86,7 +91,7 @@ export const MOST_LINES_IN_BACKGROUND = 100;
 const NO_SEARCH = { text: '', found: null, more: null, busy: false, problem: '' };
 
 /**
- * @param {{now: number, me: Me | null, current: string, panel: string | null, cluster: string | null, demo: any,
+ * @param {{now: number, me: Me | null, current: Key, panel: string | null, cluster: string | null, demo: any,
  *     urls?: string[], outbox?: Outgoing[], drafts?: Record<string, Draft>, marks?: Record<string, number>}} kept
  */
 export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], outbox = [], drafts = {}, marks = {} }) => ({
@@ -96,18 +101,16 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
   /** The rooms are known. */ started: false,
   cursor: 0,
   /** @type {Record<string, Chat>} */ chats: {},
-  current,
+  /** @type {Record<string, import('./panes.js').Pane>} */ panes: { [MAIN]: newPane(MAIN, current) },
   /** What stands beside the conversation. @type {string | null} */ panel,
   /** The list of conversations is open on a small screen. */ drawer: false,
   /** @type {{kind: string, [more: string]: any} | null} */ dialog: null,
   /** The reader's own, and those of guests who used this browser. */ outbox,
-  /** By conversation. Those of other people are only in the store. */ drafts,
+  /** By draftKey. Those of other people are only in the store. */ drafts,
   /** Up to where each conversation was read in this browser. */ marks,
   /** Conversations without notifications. @type {Record<string, true>} */ muted: {},
   /** Conversations that the reader has taken off the list. @type {Record<string, true>} */ closed: {},
   /** The page is on the screen and has the focus. */ visible: true,
-  /** The newest line is on the screen. */ atEnd: true,
-  /** The line to which a search has led, a new object each time. @type {{id: string} | null} */ jump: null,
   link: { phase: 'connecting', since: now, node: '', leader: '', term: 0, urls },
   /** Members that work, but not from this browser. @type {string[]} */ hidden: [],
   hiddenSeen: false,
@@ -132,9 +135,9 @@ export const isModerator = (model) => /moderator|owner/.test(roleOf(model));
 /** What the server says about a room, for its conversation. @param {any} room */
 export const aboutRoom = ({ topic, owner, private: closed, slowMode, retention }) => ({ topic, owner, private: closed, slowMode, retention });
 
-/** @param {string} key @returns {Chat} */
+/** @param {Key} key @returns {Chat} */
 export const newChat = (key) => ({
-  key,
+  ...conversationOf(key),
   topic: '',
   lines: [],
   older: true,
@@ -149,21 +152,16 @@ export const newChat = (key) => ({
   askedAt: 0,
 });
 
-/** Forgets the lines of a conversation unless they reach up to now, so that it opens at its end. @param {Model} model @param {string} key @returns {Model} */
+/** Forgets the lines of a conversation unless they reach up to now or a pane shows them, so that it opens at its end. @param {Model} model @param {Key} key @returns {Model} */
 export function withoutPast(model, key) {
   const chat = model.chats[key];
-  return !chat || chat.live || chat.gone ? model : withChat(model, key, { lines: [], older: true, live: true });
+  return !chat || chat.live || chat.gone || isOpen(model, key) ? model : withChat(model, key, { lines: [], older: true, live: true });
 }
 
-/** @param {string} key */
-export const isRoom = (key) => key.startsWith('#');
-/** @param {string} key */
-export const nameOf = (key) => key.slice(1);
-
-/** @param {Model} model @param {string} key @returns {Chat} */
+/** @param {Model} model @param {Key} key @returns {Chat} */
 export const chatOf = (model, key) => model.chats[key] ?? newChat(key);
 
-/** @param {Model} model @param {string} key @param {Partial<Chat>} change @returns {Model} */
+/** @param {Model} model @param {Key} key @param {Partial<ChatState>} change @returns {Model} */
 export const withChat = (model, key, change) => ({
   ...model,
   chats: { ...model.chats, [key]: { ...chatOf(model, key), ...change } },
@@ -173,7 +171,7 @@ export const withChat = (model, key, change) => ({
 export const withoutSecrets = (model) => ({ ...model, started: false, cursor: 0, chats: {}, data: {}, search: NO_SEARCH });
 
 /** Whether a room mentions the reader, or a direct conversation has unread messages. @param {Chat} chat */
-const isCalling = (chat) => (isRoom(chat.key) ? chat.mention : chat.unread > 0);
+const isCalling = (chat) => (chat.kind === 'room' ? chat.mention : chat.unread > 0);
 
 /**
  * Rooms in the order of their creation, then direct conversations, the latest first. Leaves out a closed one until it
@@ -183,23 +181,23 @@ const isCalling = (chat) => (isRoom(chat.key) ? chat.mention : chat.unread > 0);
  */
 export function conversations(model) {
   const all = Object.values(model.chats).filter((chat) =>
-    !model.closed[chat.key] || chat.gone || chat.key === model.current || isCalling(chat));
+    !model.closed[chat.key] || chat.gone || isOpen(model, chat.key) || isCalling(chat));
   return {
-    rooms: all.filter((chat) => isRoom(chat.key)),
-    directs: all.filter((chat) => !isRoom(chat.key)).sort((a, b) => b.lastIndex - a.lastIndex),
+    rooms: all.filter((chat) => chat.kind === 'room'),
+    directs: all.filter((chat) => chat.kind === 'direct').sort((a, b) => b.lastIndex - a.lastIndex),
   };
 }
 
-/** Whether the reader sees the newest line of a conversation. @param {Model} model @param {string} key */
+/** Whether the reader sees the newest line of a conversation. @param {Model} model @param {Key} key */
 export const isWatching = (model, key) =>
-  model.visible && model.current === key && chatOf(model, key).live && model.atEnd;
+  model.visible && chatOf(model, key).live && panesOn(model, key).some((pane) => pane.atEnd);
 
 /** Conversations that may draw attention. @param {Model} model */
 const audible = (model) => Object.values(model.chats).filter((chat) => !model.muted[chat.key]);
 
 /** @param {Model} model @returns {number} rooms that mention the reader, and unread direct messages */
 export const calls = (model) =>
-  audible(model).reduce((sum, chat) => sum + (isRoom(chat.key) ? (chat.mention ? 1 : 0) : chat.unread), 0);
+  audible(model).reduce((sum, chat) => sum + (chat.kind === 'room' ? (chat.mention ? 1 : 0) : chat.unread), 0);
 
 /** @param {Model} model */
 export const unreadInAll = (model) =>

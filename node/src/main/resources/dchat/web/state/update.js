@@ -2,8 +2,10 @@
 /** What the reader's actions and the nodes' answers change. Pure, like events.js and writing.js. */
 
 import { onEvent, withoutKnown } from './events.js';
-import { MOST_LINES, aboutRoom, chatOf, isRoom, isWatching, nameOf, withChat, withoutPast } from './model.js';
+import { MOST_LINES, aboutRoom, chatOf, isWatching, withChat, withoutPast } from './model.js';
 import { WRITING, hasText, lost, withoutPassed } from '../composer/writing.js';
+import { GENERAL, conversationOf, directKey, roomKey } from './conversation.js';
+import { MAIN, isOpen, turned, withPane } from './panes.js';
 
 /**
  * @typedef {import('./model.js').Model} Model
@@ -15,7 +17,7 @@ import { WRITING, hasText, lost, withoutPassed } from '../composer/writing.js';
 
 /** @param {Model} model @param {Message} message @returns {Result} */
 export function update(model, message) {
-  const result = HANDLERS[message.type](model, message);
+  const result = HANDLERS[message.type](model, { pane: MAIN, ...message });
   return Array.isArray(result) ? result : [result, []];
 }
 
@@ -57,20 +59,25 @@ const HANDLERS = {
     model.link.phase === 'offline' ? model : { ...model, link: { ...model.link, phase: 'offline', since: now } },
 
   visible: (model, { visible }) => seen({ ...model, visible }),
-  scrolled: (model, { atEnd }) => (atEnd === model.atEnd ? model : seen({ ...model, atEnd })),
+  scrolled: (model, { pane, atEnd }) => (atEnd === model.panes[pane].atEnd ? model : seen(withPane(model, pane, { atEnd }))),
 
-  /** Shows a conversation: its end, or the line to which a search has led. */
-  open(model, { chat, panel = model.panel, line = null }) {
-    const same = chat === model.current;
-    const atEnd = !line && (!same || model.atEnd);
+  /** Shows a conversation in a pane, which may be a new one: its end, or the line to which a search has led. */
+  open(model, { pane, chat, panel = model.panel, line = null }) {
+    const left = model.panes[pane]?.chat;
+    const same = chat === left;
     const { [chat]: reopened, ...closed } = model.closed;
-    const there = same ? model : withoutLeft(line ? model : withoutPast(model, chat));
-    const opened = { ...there, closed, current: chat, panel, drawer: false, jump: line && { id: line.id }, atEnd };
+    const there = same ? model : withoutLeft(turned(line ? model : withoutPast(model, chat), pane, chat), left);
+    const opened = withPane({ ...there, closed, panel, drawer: false }, pane, { jump: line && { id: line.id }, atEnd: !line && there.panes[pane].atEnd });
     const known = !line || chatOf(model, chat).lines.some((other) => other.id === line.id);
     return [
-      model.chats[chat] || isRoom(chat) ? opened : withChat(opened, chat, {}),
+      model.chats[chat] || conversationOf(chat).kind === 'room' ? opened : withChat(opened, chat, {}),
       known ? (same && chatOf(model, chat).lines.length ? [] : [{ do: 'open', chat }]) : [{ do: 'load', chat, around: line.index }],
     ];
+  },
+
+  'close-pane'(model, { pane }) {
+    const { [pane]: closed, ...panes } = model.panes;
+    return withoutLeft({ ...model, panes }, closed.chat);
   },
 
   mute(model, { chat, muted }) {
@@ -80,7 +87,7 @@ const HANDLERS = {
 
   /** Takes a conversation off the list. */
   close(model, { chat }) {
-    const [next, commands] = chat === model.current ? update(model, { type: 'open', chat: '#general' }) : [model, []];
+    const [next, commands] = chat === model.panes[MAIN].chat ? update(model, { type: 'open', chat: GENERAL }) : [model, []];
     return [{ ...next, closed: { ...next.closed, [chat]: true } }, commands];
   },
 
@@ -112,30 +119,30 @@ const HANDLERS = {
 
   /** There may be no such conversation, for example after a step back in the browser. */
   'page-failed': (model, { chat, gone }) =>
-    gone && chat !== '#general'
-      ? lost(model, chat, isRoom(chat) ? `There is no room ${chat}.` : `There is no account ${nameOf(chat)}.`)
+    gone && chat !== GENERAL
+      ? lost(model, chat, missingWords(conversationOf(chat)))
       : withChat(model, chat, { loading: false }),
 
-  more(model, { newer = false }) {
-    const chat = chatOf(model, model.current);
+  more(model, { pane, newer = false }) {
+    const chat = chatOf(model, model.panes[pane].chat);
     const useful = newer ? !chat.live : chat.older;
     return chat.loading || chat.gone || !useful ? model : [model, [{ do: 'load', chat: chat.key, newer }]];
   },
 
-  latest: (model) => {
-    const chat = chatOf(model, model.current);
-    const next = { ...model, atEnd: true, jump: null };
+  latest: (model, { pane }) => {
+    const chat = chatOf(model, model.panes[pane].chat);
+    const next = withPane(model, pane, { atEnd: true, jump: null });
     return chat.live ? seen(next) : [next, [{ do: 'load', chat: chat.key, latest: true }]];
   },
 
   /** The rooms with their settings; nothing else about them changes. */
   rooms: (model, { rooms }) =>
     rooms.reduce((/** @type {Model} */ next, /** @type {any} */ room) =>
-      withChat(next, '#' + room.name, aboutRoom(room)), model),
+      withChat(next, roomKey(room.name), aboutRoom(room)), model),
 
   /** Unread messages, as a node has counted them. */
   unread: (model, { cursor, rooms, dms }) =>
-    [...rooms.map((/** @type {any} */ one) => ['#' + one.room, one]), ...dms.filter((/** @type {any} */ one) => !one.gone).map((/** @type {any} */ one) => ['@' + one.user, one])]
+    [...rooms.map((/** @type {any} */ one) => [roomKey(one.room), one]), ...dms.filter((/** @type {any} */ one) => !one.gone).map((/** @type {any} */ one) => [directKey(one.user), one])]
       .reduce((next, [key, { unread }]) => {
         const chat = next.chats[key];
         if (!chat) return next;
@@ -164,9 +171,12 @@ const HANDLERS = {
   },
 };
 
-/** Another conversation is opened than the present one, which may be gone. @param {Model} model @returns {Model} */
-function withoutLeft(model) {
-  const left = model.chats[model.current];
+/** @param {import('./conversation.js').Conversation} conversation */
+const missingWords = ({ kind, key, name }) => (kind === 'room' ? `There is no room ${key}.` : `There is no account ${name}.`);
+
+/** A pane has left a conversation, which may be gone. @param {Model} model @param {import('./conversation.js').Key} key @returns {Model} */
+function withoutLeft(model, key) {
+  const left = isOpen(model, key) ? null : model.chats[key];
   if (left?.gone && !hasText(model, left.key)) {
     const { [left.key]: gone, ...chats } = model.chats;
     return { ...model, chats };
@@ -176,14 +186,17 @@ function withoutLeft(model) {
 
 /** Whatever the reader sees now is read. @param {Model} model @returns {Result} */
 function seen(model) {
-  const chat = chatOf(model, model.current);
-  const index = chat.lines.at(-1)?.index ?? chat.lastIndex;
-  // An empty conversation whose messages haven't come yet isn't read.
-  if (!isWatching(model, chat.key) || !chat.lines.length && chat.older !== false) return [model, []];
-  const marked = index > (model.marks[chat.key] ?? 0) ? { ...model, marks: { ...model.marks, [chat.key]: index } } : model;
-  if (chat.unread === 0) return [marked, []];
-  return [
-    withChat(marked, chat.key, { unread: 0, mention: false }),
-    [{ do: 'mark-read', chat: chat.key, index }],
-  ];
+  /** @type {Command[]} */ const commands = [];
+  let next = model;
+  for (const pane of Object.values(model.panes)) {
+    const chat = chatOf(next, pane.chat);
+    const index = chat.lines.at(-1)?.index ?? chat.lastIndex;
+    // An empty conversation whose messages haven't come yet isn't read.
+    if (!isWatching(next, chat.key) || !chat.lines.length && chat.older !== false) continue;
+    if (index > (next.marks[chat.key] ?? 0)) next = { ...next, marks: { ...next.marks, [chat.key]: index } };
+    if (chat.unread === 0) continue;
+    next = withChat(next, chat.key, { unread: 0, mention: false });
+    commands.push({ do: 'mark-read', chat: chat.key, index });
+  }
+  return [next, commands];
 }

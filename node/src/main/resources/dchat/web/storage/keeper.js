@@ -6,7 +6,6 @@
 
 import { whoOf } from '../state/model.js';
 import { keep, recall, recallAll } from './storage.js';
-import { draftOf } from '../composer/writing.js';
 
 /**
  * @typedef {import('../state/model.js').Model} Model
@@ -144,7 +143,7 @@ export class Keeper {
 /** Combines a stored item with what was written before the store could answer. @param {Model} model @param {Item} item @param {Set<string>} present @returns {Item[]} */
 function joined(model, [key, value], present) {
   if (!present.has(JSON.stringify(key))) return [[key, value]];
-  const now = draftOf(model, key[3]);
+  const now = model.drafts[key[3]];
   if (key[0] !== 'drafts' || JSON.stringify(now) === JSON.stringify(value)) return [];
   const texts = now.text === value.text ? [now.text] : [value.text, now.text];
   const files = [...new Map([...(value.files ?? []), ...(now.files ?? [])].map((file) => [file.id, file])).values()];
