@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accounts } from './accounts/accounts.js';
+import { moderationActions } from './moderation/moderation-actions.js';
+import { roomActions } from './rooms/room-actions.js';
 
 const listed = (room) => ({ status: 200, data: { rooms: [{ name: 'board', ...room }] } });
 const done = (status) => ({ status, data: {} });
@@ -18,7 +19,7 @@ async function createPrivate(answers, chats = {}) {
     seen.problem = message.dialog?.problem ?? seen.problem;
   };
   const model = () => ({ me: { name: 'ann', token: 't' }, chats });
-  await accounts({ nodes: { ask }, model, dispatch }).createRoom({ name: 'board', access: 'private' });
+  await roomActions({ nodes: { ask }, model, dispatch }).createRoom({ name: 'board', access: 'private' });
   return seen;
 }
 
@@ -58,7 +59,10 @@ test('a change of the policy that lets more people in is sent only after a quest
       return present ? { status: 200, data: { [setting]: present } } : { status: 0, data: null };
     };
     const dispatch = ({ dialog }) => (seen.asked ||= dialog?.kind === 'confirm');
-    await accounts({ nodes: { ask }, model: () => ({ me: { token: 't' } }), dispatch }).setAdmission(setting, wanted);
+    await moderationActions({ nodes: { ask }, model: () => ({ me: { token: 't' } }), dispatch }).setAdmission(
+      setting,
+      wanted,
+    );
     assert.notEqual(seen.asked, seen.sent);
     return seen.asked;
   };
@@ -93,7 +97,7 @@ test('a second ban of somebody in the same place replaces the first', async () =
     return { status: 200, data: { restrictions } };
   };
   const model = () => ({ me: { name: 'ann', token: 't' }, chats: {} });
-  await accounts({ nodes: { ask }, model, dispatch: () => {} }).restrict({
+  await moderationActions({ nodes: { ask }, model, dispatch: () => {} }).restrict({
     kind: 'ban',
     name: 'Bob',
     member: true,

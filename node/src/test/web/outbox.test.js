@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { outcomeOf } from './api/client.js';
 import { firstModel } from './state/model.js';
 import { Outbox } from './composer/outbox.js';
 import { AT, MEMBER, after, kept, line, sent } from './sample.js';
@@ -13,7 +14,7 @@ const ok = { status: 200, data: {}, wait: 0 };
 const problem = (status, code, wait = 0) => ({ status, data: { code, detail: code }, wait });
 
 /** Sends with prepared answers; returns the requests and what is left. */
-async function deliver(model, answers, until = (now) => !now.outbox.length, upload = async () => null) {
+async function deliver(model, answers, until = (now) => !now.outbox.length, upload = async () => outcomeOf(ok)) {
   let page = model;
   const requests = [];
   const nodes = {
@@ -95,7 +96,7 @@ test('a message is sent when its files are there, and a large file holds up noth
     const upload = async (nodes, { id }) => {
       if (size > 10) await new Promise((resolve) => (finish = resolve));
       seen.push(id);
-      return null;
+      return outcomeOf(ok);
     };
     await deliver(withFile('f1', size), (_, path, body) => {
       seen.push(body.id ?? path.split('/').at(-1));
@@ -107,7 +108,7 @@ test('a message is sent when its files are there, and a large file holds up noth
 });
 
 test('a refused file says why, and can be sent again', async () => {
-  const { page, requests } = await deliver(withFile('f1', 10), () => ok, (now) => now.outbox.length === 1, async () => problem(507, 'The disk is full.'));
+  const { page, requests } = await deliver(withFile('f1', 10), () => ok, (now) => now.outbox.length === 1, async () => outcomeOf(problem(507, 'The disk is full.')));
   assert.deepEqual([page.outbox[0].state, page.outbox[0].reason, requests.length], ['rejected', 'The disk is full.', 1]);
   const again = await deliver(after(page, { type: 'retry', id: 'x1' }), () => ok);
   assert.deepEqual(again.requests[0].body.files, ['f1']);

@@ -1,6 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { accounts } from './accounts/accounts.js';
+import { api } from './api/calls.js';
+import { moderationActions } from './moderation/moderation-actions.js';
+import { requests } from './page/requests.js';
 import { MEMBER, after, line, opened } from './sample.js';
 
 globalThis.addEventListener = () => {};
@@ -18,8 +20,8 @@ const REQUESTS = {
   'direct messages': (world) => effects(world)({ do: 'load', chat: '@bob', latest: true }),
   rooms: (world) => effects(world)({ do: 'rooms' }),
   names: (world) => effects(world)({ do: 'people' }),
-  'the audit log': (world) => accounts(world).read('/v1/audit'),
-  'an invitation': (world) => accounts(world).invite({ uses: 1, expires: '1d' }),
+  'the audit log': (world) => requests(world).read(api.audit()),
+  'an invitation': (world) => moderationActions(world).invite({ uses: 1, expires: '1d' }),
 };
 
 /** Returns the model after a request whose answer comes after some messages. */

@@ -5,19 +5,18 @@ import { h, render } from './preact.js';
 import { accounts } from './accounts/accounts.js';
 import { Connection } from './api/connection.js';
 import { effects } from './state/effects.js';
-import { PEOPLE, titleOf } from './accounts/directory.js';
+import { titleOf } from './accounts/directory.js';
 import { download, forget, forgetUnused, prepared, upload } from './files/files.js';
 import { isComposing } from './page/forms.js';
 import { Keeper } from './storage/keeper.js';
 import { Markers } from './messages/markers.js';
 import { calls, conversations, firstModel, isModerator, unreadInAll, whoOf } from './state/model.js';
-import { Nodes, reasonOf } from './api/nodes.js';
+import { Nodes } from './api/nodes.js';
 import { isSeen } from './notifications/notify.js';
 import { Outbox, newId } from './composer/outbox.js';
 import { portrait } from './files/photos.js';
 import { pushes } from './notifications/push.js';
 import { Reach } from './api/reach.js';
-import { sessionReader } from './api/session.js';
 import { keep, onKept, recall } from './storage/storage.js';
 import { onWritten, read, write } from './storage/store.js';
 import { update } from './state/update.js';
@@ -27,6 +26,10 @@ import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
 import { GENERAL, conversationOf, directKey, roomKey } from './state/conversation.js';
 import { MAIN, inputId } from './state/panes.js';
 import { acceptFiles } from './composer/composer.js';
+import { api } from './api/calls.js';
+import { requests } from './page/requests.js';
+import { roomActions } from './rooms/room-actions.js';
+import { moderationActions } from './moderation/moderation-actions.js';
 /** @import { Key } from './state/conversation.js' */
 
 const route = readRoute();
@@ -59,7 +62,7 @@ const world = {
 const keeper = new Keeper(world, { read, write });
 const run = effects(world);
 const watcher = new Watcher(world);
-const doing = accounts(world);
+const { ask, read: load, change, submit } = requests(world);
 const push = pushes(world);
 const connection = new Connection(world, () => {
   run({ do: 'deliver' });
@@ -67,7 +70,7 @@ const connection = new Connection(world, () => {
   setTimeout(people, 500);
   // It may have been opened while no node answered.
   if (model.started) Object.values(model.panes).forEach(({ chat }) => run({ do: 'open', chat }));
-  if (model.me?.token) doing.read('/v1/accounts/me');
+  if (model.me?.token) load(api.me());
 });
 
 let preparing = 0;
@@ -127,8 +130,13 @@ function attach(pane, chat, files) {
 }
 
 const shared = {
-  ...doing,
+  ...accounts(world),
+  ...roomActions(world),
+  ...moderationActions(world),
   ...push,
+  read: load,
+  change,
+  submit,
   inPane: actionsIn,
   set: (change) => dispatch({ type: 'set', change }),
   dialog: (dialog) => dispatch({ type: 'dialog', dialog }),
@@ -144,9 +152,9 @@ const shared = {
     const content = await portrait(file);
     const ready = content ? await prepared(content) : `This browser can’t read ${file.name} as a picture.`;
     if (typeof ready === 'string') return actions.set({ notice: ready });
-    const refusal = await upload(nodes, ready, () => model.me?.token, () => {});
-    if (refusal) return actions.set({ notice: reasonOf(refusal) });
-    await actions.change('PUT', '/v1/accounts/me/picture', { file: ready.id }, PEOPLE);
+    const { ok, reason } = await upload(nodes, ready, () => model.me?.token, () => {});
+    if (!ok) return actions.set({ notice: reason });
+    await change(api.setPicture(ready.id), api.people());
     return forget([ready]);
   },
   /** @param {import('./files/files.js').SharedFile} file */
@@ -224,8 +232,8 @@ setInterval(() => {
 
 async function people() {
   if (document.hidden) return;
-  const answer = await sessionReader(world)('/v1/users/active', { patience: 0 });
-  if (answer?.status === 200) dispatch({ type: 'set', change: { people: answer.data } });
+  const answer = await ask(api.activeUsers(), { patience: 0 });
+  if (answer.ok) dispatch({ type: 'set', change: { people: answer.data } });
 }
 setInterval(people, 10_000);
 

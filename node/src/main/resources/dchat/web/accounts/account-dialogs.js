@@ -2,12 +2,12 @@
 /** Dialogs about the reader's own account. */
 
 import { h } from '../preact.js';
-import { NAME, PEOPLE, accountFor, personOf, pictureOf } from './directory.js';
+import { NAME, accountFor, personOf, pictureOf } from './directory.js';
 import { faceOf, nameWithAccount } from './faces.js';
 import { NAME_HINT, Remote, copyable, field, form, submitTo } from '../page/forms.js';
-import { path } from '../api/paths.js';
 import { NotificationChoice } from '../notifications/push.js';
 import { momentOf } from '../messages/text.js';
+import { api } from '../api/calls.js';
 
 const WEB_NAME = { name: 'name', pattern: NAME, title: NAME_HINT, autocomplete: 'username', autofocus: true };
 const NEW_PASSWORD = { type: 'password', minLength: 8, autocomplete: 'new-password' };
@@ -22,7 +22,7 @@ const PictureChoice = ({ model, actions }) =>
         currentTarget.value = '';
       } })),
     pictureOf(model, model.me?.name ?? '') &&
-      h('button', { onClick: () => actions.change('DELETE', '/v1/accounts/me/picture', undefined, PEOPLE) }, 'Remove picture'));
+      h('button', { onClick: () => actions.change(api.removePicture('me'), api.people()) }, 'Remove picture'));
 
 /** Until somebody has chosen an account, it follows the name. @param {any} event */
 function proposeAccount({ target }) {
@@ -71,10 +71,10 @@ export const ACCOUNT_DIALOGS = {
     model.me?.token
       ? [
           h('h3', null, 'Signed in on'),
-          h(Remote, { model, actions, path: '/v1/sessions', show: ({ sessions }) => h('ul', { class: 'rows' }, sessions.map((/** @type {any} */ device) =>
+          h(Remote, { model, actions, call: api.sessions(), show: ({ sessions }) => h('ul', { class: 'rows' }, sessions.map((/** @type {any} */ device) =>
             h('li', { key: device.id },
               h('span', { title: momentOf(device.lastUsed ?? device.createdAt) }, device.device || 'unnamed device', device.address && h('small', null, ` ${device.address}`)),
-              device.current ? h('small', null, 'this device') : h('button', { onClick: () => actions.change('DELETE', path`/v1/sessions/${device.id}`, undefined, '/v1/sessions') }, 'Sign out')))) }),
+              device.current ? h('small', null, 'this device') : h('button', { onClick: () => actions.change(api.endSession(device.id), api.sessions()) }, 'Sign out')))) }),
           h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'password' }) }, 'Change password')),
           h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'delete-account' }) }, 'Delete account …')),
         ]

@@ -1,8 +1,10 @@
 // @ts-check
 /** What people are called, and how they are found. Messages contain only the names of accounts. */
 
+import { api } from '../api/calls.js';
+
 /** The display names and pictures of everybody. An event says when to read them again. */
-export const PEOPLE = '/v1/people';
+export const PEOPLE = api.people().path;
 
 /** What the names of rooms and accounts consist of. */
 export const NAME = '[A-Za-z0-9_.\\-]{1,32}';

@@ -2,16 +2,16 @@
 /** The list of all accounts, and the dialog about one person. */
 
 import { Component, h } from '../preact.js';
-import { PEOPLE, personOf, pictureOf } from './directory.js';
+import { personOf, pictureOf } from './directory.js';
 import { faceOf, nameWithAccount } from './faces.js';
 import { Pages, Remote, choice, field, form, readFrom } from '../page/forms.js';
 import { listButtons } from '../page/listing.js';
 import { chatOf, isModerator, roleOf } from '../state/model.js';
-import { path } from '../api/paths.js';
 import { ownerQuestion } from '../rooms/questions.js';
 import { restrictionWords, subjectOf } from '../moderation/restrictions.js';
 import { dayIn, momentOf } from '../messages/text.js';
 import { directKey } from '../state/conversation.js';
+import { api } from '../api/calls.js';
 
 const ROLES = ['owner', 'moderator', 'bot', 'member'];
 
@@ -24,7 +24,7 @@ const ROLES = ['owner', 'moderator', 'bot', 'member'];
 const lastUse = ({ online, lastUsed }, now) => (online ? 'here now' : lastUsed ? `last here ${dayIn(lastUsed, now)}` : 'signed out');
 
 /** What has to be read again after a change to a person. @param {import('../state/model.js').Model} model */
-const shown = (model) => readFrom(model, '/v1/accounts', '/v1/restrictions');
+const shown = (model) => readFrom(model, api.accounts(), api.restrictions());
 
 /** @extends {Component<{model: import('../state/model.js').Model, actions: any}, {prefix: string, role: string}>} */
 export class Everyone extends Component {
@@ -35,7 +35,7 @@ export class Everyone extends Component {
 
   /** @param {{model: import('../state/model.js').Model, actions: any}} props @param {{prefix: string, role: string}} state */
   render({ model, actions }, { prefix, role }) {
-    const wanted = `/v1/accounts?limit=50${prefix && `&search=${encodeURIComponent(prefix)}`}${role && `&role=${role}`}`;
+    const wanted = { limit: 50, search: prefix, role };
     return h('section', { class: 'everyone' },
       h('h3', null, 'All accounts'),
       h('div', { class: 'add' },
@@ -43,8 +43,8 @@ export class Everyone extends Component {
           onInput: (/** @type {any} */ event) => this.setState({ prefix: event.target.value.trim().slice(0, 64) }) }),
         h('select', { 'aria-label': 'Role', onChange: (/** @type {any} */ event) => this.setState({ role: event.target.value }) },
           h('option', { value: '' }, 'all roles'), ROLES.map((one) => h('option', { key: one, value: one }, `${one}s`)))),
-      h(Pages, { key: wanted, model, actions, path: wanted,
-        next: ({ next }) => next && `${wanted}&after=${next}`,
+      h(Pages, { key: `${role} ${prefix}`, model, actions, call: api.accounts(wanted),
+        next: ({ next }) => next && api.accounts({ ...wanted, after: next }),
         show: ({ accounts }) => accounts?.length
           ? h('ul', null, accounts.map((/** @type {Account} */ account) => h('li', { key: account.name }, entry(account, model, actions))))
           : h('p', { class: 'faint' }, 'Nobody.') }));
@@ -67,7 +67,7 @@ export const Restrictions = ({ all, model, actions }) =>
   h('ul', { class: 'rows' }, all.map((one) => h('li', { key: one.id },
     h('span', null, h('b', null, one.account ?? (one.guest && `~${one.guest}`) ?? one.address), ` ${one.kind === 'ban' ? 'banned' : 'muted'}${one.room ? ` in #${one.room}` : ''}`,
       h('small', null, ` ${one.until ? `until ${momentOf(one.until)}` : 'permanently'} ${one.reason ?? ''}`)),
-    h('button', { onClick: () => actions.change('DELETE', path`/v1/restrictions/${one.id}`, undefined, ...shown(model)) }, 'Lift'))));
+    h('button', { onClick: () => actions.change(api.lift(one.id), ...shown(model)) }, 'Lift'))));
 
 /** A person, with more for moderators. */
 export const PERSON_DIALOG = {
@@ -106,11 +106,11 @@ const capitalized = (word) => word[0].toUpperCase() + word.slice(1);
  * @param {{name: string, model: import('../state/model.js').Model, actions: any}} props
  */
 function WithoutAccount({ name, model, actions }) {
-  const byPolicy = h(Remote, { key: 'policy', model, actions, path: '/v1/policy', show: ({ guests }) => h('p', { class: 'faint' }, guests === 'allow'
+  const byPolicy = h(Remote, { key: 'policy', model, actions, call: api.policy(), show: ({ guests }) => h('p', { class: 'faint' }, guests === 'allow'
     ? 'A guest or a webhook. This name belongs to no account.'
     : 'A program that posts through a webhook, or a guest from the time when guests could write here.') });
   if (!isModerator(model)) return byPolicy;
-  return h(Remote, { key: 'hooks', model, actions, path: '/v1/hooks', show: ({ hooks }) => {
+  return h(Remote, { key: 'hooks', model, actions, call: api.hooks(), show: ({ hooks }) => {
     const hook = hooks.find((/** @type {{name: string}} */ one) => one.name.toLowerCase() === name.toLowerCase());
     return hook ? h('p', { class: 'faint' }, `A webhook: a program posts under this name. Added by ${hook.by}.`) : byPolicy;
   } });
@@ -126,11 +126,11 @@ function ForModerators({ actions, model, name, member, code, state }) {
   /** @param {Restriction} one */
   const concerns = (one) => (member ? one.account : one.guest)?.toLowerCase() === name.toLowerCase();
   return [
-    member && h(Remote, { model, actions, path: path`/v1/accounts?limit=1&prefix=${name}`, show: ({ accounts }) => {
+    member && h(Remote, { model, actions, call: api.accounts({ limit: 1, prefix: name }), show: ({ accounts }) => {
       const account = accounts?.find((/** @type {Account} */ one) => one.name.toLowerCase() === name.toLowerCase());
       return account ? h(AboutAccount, { account, model, actions }) : h('p', { class: 'faint' }, 'This account was deleted.');
     } }),
-    h(Remote, { model, actions, path: '/v1/restrictions', show: ({ restrictions }) =>
+    h(Remote, { model, actions, call: api.restrictions(), show: ({ restrictions }) =>
       restrictions?.some(concerns) && h(Restrictions, { all: restrictions.filter(concerns), model, actions }) }),
     state.problem && h('p', { class: 'problem', role: 'alert' }, state.problem),
     h('details', { class: 'restricting' }, h('summary', null, 'Mute, kick or ban'),
@@ -140,8 +140,8 @@ function ForModerators({ actions, model, name, member, code, state }) {
         choice('Where', 'room', [['', 'Everywhere'], ...(here.kind === 'room' ? [[here.name, `Only in ${here.key}${here.private ? '' : ', which everyone can still read'}`]] : [])]),
         field('Reason', { name: 'reason', required: false, autocomplete: 'off' }))),
     member && (personOf(model, name)?.displayName || pictureOf(model, name)) && h('p', { class: 'buttons' },
-      pictureOf(model, name) && h('button', { onClick: () => actions.change('DELETE', path`/v1/accounts/${name}/picture`, undefined, PEOPLE) }, 'Remove the picture'),
-      personOf(model, name)?.displayName && h('button', { onClick: () => actions.change('DELETE', path`/v1/accounts/${name}/display-name`, undefined, PEOPLE) }, 'Remove the name')),
+      pictureOf(model, name) && h('button', { onClick: () => actions.change(api.removePicture(name), api.people()) }, 'Remove the picture'),
+      personOf(model, name)?.displayName && h('button', { onClick: () => actions.change(api.removeDisplayName(name), api.people()) }, 'Remove the name')),
     member &&
       h('p', null, code ? ['One-time code for a new password: ', h('code', null, code)] : h('button', { onClick: () => actions.resetPassword(name) }, 'Create a code for a new password')),
   ];
@@ -156,7 +156,6 @@ const AboutAccount = ({ account, model, actions }) => [
 
 /** @param {string} name @param {string} role @param {import('../state/model.js').Model} model @param {any} actions */
 function giveRole(name, role, model, actions) {
-  const request = { method: 'PUT', place: path`/v1/accounts/${name}/role`, body: { role }, stale: shown(model) };
-  if (role === 'owner') actions.dialog({ kind: 'confirm', question: ownerQuestion(name), request });
-  else actions.change(request.method, request.place, request.body, ...request.stale);
+  if (role === 'owner') actions.dialog({ kind: 'confirm', question: ownerQuestion(name), call: api.setRole(name, role), stale: shown(model) });
+  else actions.change(api.setRole(name, role), ...shown(model));
 }

@@ -15,6 +15,11 @@ export const path = (fixed, ...values) =>
 /** Browsers shorten a path with "." or "..", even if they are encoded, and would ask for something else. @param {string} value */
 const segment = (value) => (/^\.{1,2}$/.test(value) ? value.replaceAll('.', '%252E') : encodeURIComponent(value));
 
+/** Leaves out parameters without a value. @param {Record<string, unknown>} parameters */
+export const query = (parameters) =>
+  Object.entries(parameters).filter(([, value]) => value !== undefined && value !== '')
+    .map(([name, value], at) => `${at ? '&' : '?'}${name}=${encodeURIComponent(String(value))}`).join('');
+
 /** The path of a conversation. @param {Key} chat */
 export const chatPath = (chat, { kind, name } = conversationOf(chat)) => (kind === 'room' ? path`/v1/rooms/${name}` : path`/v1/dms/${name}`);
 

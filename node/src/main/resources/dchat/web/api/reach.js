@@ -5,6 +5,8 @@
  */
 
 import { pause } from './nodes.js';
+import { api } from './calls.js';
+import { sendOnce } from './client.js';
 
 const AGAIN = 60_000;
 
@@ -59,7 +61,7 @@ export class Reach {
       await this.wait(ACQUAINTED);
       silent = await this.silent(silent);
     }
-    const { data } = silent.length ? await nodes.attempt('GET', '/v1/cluster', { token: model().me?.token }) : { data: null };
+    const { data } = silent.length ? await sendOnce(nodes, api.cluster(), { token: model().me?.token }) : { data: null };
     // Those that are really down are no news about this browser.
     const up = (data?.members ?? []).filter((/** @type {any} */ member) => member.presence === 'up' && member.http);
     const hidden = up.map((/** @type {any} */ member) => new URL(member.http).origin)

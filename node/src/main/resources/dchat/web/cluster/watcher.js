@@ -3,6 +3,8 @@
 
 import { observe } from './observe.js';
 import { pause } from '../api/nodes.js';
+import { api } from '../api/calls.js';
+import { sendTo } from '../api/client.js';
 
 const PATIENCE = 700;
 
@@ -91,34 +93,15 @@ export class Watcher {
 
   /** @param {string} node @returns {Promise<any>} the node's view of the cluster, or null */
   async ask(node) {
-    const token = this.model().me?.token;
-    try {
-      const response = await fetch(`${node}/v1/cluster`, {
-        headers: token ? { Authorization: `Bearer ${token}` } : {},
-        signal: AbortSignal.timeout(TIMEOUT),
-        cache: 'no-store',
-        credentials: 'omit',
-      });
-      return response.ok ? await response.json() : null;
-    } catch {
-      return null;
-    }
+    return (await sendTo(node, api.cluster(), this.model().me?.token, AbortSignal.timeout(TIMEOUT))).data;
   }
 
   /** Reads which nodes of a demo run, or does something to one. @param {string} [act] for example "kill/node1" */
   async askDemo(act) {
     const { demo } = this.model();
     if (!demo) return;
-    try {
-      const response = await fetch(`${demo.url}/${act ?? 'nodes'}`, {
-        method: act ? 'POST' : 'GET',
-        headers: { Authorization: `Bearer ${demo.token}` },
-        signal: AbortSignal.timeout(act ? 10_000 : PATIENCE),
-      });
-      const { nodes } = await response.json();
-      this.dispatch({ type: 'set', change: { demo: { ...demo, nodes: response.ok ? nodes : [] } } });
-    } catch {
-      this.dispatch({ type: 'set', change: { demo: { ...demo, nodes: [] } } });
-    }
+    const call = { method: act ? 'POST' : 'GET', path: `/${act ?? 'nodes'}` };
+    const { data } = await sendTo(demo.url, call, demo.token, AbortSignal.timeout(act ? 10_000 : PATIENCE));
+    this.dispatch({ type: 'set', change: { demo: { ...demo, nodes: data?.nodes ?? [] } } });
   }
 }

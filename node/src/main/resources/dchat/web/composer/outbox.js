@@ -1,10 +1,11 @@
 // @ts-check
 /** Sends what the reader has written: in order, until the outcome is certain, and never twice. */
 
-import { isPassing, paceOf, pause, reasonOf } from '../api/nodes.js';
+import { paceOf, pause } from '../api/nodes.js';
 import { whoOf } from '../state/model.js';
-import { messagePath, path } from '../api/paths.js';
 import { conversationOf } from '../state/conversation.js';
+import { api } from '../api/calls.js';
+import { OBSOLETE, sendOnce } from '../api/client.js';
 
 /** Another tab that wrote a line sends it, unless it has been closed or hangs. */
 const FOREIGN_AFTER = 10_000;
@@ -34,19 +35,16 @@ export function newId(now) {
   return hex.replace(/(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }
 
-/** @param {Outgoing} line @returns {[string, string, any]} method, path and body */
+/** @param {Outgoing} line */
 function requestFor({ id, kind, target = '', emoji = '', chat, user, text, replyTo, files }) {
-  const message = messagePath(chat, target);
+  const { kind: place, name: room } = conversationOf(chat);
   switch (kind) {
-    case 'edit': return ['PATCH', message, { text }];
-    case 'delete': return ['DELETE', message, undefined];
-    case 'react': return ['PUT', message + path`/reactions/${emoji}`, undefined];
-    case 'unreact': return ['DELETE', message + path`/reactions/${emoji}`, undefined];
+    case 'edit': return api.editMessage(chat, target, text);
+    case 'delete': return api.deleteMessage(chat, target);
+    case 'react': case 'unreact': return api.setReaction(chat, target, emoji, kind === 'react');
     default:
-      if (files?.length) return ['PUT', messagePath(chat, id), { text, replyTo, files: files.map((file) => file.id) }];
-      return conversationOf(chat).kind === 'room'
-      ? ['POST', '/chat', { type: 'chat', user, room: conversationOf(chat).name, text, id, replyTo }]
-      : ['PUT', messagePath(chat, id), { text, replyTo }];
+      if (files?.length) return api.putMessage(chat, id, { text, replyTo, files: files.map((file) => file.id) });
+      return place === 'room' ? api.command({ type: 'chat', user, room, text, id, replyTo }) : api.putMessage(chat, id, { text, replyTo });
   }
 }
 
@@ -121,11 +119,11 @@ export class Outbox {
         return outbox.some((waiting) => waiting.id === line.id) && line.who === whoOf(me) && !me?.ended ? me?.token : undefined;
       };
       const answer = await this.files.upload(this.nodes, file, token, (bytes) => report({ progress: (before + bytes) / all }));
-      if (answer) {
+      if (!answer.ok) {
         const { me } = this.model();
         const ended = answer.status === 401;
-        if (ended && answer.data && me?.token) this.dispatch({ type: 'refused', detail: reasonOf(answer) });
-        report(ended ? { state: 'waiting' } : { state: 'rejected', reason: reasonOf(answer), progress: undefined });
+        if (ended && answer !== OBSOLETE && me?.token) this.dispatch({ type: 'refused', detail: answer.reason });
+        report(ended ? { state: 'waiting' } : { state: 'rejected', reason: answer.reason, progress: undefined });
         return false;
       }
       before += file.size;
@@ -145,10 +143,8 @@ export class Outbox {
       if (!outbox.some((waiting) => waiting.id === line.id)) return;
       if (!me || line.who !== whoOf(me) || me.ended) return report({ state: 'waiting' });
       const node = this.nodes.after(this.nodes.current, tries % this.nodes.all.length);
-      const [method, place, body] = requestFor(line);
-      const answer = await this.nodes.attempt(method, place, { token: me.token, body, key: line.kind && line.id, node });
-      const code = answer.data?.code;
-      if (answer.status >= 200 && answer.status < 300 || line.kind === 'delete' && code === 'unknown-message') {
+      const answer = await sendOnce(this.nodes, requestFor(line), { token: me.token, key: line.kind && line.id, node });
+      if (answer.ok || line.kind === 'delete' && answer.code === 'unknown-message') {
         if (line.files) this.files.forget(line.files);
         return report({ state: 'sent', index: answer.data?.index });
       }
@@ -156,10 +152,10 @@ export class Outbox {
         // After a change of the password, there is a new session already.
         if (me.token !== this.model().me?.token) continue;
         // The message itself is valid. It is sent when its author has signed in again.
-        this.dispatch({ type: 'refused', detail: reasonOf(answer) });
+        this.dispatch({ type: 'refused', detail: answer.reason });
         return report({ state: 'waiting' });
       }
-      if (!isPassing(answer)) return report(refusal(line, answer));
+      if (!answer.passing) return report(refusal(line, answer));
       const wait = Math.max(answer.wait > 1000 ? answer.wait : 0, paceOf(tries, this.nodes.all.length));
       if (answer.status === 0 || answer.status === 504) report({ state: 'unknown' });
       else if (answer.wait > WORTH_TELLING) report({ state: 'sending', reason: waitWords(answer) });
@@ -168,20 +164,19 @@ export class Outbox {
   }
 }
 
-/** @param {import('../api/nodes.js').Answer} answer */
+/** @param {import('../api/client.js').Outcome} answer */
 const waitWords = (answer) =>
-  `${answer.data?.code === 'slow-mode' ? 'Slow mode' : 'Too many messages'}: this is sent in ${Math.ceil(answer.wait / 1000)} s.`;
+  `${answer.code === 'slow-mode' ? 'Slow mode' : 'Too many messages'}: this is sent in ${Math.ceil(answer.wait / 1000)} s.`;
 
-/** @param {Outgoing} line @param {import('../api/nodes.js').Answer} answer @returns {Partial<Outgoing>} */
+/** @param {Outgoing} line @param {import('../api/client.js').Outcome} answer @returns {Partial<Outgoing>} */
 function refusal({ text, replyTo }, answer) {
-  const { code } = answer.data ?? {};
-  if (code === 'unknown-message' && replyTo) {
+  if (answer.code === 'unknown-message' && replyTo) {
     return { state: 'rejected', replyTo: undefined, reason: 'The message that you answered was deleted. Try again to send yours without it.' };
   }
   const limit = answer.data?.detail?.match(/at most ([\d,.]+)/)?.[1];
   const tooLong = answer.status === 413;
   const reason = tooLong
     ? `Too long, with ${text.length.toLocaleString('en')} characters${limit ? ` instead of at most ${limit}` : ''}. Shorten it, or send it as a file.`
-    : reasonOf(answer);
+    : answer.reason;
   return { state: 'rejected', reason, tooLong };
 }

@@ -3,11 +3,12 @@
  * Slash commands, as in the terminal client. One that doesn't exist is refused, because "/ban bob" isn't meant for everyone.
  */
 
-import { PEOPLE, isName } from '../accounts/directory.js';
+import { isName } from '../accounts/directory.js';
 import { chatOf, isModerator } from '../state/model.js';
 import { parseRestriction } from '../moderation/restrictions.js';
 import { conversationOf, directKey, roomKey } from '../state/conversation.js';
 import { MAIN } from '../state/panes.js';
+import { api } from '../api/calls.js';
 
 /**
  * @typedef {import('../state/model.js').Model} Model
@@ -72,7 +73,7 @@ export const COMMANDS = [
     isModerator(model) ? actions.set({ panel: 'manage' }) : 'Only moderators can invite people.' },
   { names: ['close'], does: 'take this conversation off the list', run: (_, model, actions, chat) => actions.dispatch({ type: 'close', chat: chat.key }) },
   { names: ['name', 'nick'], what: '[NAME]', does: 'change the name that others see', run: (name, model, actions) =>
-    name && model.me?.token ? void actions.change('PUT', '/v1/accounts/me/display-name', { displayName: name }, PEOPLE) : actions.dialog({ kind: 'account' }) },
+    name && model.me?.token ? void actions.change(api.setDisplayName(name), api.people()) : actions.dialog({ kind: 'account' }) },
   { names: ['login', 'register', 'logout'], does: 'your account', run: (_, model, actions) => actions.dialog({ kind: 'account' }) },
   { names: ['help', '?'], does: 'show keys and commands', run: (_, model, actions) => actions.dialog({ kind: 'help' }) },
 ];

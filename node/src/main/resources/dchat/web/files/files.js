@@ -1,11 +1,12 @@
 // @ts-check
 /** Files on their way to the cluster and back. Their contents never enter the model, only what it has to show. */
 
-import { isPassing, paceOf, pause } from '../api/nodes.js';
+import { paceOf, pause } from '../api/nodes.js';
 import { MOST_STORED, newId } from '../composer/outbox.js';
-import { path } from '../api/paths.js';
 import { drawn } from './photos.js';
 import { read, write } from '../storage/store.js';
+import { api } from '../api/calls.js';
+import { OBSOLETE, localOutcome, sendOnce, sendTo } from '../api/client.js';
 
 /**
  * @typedef {object} SharedFile
@@ -85,8 +86,8 @@ export async function forgetUnused() {
 /** The stored copy stays the same when the file on the disk changes. @param {string} id @returns {Promise<Blob | undefined>} */
 const contentOf = async (id) => (await read('file', id))[0]?.[1] ?? chosen.get(id) ?? contents.get(id);
 
-/** @param {SharedFile} file @returns {import('../api/nodes.js').Answer} */
-const missing = ({ name }) => ({ status: 410, data: { detail: `This browser can’t read ${name} any more. Choose it again.` }, wait: 0, node: '' });
+/** @param {SharedFile} file */
+const missing = ({ name }) => localOutcome(410, { detail: `This browser can’t read ${name} any more. Choose it again.` });
 
 /**
  * Sends a file in slices, each to whichever node answers. A slice that was stored twice does no harm.
@@ -94,28 +95,27 @@ const missing = ({ name }) => ({ status: 410, data: { detail: `This browser can�
  * @param {import('../api/nodes.js').Nodes} nodes @param {SharedFile} file
  * @param {() => string | undefined} token   empty to stop
  * @param {(bytes: number) => void} report   how much the cluster has
- * @returns {Promise<import('../api/nodes.js').Answer | null>} why the cluster refuses it, or null
+ * @returns {Promise<import('../api/client.js').Outcome>}
  */
 export async function upload(nodes, file, token, report) {
   const content = await contentOf(file.id);
   if (!content) return missing(file);
   for (let sent = 0, tries = 0; sent < content.size;) {
     const session = token();
-    if (!session) return { status: 401, data: null, wait: 0, node: '' };
+    if (!session) return OBSOLETE;
     const slice = await content.slice(sent, sent + SLICE).arrayBuffer().catch(() => null);
     if (!slice) return missing(file);
-    const place = path`/v1/files/${file.id}` + (sent ? `?offset=${sent}` : `?name=${encodeURIComponent(file.name)}&size=${content.size}`);
+    const call = sent ? api.continueFile(file.id, sent) : api.beginFile(file.id, file.name, content.size);
     const node = nodes.after(nodes.current, tries % nodes.all.length);
-    const answer = await nodes.attempt(sent ? 'PATCH' : 'PUT', place,
-      { token: session, node, content: new Blob([slice], { type: file.type }), longest: LONGEST });
-    if (answer.status === 200) {
+    const answer = await sendOnce(nodes, call, { token: session, node, content: new Blob([slice], { type: file.type }), longest: LONGEST });
+    if (answer.ok) {
       tries = 0;
       sent = answer.data.received;
       report(sent);
-    } else if (answer.data?.code === 'storage-full' || !isPassing(answer)) return answer;
+    } else if (answer.code === 'storage-full' || !answer.passing) return answer;
     else await pause(Math.max(answer.wait, paceOf(tries++, nodes.all.length)));
   }
-  return null;
+  return localOutcome(200);
 }
 
 /** Browsers open six connections to one address, and the others are needed to see whether the node still answers. */
@@ -142,20 +142,12 @@ export async function download(nodes, file, token) {
     const node = nodes.after(nodes.current, tries % nodes.all.length);
     const done = await turn();
     const { signal, end } = nodes.watch(node);
-    try {
-      const answer = await fetch(node + path`/v1/files/${file.id}`, { headers: token ? { Authorization: `Bearer ${token}` } : {}, credentials: 'omit', signal });
-      if (answer.ok) {
-        const content = await answer.blob();
-        remember(file.id, content);
-        return content;
-      }
-      if (!isPassing({ status: answer.status })) return null;
-    } catch {
-      // Another node has it, too.
-    } finally {
-      end();
-      done();
-    }
+    const { ok, data, passing } = await sendTo(node, api.file(file.id), token, signal, 'blob');
+    end();
+    done();
+    if (ok) remember(file.id, data);
+    // Otherwise another node has it, too.
+    if (!passing) return data;
     await pause(paceOf(tries, nodes.all.length));
   }
   return null;

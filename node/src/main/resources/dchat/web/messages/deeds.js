@@ -2,8 +2,8 @@
 /** The actions for a message: a small bar above it, and a key for each action. */
 
 import { REACTIONS } from '../emoji/emoji.js';
-import { messagePath } from '../api/paths.js';
 import { h } from '../preact.js';
+import { api } from '../api/calls.js';
 
 const IN_BAR = 3;
 
@@ -47,7 +47,7 @@ export function deedsFor(line, me, actions) {
       key: 'p',
       label: line.pinned ? 'Unpin' : 'Pin',
       icon: 'pin',
-      act: () => actions.change(line.pinned ? 'DELETE' : 'PUT', messagePath(actions.current(), line.id) + '/pin'),
+      act: () => actions.change(api.setPin(actions.current(), line.id, !line.pinned)),
     },
     (own || (line.room && actions.rules())) &&
       { key: 'd', label: 'Delete', icon: 'remove', act: dialog('delete-message') },

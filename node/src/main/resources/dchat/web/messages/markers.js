@@ -1,8 +1,8 @@
 // @ts-check
 /** Reports what the reader has read, so that it isn't unread on other devices. Several markers are sent together. */
 
-import { isPassing } from '../api/nodes.js';
-import { chatPath } from '../api/paths.js';
+import { send } from '../api/client.js';
+import { api } from '../api/calls.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /** Other devices learn at once that unread messages were read. That others go on being read is less urgent. */
@@ -45,8 +45,8 @@ export class Markers {
     const markers = [...this.waiting];
     this.waiting.clear();
     await Promise.all(markers.map(async ([chat, index]) => {
-      const answer = await this.nodes.ask('PUT', `${chatPath(chat)}/read-marker`, { token, body: { index }, lasting: true });
-      if (isPassing(answer) && token === this.token) this.add({ chat, index, calm: true }, token);
+      const answer = await send(this.nodes, api.markRead(chat, index), { token, lasting: true });
+      if (answer.passing && token === this.token) this.add({ chat, index, calm: true }, token);
     }));
   }
 }

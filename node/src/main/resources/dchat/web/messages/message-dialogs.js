@@ -7,9 +7,10 @@ import { EmojiPicker } from '../emoji/emoji-picker.js';
 import { Remote, field, form } from '../page/forms.js';
 import { shownName } from '../accounts/directory.js';
 import { chatOf } from '../state/model.js';
-import { messagePath } from '../api/paths.js';
 import { clean, momentOf } from './text.js';
 import { conversationOf } from '../state/conversation.js';
+import { api } from '../api/calls.js';
+import { newId } from '../composer/outbox.js';
 
 /** @param {string} text */
 const beginning = (text) => h('blockquote', null, clean(text).slice(0, 200));
@@ -25,7 +26,7 @@ export const MESSAGE_DIALOGS = {
   ],
 
   report: ({ actions, chat, line, ...state }) =>
-    form({ title: 'Report this message', done: 'Send to the moderators', submit: ({ reason }) => actions.report({ room: conversationOf(chat).name, message: line.id, reason }), ...state },
+    form({ title: 'Report this message', done: 'Send to the moderators', submit: ({ reason }) => actions.submit(api.report(newId(Date.now()), { room: conversationOf(chat).name, message: line.id, reason: reason || undefined })), ...state },
       beginning(line.text),
       field('What is wrong with it?', { name: 'reason', required: false, autocomplete: 'off', autofocus: true })),
 
@@ -51,7 +52,7 @@ export const MESSAGE_DIALOGS = {
     h('h2', null, 'Earlier texts'),
     h(Remote, {
       model, actions,
-      path: `${messagePath(chat, line.id)}/versions`,
+      call: api.versions(chat, line.id),
       show: ({ versions }) => h('ol', { class: 'versions' }, versions.map((/** @type {{text: string, at: string}} */ { text, at }) =>
         h('li', { key: at }, h('small', null, momentOf(at)), h('blockquote', null, clean(text))))),
     }),

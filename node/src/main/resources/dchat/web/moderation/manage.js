@@ -7,36 +7,34 @@ import { Remote, choice, field } from '../page/forms.js';
 import { Invitations } from './invitations.js';
 import { isModerator, roleOf } from '../state/model.js';
 import { Restrictions } from '../accounts/people.js';
-import { path } from '../api/paths.js';
 import { erasingWords, isAdmission } from '../rooms/questions.js';
 import { DeletedRooms } from '../rooms/room-dialogs.js';
 import { dayWords, timeOf } from '../messages/text.js';
+import { api } from '../api/calls.js';
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function ManagePanel({ model, actions }) {
   if (!isModerator(model)) return h('div', null, 'Only moderators can use this.');
-  const section = (title, place, show) => [h('h3', null, title), h(Remote, { key: place, model, actions, path: place, show })];
-  const undo = (place, id, words) =>
-    h('button', { onClick: () => actions.change('DELETE', place + path`/${id}`, undefined, place) }, words);
+  const section = (title, call, show) => [h('h3', null, title), h(Remote, { key: call.path, model, actions, call, show })];
   return h('div', { class: 'manage' },
-    section('Reported messages', '/v1/reports', ({ reports }) =>
+    section('Reported messages', api.reports(), ({ reports }) =>
       rows(reports, 'None.', (report) => [
         h('span', null, h('b', null, report.author.startsWith('~') ? report.author : shownName(model, report.author)), ` in ${report.room ? `#${report.room}` : 'a private or erased room'}: `, report.text?.slice(0, 200), h('small', null, ` ${report.by}: ${report.reason || 'no reason given'}`)),
-        undo('/v1/reports', report.id, 'Done'),
+        h('button', { onClick: () => actions.change(api.closeReport(report.id), api.reports()) }, 'Done'),
       ])),
     h('h3', null, 'Invitations'),
     h(Invitations, { model, actions }),
-    section('Bans and mutes', '/v1/restrictions', ({ restrictions }) => restrictions.length
+    section('Bans and mutes', api.restrictions(), ({ restrictions }) => restrictions.length
       ? h(Restrictions, { all: restrictions, model, actions })
       : h('p', { class: 'faint' }, 'None. To add one, choose someone under People, or the name of a message.')),
-    section('Policy', '/v1/policy', (policy) => h(Policy, { policy, owner: roleOf(model) === 'owner', actions })),
-    h(Remote, { model, actions, path: '/v1/policy/preview', show: ({ erasures }) => erasures.filter((one) => one.messages || one.rooms || one.files).map((erasure) =>
+    section('Policy', api.policy(), (policy) => h(Policy, { policy, owner: roleOf(model) === 'owner', actions })),
+    h(Remote, { model, actions, call: api.policyPreview(), show: ({ erasures }) => erasures.filter((one) => one.messages || one.rooms || one.files).map((erasure) =>
       h('p', { key: erasure.setting }, erasingWords(erasure), ' ', roleOf(model) === 'owner' && h('button', {
-        onClick: () => actions.change('PATCH', '/v1/policy', { [erasure.setting]: erasure.former }, '/v1/policy', '/v1/policy/preview'),
+        onClick: () => actions.change(api.changePolicy(erasure.setting, erasure.former), api.policy(), api.policyPreview()),
       }, 'Undo'))) }),
     h('h3', null, 'Deleted rooms'),
     h(DeletedRooms, { model, actions }),
-    section('Audit log', '/v1/audit?limit=100', ({ entries }) =>
+    section('Audit log', api.audit(), ({ entries }) =>
       rows(entries, 'Empty.', (entry) =>
         h('span', null, h('small', null, `${dayWords(entry.at, model.now)} ${timeOf(entry.at)} `), h('b', null, entry.actor), ` ${entry.action} `, entry.target, entry.reason && h('small', null, ` ${entry.reason}`)),
       (entry) => entry.index)));
@@ -66,8 +64,7 @@ function Policy({ policy, owner, actions }) {
       await (isAdmission(name) ? actions.setAdmission(name, value) : actions.keepFor(name, value));
       return;
     }
-    const body = { [name]: type === 'number' ? Number(value) : value };
-    if (!(await actions.change('PATCH', '/v1/policy', body, '/v1/policy'))) target.value = policy[name];
+    if (!(await actions.change(api.changePolicy(name, type === 'number' ? Number(value) : value), api.policy())).ok) target.value = policy[name];
   };
   return h('fieldset', { class: 'policy', disabled: !owner, onChange: change },
     h('legend', { class: 'unseen' }, 'Policy'),

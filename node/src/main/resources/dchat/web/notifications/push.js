@@ -2,11 +2,10 @@
 /** Notifications for this device while the chat is closed: subscribes the browser, and lets the nodes know. */
 
 import { h } from '../preact.js';
-import { reasonOf } from '../api/nodes.js';
 import { newId } from '../composer/outbox.js';
 import { keep, recall } from '../storage/storage.js';
-
-const PLACE = '/v1/session/push';
+import { send } from '../api/client.js';
+import { api } from '../api/calls.js';
 
 /** Several conversations may be muted in a row. */
 const SOON = 1000;
@@ -41,16 +40,16 @@ export function pushes({ nodes, model, dispatch }) {
     if (!('PushManager' in window) || !(await navigator.serviceWorker?.getRegistration())) {
       return 'This browser can only notify you while the chat is open.';
     }
-    const state = await nodes.ask('GET', PLACE, { token: me.token });
-    if (state.status !== 200) return reasonOf(state);
+    const state = await send(nodes, api.push(), { token: me.token });
+    if (!state.ok) return state.reason;
     if (!state.data.key) return 'An administrator has turned off notifications while the chat is closed. You get them while it is open.';
     const subscription = await subscribed(state.data.key);
     if (!subscription) return 'The push service of this browser doesn’t answer. You get notifications while the chat is open.';
     const { endpoint, keys } = subscription.toJSON();
     const body = { address: endpoint, key: keys?.p256dh, secret: keys?.auth, muted: Object.keys(muted).sort().slice(0, 1000) };
     if (state.data.on && sent === JSON.stringify(body)) return '';
-    const answer = await nodes.ask('PUT', PLACE, { token: me.token, body, key: newId(Date.now()) });
-    if (answer.status !== 200) return reasonOf(answer);
+    const answer = await send(nodes, api.subscribe(body), { token: me.token, key: newId(Date.now()) });
+    if (!answer.ok) return answer.reason;
     keep('push', { who, sent: JSON.stringify(body) });
     return '';
   }
@@ -90,7 +89,7 @@ export function pushes({ nodes, model, dispatch }) {
       const { me } = model();
       keep('push', { off: true });
       dispatch({ type: 'dialog', dialog: {} });
-      if (me?.token) nodes.ask('DELETE', PLACE, { token: me.token, key: newId(Date.now()) });
+      if (me?.token) send(nodes, api.unsubscribe(), { token: me.token, key: newId(Date.now()) });
       await leave().catch(() => {});
     },
   };

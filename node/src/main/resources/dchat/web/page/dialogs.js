@@ -18,8 +18,8 @@ const KINDS = {
   ...INVITATION_DIALOGS,
   ...ROOM_DIALOGS,
   ...MESSAGE_DIALOGS,
-  confirm: ({ actions, question: { title, words, done }, request, ...state }) =>
-    form({ title, done, careful: true, submit: () => actions.confirmed(request), ...state }, h('p', null, words)),
+  confirm: ({ actions, question: { title, words, done }, call, stale = [], ...state }) =>
+    form({ title, done, careful: true, submit: () => actions.submit(call, ...stale), ...state }, h('p', null, words)),
   help: Help,
   switch: (props) => h(Switcher, props),
 };

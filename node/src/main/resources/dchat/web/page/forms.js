@@ -77,11 +77,11 @@ function copyOld(text) {
  * Shows the answer to a GET request, which is sent when this appears and again after changes: by the reader, of the session,
  * or of the revision.
  *
- * @extends {Component<{model: import('../state/model.js').Model, path: string, actions: any, show: (found: any) => any, revision?: number}>}
+ * @extends {Component<{model: import('../state/model.js').Model, call: import('../api/calls.js').Call, actions: any, show: (found: any) => any, revision?: number}>}
  */
 export class Remote extends Component {
   componentDidMount() {
-    this.props.actions.read(this.props.path);
+    this.props.actions.read(this.props.call);
   }
 
   /** @param {Remote['props']} old */
@@ -91,8 +91,8 @@ export class Remote extends Component {
   }
 
   render() {
-    const { model, path, show } = this.props;
-    const found = model.data[path];
+    const { model, call, show } = this.props;
+    const found = model.data[call.path];
     if (!found) return h('p', { class: 'faint' }, 'One moment …');
     return found.problem ? h('p', { class: 'faint' }, found.problem) : show(found);
   }
@@ -101,8 +101,8 @@ export class Remote extends Component {
 /**
  * A list that comes in parts, each with a button for the next one.
  *
- * @extends {Component<{model: import('../state/model.js').Model, path: string, actions: any, show: (found: any) => any,
- *     next: (found: any) => string | null, revision?: number}, {more: boolean}>}
+ * @extends {Component<{model: import('../state/model.js').Model, call: import('../api/calls.js').Call, actions: any, show: (found: any) => any,
+ *     next: (found: any) => import('../api/calls.js').Call | null, revision?: number}, {more: boolean}>}
  */
 export class Pages extends Component {
   constructor() {
@@ -117,12 +117,13 @@ export class Pages extends Component {
       return [
         show(found),
         rest && (this.state.more
-          ? h(Pages, { ...this.props, key: rest, path: rest })
+          ? h(Pages, { ...this.props, key: rest.path, call: rest })
           : h('button', { onClick: () => this.setState({ more: true }) }, 'Show more')),
       ];
     } });
   }
 }
 
-/** What this page has read at some places, whatever the parameters. @param {import('../state/model.js').Model} model @param {...string} places */
-export const readFrom = (model, ...places) => Object.keys(model.data).filter((known) => places.includes(known.split('?')[0]));
+/** Returns what this page has read with some calls, whatever the parameters. @param {import('../state/model.js').Model} model @param {...{path: string}} calls */
+export const readFrom = (model, ...calls) =>
+  Object.keys(model.data).filter((known) => calls.some(({ path }) => path.split('?')[0] === known.split('?')[0])).map((path) => ({ method: 'GET', path }));

@@ -6,10 +6,10 @@ import { titleOf } from '../accounts/directory.js';
 import { faceOf, nameTag, nameWithAccount } from '../accounts/faces.js';
 import { Pages, Remote } from './forms.js';
 import { chatOf, isModerator } from '../state/model.js';
-import { chatPath } from '../api/paths.js';
 import { Everyone } from '../accounts/people.js';
 import { clean, dayWords, momentOf, searchStatus, timeOf } from '../messages/text.js';
 import { conversationOf, keyIn } from '../state/conversation.js';
+import { api } from '../api/calls.js';
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function PeoplePanel({ model, actions }) {
@@ -23,7 +23,7 @@ export function PeoplePanel({ model, actions }) {
     h('p', { class: 'faint' }, 'People who are signed in, and who has written in the last five minutes.'),
     isModerator(model)
       ? h(Everyone, { model, actions })
-      : model.me?.token && h(Remote, { model, actions, path: '/v1/policy', show: ({ registration }) => registration !== 'open' && h(Everyone, { model, actions }) }));
+      : model.me?.token && h(Remote, { model, actions, call: api.policy(), show: ({ registration }) => registration !== 'open' && h(Everyone, { model, actions }) }));
 }
 
 /** A name that opens the person's dialog. */
@@ -82,20 +82,19 @@ function hit(line, model, actions) {
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function PinsPanel({ model, actions }) {
   const chat = actions.current();
-  const pins = chatPath(chat) + '/messages?pinned=true&limit=200';
-  const who = chatPath(chat) + '/pinning';
+  const pins = (before) => api.messages(chat, { pinned: true, limit: 200, before });
   const only = ({ restricted }) =>
     h('label', { class: 'faint' },
-      h('input', { type: 'checkbox', checked: restricted, onChange: () => actions.change('PUT', who, { restricted: !restricted }, who) }),
+      h('input', { type: 'checkbox', checked: restricted, onChange: () => actions.change(api.setPinning(chat, !restricted), api.pinning(chat)) }),
       ' Only moderators and the room’s owner pin messages');
   return h('div', null,
     h(Pages, {
-      key: chat, model, actions, path: pins, revision: chatOf(model, chat).revision,
-      next: ({ prev }) => prev && `${pins}&before=${prev}`,
+      key: chat, model, actions, call: pins(), revision: chatOf(model, chat).revision,
+      next: ({ prev }) => prev && pins(prev),
       show: ({ messages }) => messages.length
         ? h('ol', null, messages.toReversed().map((line) =>
             h('li', { key: line.index }, hit(line.from ? { ...line, user: line.from, member: true } : line, model, actions))))
         : h('p', { class: 'faint' }, 'Nothing is pinned here.', model.me?.token && ' To pin a message, choose it and press P.'),
     }),
-    conversationOf(chat).kind === 'room' && model.me?.token && actions.rules() && h(Remote, { key: who, model, actions, path: who, show: only }));
+    conversationOf(chat).kind === 'room' && model.me?.token && actions.rules() && h(Remote, { key: `who ${chat}`, model, actions, call: api.pinning(chat), show: only }));
 }

@@ -7,10 +7,10 @@ import { nameWithAccount } from '../accounts/faces.js';
 import { NAME_HINT, Remote, choice, field, form, submitTo } from '../page/forms.js';
 import { listButtons } from '../page/listing.js';
 import { isModerator, roleOf } from '../state/model.js';
-import { path } from '../api/paths.js';
 import { deletingWords, erasingWords, hidingWords, leavingWords, roomOwnerQuestion } from './questions.js';
 import { momentOf } from '../messages/text.js';
 import { roomKey } from '../state/conversation.js';
+import { api } from '../api/calls.js';
 
 const SLOW = [['0', 'no limit'], ['10', 'one in 10 seconds'], ['60', 'one a minute'], ['600', 'one in 10 minutes']];
 
@@ -36,12 +36,12 @@ export const ROOM_DIALOGS = {
             choice('Messages per person', 'slow', SLOW, String(slowMode)))
         : [h('h2', null, `#${room}`), h('p', null, topic || 'This room has no topic.')],
       owner && h('p', { class: 'faint' }, `${closed ? 'Private. ' : ''}Owned by ${owner.startsWith('~') ? owner : shownName(model, owner)}.`),
-      retention ? h('p', { class: 'faint' }, keptWords(retention)) : h(Remote, { model, actions, path: '/v1/policy', show: (policy) => h('p', { class: 'faint' }, keptWords(policy.retention)) }),
-      closed && h(Remote, { model, actions, path: path`/v1/rooms/${room}/members`, show: ({ members }) => h(Members, { members, room, mine, model, actions }) }),
+      retention ? h('p', { class: 'faint' }, keptWords(retention)) : h(Remote, { model, actions, call: api.policy(), show: (policy) => h('p', { class: 'faint' }, keptWords(policy.retention)) }),
+      closed && h(Remote, { model, actions, call: api.members(room), show: ({ members }) => h(Members, { members, room, mine, model, actions }) }),
       h('p', { class: 'buttons more' },
         listButtons(roomKey(room), model, actions),
         governs && !closed && h('button', { onClick: () => actions.dialog({ kind: 'hide-room', room }) }, 'Make it private …'),
-        governs && closed && h(Remote, { model, actions, path: path`/v1/rooms/${room}/preview`, show: ({ wasPublic }) =>
+        governs && closed && h(Remote, { model, actions, call: api.roomPreview(room), show: ({ wasPublic }) =>
           wasPublic && h('button', { onClick: () => actions.dialog({ kind: 'show-room', room }) }, 'Make it public again …') }),
         room !== 'general' && (mine || (!model.me?.token && owner === `~${model.me?.name}`)) &&
           h('button', { class: 'danger', onClick: () => actions.dialog({ kind: 'delete-room', room }) }, 'Delete …')),
@@ -49,17 +49,17 @@ export const ROOM_DIALOGS = {
   },
 
   'hide-room': ({ actions, room, ...state }) =>
-    form({ title: `Make #${room} private?`, done: 'Make it private', submit: () => actions.setAccess({ room, hidden: true }), ...state },
+    form({ title: `Make #${room} private?`, done: 'Make it private', submit: () => actions.submit(api.changeRoom(room, { private: true })), ...state },
       h(About, { room, actions, ...state, words: hidingWords }),
       h('p', null, 'You and the owners of the chat can make it public again. What is written meanwhile stays with the members.')),
 
   /** For a room that the person doesn't see, with its id. */
   'show-room': ({ actions, room, id, ...state }) =>
-    form({ title: `Make #${room} public?`, done: 'Make it public', careful: true, submit: () => (id ? actions.restoreRoom({ id, name: room }) : actions.setAccess({ room, hidden: false })), ...state },
+    form({ title: `Make #${room} public?`, done: 'Make it public', careful: true, submit: () => (id ? actions.restoreRoom({ id, name: room }) : actions.submit(api.changeRoom(room, { private: false }))), ...state },
       h('p', null, 'From now on, everyone can read what is written there. What was written while it was private stays with its members.')),
 
   'leave-room': ({ actions, room, ...state }) =>
-    form({ title: `Leave #${room}?`, done: 'Leave', submit: () => actions.leaveRoom({ room }), ...state },
+    form({ title: `Leave #${room}?`, done: 'Leave', submit: () => actions.submit(api.removeMember(room, state.model.me?.name)), ...state },
       h(About, { room, actions, ...state, words: leavingWords })),
 
   'restore-room': ({ actions, id, name, wanted, ...state }) =>
@@ -69,11 +69,11 @@ export const ROOM_DIALOGS = {
 
   /** A shorter retention for the whole chat. */
   shorten: ({ actions, setting, period, erasure, ...state }) =>
-    form({ title: `Erase older ${setting === 'files.keep' ? 'files' : 'messages'}?`, done: 'Erase them in a day', submit: () => actions.setPeriod({ setting, period }), ...state },
+    form({ title: `Erase older ${setting === 'files.keep' ? 'files' : 'messages'}?`, done: 'Erase them in a day', submit: () => actions.submit(api.changePolicy(setting, period), api.policy(), api.policyPreview()), ...state },
       h('p', null, erasingWords(erasure), ' Until then, you can undo it under Manage.')),
 
   'delete-room': ({ actions, room, ...state }) =>
-    form({ title: `Delete #${room}?`, done: 'Delete', submit: () => actions.deleteRoom({ room }), ...state },
+    form({ title: `Delete #${room}?`, done: 'Delete', submit: () => actions.deleteRoom(room), ...state },
       actions.member()
         ? h(About, { room, actions, ...state, words: deletingWords })
         : h('p', null, 'The room and its messages disappear for everyone. For a while, moderators can restore them.')),
@@ -84,11 +84,11 @@ const keptWords = (retention) => (retention === 'forever' ? 'Messages are kept f
 
 /** What a change of a room would do. @param {any} props */
 const About = ({ room, model, actions, words }) =>
-  h(Remote, { model, actions, path: path`/v1/rooms/${room}/preview`, show: (found) => h('p', null, words(found)) });
+  h(Remote, { model, actions, call: api.roomPreview(room), show: (found) => h('p', null, words(found)) });
 
 /** Deleted rooms that the reader can restore. @param {{model: import('../state/model.js').Model, actions: any}} props */
 export const DeletedRooms = ({ model, actions }) =>
-  h(Remote, { model, actions, path: '/v1/deleted-rooms', show: ({ rooms }) =>
+  h(Remote, { model, actions, call: api.deletedRooms(), show: ({ rooms }) =>
     rooms.length
       ? h('ul', { class: 'rows' }, rooms.map((/** @type {any} */ room) => h('li', { key: room.id },
           h('span', null, `#${room.name}`, h('small', null, `${room.private ? ' private,' : ''} ${momentOf(room.deletedAt)}`)),
@@ -99,18 +99,17 @@ export const DeletedRooms = ({ model, actions }) =>
 
 /** @param {{members: string[], room: string, mine: boolean, model: import('../state/model.js').Model, actions: any}} props */
 function Members({ members, room, mine, model, actions }) {
-  const place = path`/v1/rooms/${room}/members`;
   /** @param {string} owner */
   const handOver = (owner) =>
-    actions.dialog({ kind: 'confirm', question: roomOwnerQuestion(owner, room), request: { method: 'PATCH', place: path`/v1/rooms/${room}`, body: { owner } } });
+    actions.dialog({ kind: 'confirm', question: roomOwnerQuestion(owner, room), call: api.changeRoom(room, { owner }) });
   return h('div', null, h('h3', null, 'Members'),
     h('ul', { class: 'rows' }, members.map((name) => h('li', { key: name }, nameWithAccount(model, name),
       name === model.me?.name
         ? h('button', { onClick: () => actions.dialog({ kind: 'leave-room', room }) }, 'Leave …')
         : mine && [
             h('button', { onClick: () => handOver(name) }, 'Make owner …'),
-            h('button', { onClick: () => actions.change('DELETE', place + path`/${name}`, undefined, place) }, 'Remove'),
+            h('button', { onClick: () => actions.change(api.removeMember(room, name), api.members(room)) }, 'Remove'),
           ]))),
-    h('form', { class: 'add', onSubmit: submitTo(({ member }) => actions.change('PUT', place + path`/${member}`, undefined, place)) },
+    h('form', { class: 'add', onSubmit: submitTo(({ member }) => actions.change(api.addMember(room, member), api.members(room))) },
       h('input', { name: 'member', required: true, pattern: NAME, title: NAME_HINT, placeholder: 'name', 'aria-label': 'New member', autocomplete: 'off' }), h('button', null, 'Add')));
 }

@@ -3,15 +3,14 @@
 
 import { PEOPLE } from '../accounts/directory.js';
 import { whoOf } from './model.js';
-import { isPassing, reasonOf } from '../api/nodes.js';
 import { isSeen, notifier } from '../notifications/notify.js';
 import { newId } from '../composer/outbox.js';
-import { chatPath } from '../api/paths.js';
-import { sessionReader } from '../api/session.js';
 import { keep } from '../storage/storage.js';
 import { mentions } from '../messages/text.js';
 import { roomKey } from './conversation.js';
 import { MAIN, inputId } from './panes.js';
+import { api } from '../api/calls.js';
+import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
 /** @import { Key } from './conversation.js' */
 
 const PAGE = 100;
@@ -42,7 +41,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
   /** @param {object} change */
   const set = (change) => dispatch({ type: 'set', change });
   const token = () => model().me?.token;
-  const get = sessionReader({ nodes, model });
+  const get = sessionClient({ nodes, model });
 
   const spread = () => Math.random() * Math.min(LONGEST_SPREAD, SPREAD * (model().data[PEOPLE]?.people?.length ?? 0));
   /** Requests that wait for their turn. @type {Set<string>} */
@@ -59,18 +58,18 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
   /** @type {any} */ let readingNames = 0;
   let namesAt = 0;
 
-  /** @param {Key} chat @param {string} query */
-  async function page(chat, query) {
-    const place = `${chatPath(chat)}/messages?limit=${PAGE}${query}`;
+  /** @param {Key} chat @param {{before?: number, after?: number}} range */
+  async function page(chat, range) {
+    const call = api.messages(chat, { limit: PAGE, ...range });
     // The stream doesn't repeat what a node lacks that is behind.
-    let answer = await get(place, { after: model().cursor, patience: MOST_BEHIND });
+    let answer = await get(call, { after: model().cursor, patience: MOST_BEHIND });
     // Without a majority, some messages may be on dead nodes only.
-    if (answer && isPassing(answer)) answer = await get(place);
-    if (!answer) return null;
-    if (answer.status === 200) return answer.data;
+    if (answer.passing) answer = await get(call);
+    if (answer === OBSOLETE) return null;
+    if (answer.ok) return answer.data;
     dispatch({ type: 'page-failed', chat, gone: answer.status === 404 });
     // The event stream deals with the end of a session.
-    if (answer.status !== 404 && answer.status !== 401) set({ notice: reasonOf(answer) });
+    if (answer.status !== 404 && answer.status !== 401) set({ notice: answer.reason });
     return null;
   }
 
@@ -95,17 +94,17 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
       const report = (place, found, more) =>
         dispatch({ type: 'page', chat, place, lines: inLines(found), more });
       if (around !== undefined) {
-        const before = await page(chat, `&before=${around + 1}`);
-        const after = before && (await page(chat, `&after=${around}`));
+        const before = await page(chat, { before: around + 1 });
+        const after = before && (await page(chat, { after: around }));
         if (!after) return;
         report('around', before.messages, before.more);
         report('after', after.messages, after.more);
       } else if (newer) {
-        const found = await page(chat, `&after=${lines.at(-1)?.index ?? 0}`);
+        const found = await page(chat, { after: lines.at(-1)?.index ?? 0 });
         if (found) report('after', found.messages, found.more);
       } else {
         const first = latest ? undefined : lines[0]?.index;
-        const found = await page(chat, first ? `&before=${first}` : '');
+        const found = await page(chat, { before: first });
         if (found) report(first ? 'before' : 'latest', found.messages, found.more);
       }
     },
@@ -116,31 +115,29 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
     },
 
     async search({ text, before }) {
-      const query = `/v1/search?limit=50&q=${encodeURIComponent(text)}${before ? `&before=${before}` : ''}`;
-      const answer = await get(query);
-      if (!answer) return;
-      const found = answer.status === 200 ? inLines(answer.data.messages) : [];
-      const problem = answer.status === 200 ? '' : reasonOf(answer);
-      dispatch({ type: 'found', text, found, more: answer.data?.prev, append: Boolean(before), problem, missingSince: answer.data?.missingSince });
+      const answer = await get(api.search(text, before));
+      if (answer === OBSOLETE) return;
+      const found = answer.ok ? inLines(answer.data.messages) : [];
+      dispatch({ type: 'found', text, found, more: answer.data?.prev, append: Boolean(before), problem: answer.reason, missingSince: answer.data?.missingSince });
     },
 
     /** Looks above the loaded messages for one that mentions the reader. */
     async 'find-mentions'({ since }) {
       const name = model().me?.name ?? '';
-      const answer = await get(`/v1/search?limit=50&q=${encodeURIComponent(name)}`);
-      for (const { room, index, text, user } of answer?.status === 200 ? answer.data.messages : []) {
+      const answer = await get(api.search(name, undefined));
+      for (const { room, index, text, user } of answer.ok ? answer.data.messages : []) {
         if (room && index > since[roomKey(room)] && user !== name && mentions(text, name)) dispatch({ type: 'mentioned', chat: roomKey(room) });
       }
     },
 
     rooms: () => soon('rooms', async () => {
-      const answer = await get('/v1/rooms');
-      if (answer?.status === 200) dispatch({ type: 'rooms', rooms: answer.data.rooms });
+      const answer = await get(api.rooms());
+      if (answer.ok) dispatch({ type: 'rooms', rooms: answer.data.rooms });
     }),
 
     unread: () => soon('unread', async () => {
-      const answer = token() ? await get('/v1/unread') : null;
-      if (answer?.status === 200) dispatch({ type: 'unread', ...answer.data });
+      const answer = token() ? await get(api.unread()) : OBSOLETE;
+      if (answer.ok) dispatch({ type: 'unread', ...answer.data });
     }),
 
     /** Reads what people are called, and how they look. */
@@ -152,8 +149,8 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
       readingNames = setTimeout(async () => {
         readingNames = 0;
         namesAt = Date.now();
-        const answer = await get(PEOPLE);
-        if (answer?.status === 200) set({ data: { ...model().data, [PEOPLE]: answer.data } });
+        const answer = await get(api.people());
+        if (answer.ok) set({ data: { ...model().data, [PEOPLE]: answer.data } });
       }, pause);
     },
 
@@ -164,7 +161,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
 
     /** Sent once, without retries, because others see it only for a moment. */
     typing: sometimes(3000, ({ chat }) => {
-      if (token()) nodes.attempt('PUT', `${chatPath(chat)}/typing`, { token: token() });
+      if (token()) sendOnce(nodes, api.typing(chat), { token: token() });
     }),
 
     'know-nodes'({ nodes: urls }) {
@@ -176,8 +173,8 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
     restart,
     /** After a restore, the log may be shorter than what this page has read. This answer includes all of it. */
     'check-position': sometimes(5000, async () => {
-      const { status, applied = Infinity } = await nodes.ask('GET', '/v1/rooms?consistency=linearizable', { token: token() });
-      if (status === 200 && applied < model().cursor) restart();
+      const { ok, applied = Infinity } = await get(api.rooms({ consistency: 'linearizable' }));
+      if (ok && applied < model().cursor) restart();
     }),
 
     /** The name still belongs to the person at the screen. */

@@ -7,6 +7,7 @@ import { mentions, roleWords } from '../messages/text.js';
 import { goneWords, hasText, lost, placed, withReaction } from '../composer/writing.js';
 import { GENERAL, conversationOf, directKey, keyIn, roomKey } from './conversation.js';
 import { isOpen, turned } from './panes.js';
+import { api } from '../api/calls.js';
 /** @import { Key } from './conversation.js' */
 
 /**
@@ -62,7 +63,7 @@ const HANDLERS = {
   role: (model, { role }) => ({
     ...model,
     notice: roleWords(role),
-    data: { ...model.data, '/v1/accounts/me': { ...model.data['/v1/accounts/me'], role } },
+    data: { ...model.data, [api.me().path]: { ...model.data[api.me().path], role } },
   }),
   people: (model) => [model, [{ do: 'people' }]],
   'session-ended': (model, { detail }) => [model, [{ do: 'end-session', detail }]],

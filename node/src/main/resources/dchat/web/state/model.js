@@ -83,6 +83,7 @@
 
 import { conversationOf } from './conversation.js';
 import { MAIN, isOpen, newPane, panesOn } from './panes.js';
+import { api } from '../api/calls.js';
 
 /** How many lines the open conversation keeps, and how many all others; the rest is read again when needed. */
 export const MOST_LINES = 500;
@@ -128,7 +129,7 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
 export const whoOf = (me) => (me ? (me.token || me.ended ? me.name : `~${me.name}`) : '');
 
 /** @param {Model} model @returns {string} "member", "bot", "moderator" or "owner"; empty for guests */
-export const roleOf = (model) => (model.me?.token && model.data['/v1/accounts/me']?.role) || '';
+export const roleOf = (model) => (model.me?.token && model.data[api.me().path]?.role) || '';
 /** @param {Model} model */
 export const isModerator = (model) => /moderator|owner/.test(roleOf(model));
 

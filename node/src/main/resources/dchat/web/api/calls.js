@@ -1,0 +1,90 @@
+// @ts-check
+/**
+ * All calls of the API that this client makes. client.js sends them.
+ *
+ * @typedef {{method: string, path: string, body?: unknown}} Call
+ * @import { Key } from '../state/conversation.js'
+ */
+
+import { chatPath, messagePath, path, query } from './paths.js';
+
+const [get, put, post, patch, remove] = ['GET', 'PUT', 'POST', 'PATCH', 'DELETE'].map(
+  (method) => /** @type {(path: string, body?: unknown) => Call} */ ((path, body) => ({ method, path, body })),
+);
+
+/** @satisfies {Record<string, (chat: Key, ...values: any[]) => Call>} */
+const IN_CONVERSATIONS = {
+  messages: (chat, parameters) => get(`${chatPath(chat)}/messages${query(parameters)}`),
+  putMessage: (chat, id, message) => put(messagePath(chat, id), message),
+  editMessage: (chat, id, text) => patch(messagePath(chat, id), { text }),
+  deleteMessage: (chat, id) => remove(messagePath(chat, id)),
+  versions: (chat, id) => get(`${messagePath(chat, id)}/versions`),
+  setReaction: (chat, id, emoji, on) => (on ? put : remove)(messagePath(chat, id) + path`/reactions/${emoji}`),
+  setPin: (chat, id, on) => (on ? put : remove)(`${messagePath(chat, id)}/pin`),
+  pinning: (chat) => get(`${chatPath(chat)}/pinning`),
+  setPinning: (chat, restricted) => put(`${chatPath(chat)}/pinning`, { restricted }),
+  typing: (chat) => put(`${chatPath(chat)}/typing`),
+  markRead: (chat, index) => put(`${chatPath(chat)}/read-marker`, { index }),
+};
+
+/** @satisfies {Record<string, (...values: any[]) => Call>} */
+export const api = {
+  ...IN_CONVERSATIONS,
+  command: (command) => post('/chat', command),
+  unread: () => get('/v1/unread'),
+  search: (q, before) => get(`/v1/search${query({ limit: 50, q, before })}`),
+  cluster: () => get('/v1/cluster'),
+  file: (id) => get(path`/v1/files/${id}`),
+  beginFile: (id, name, size) => put(path`/v1/files/${id}` + query({ name, size })),
+  continueFile: (id, offset) => patch(path`/v1/files/${id}` + query({ offset })),
+
+  rooms: (parameters = {}) => get(`/v1/rooms${query(parameters)}`),
+  createRoom: (room, settings) => put(path`/v1/rooms/${room}`, settings),
+  changeRoom: (room, settings) => patch(path`/v1/rooms/${room}`, settings),
+  deleteRoom: (room) => remove(path`/v1/rooms/${room}`),
+  roomPreview: (room) => get(path`/v1/rooms/${room}/preview`),
+  setTopic: (room, topic) => put(path`/v1/rooms/${room}/topic`, { topic }),
+  members: (room) => get(path`/v1/rooms/${room}/members`),
+  addMember: (room, name) => put(path`/v1/rooms/${room}/members/${name}`),
+  removeMember: (room, name) => remove(path`/v1/rooms/${room}/members/${name}`),
+  deletedRooms: () => get('/v1/deleted-rooms'),
+  restoreRoom: (room, id) => post(path`/v1/rooms/${room}/restore`, { id }),
+
+  signIn: (credentials) => post('/v1/session', credentials),
+  signOut: () => remove('/v1/session'),
+  sessions: () => get('/v1/sessions'),
+  endSession: (id) => remove(path`/v1/sessions/${id}`),
+  push: () => get('/v1/session/push'),
+  subscribe: (subscription) => put('/v1/session/push', subscription),
+  unsubscribe: () => remove('/v1/session/push'),
+
+  me: () => get('/v1/accounts/me'),
+  people: () => get('/v1/people'),
+  activeUsers: () => get('/v1/users/active'),
+  accounts: (parameters = {}) => get(`/v1/accounts${query(parameters)}`),
+  register: (account) => post('/v1/accounts', account),
+  deleteAccount: (password) => remove('/v1/accounts/me', { password }),
+  setPassword: (name, change) => put(path`/v1/accounts/${name}/password`, change),
+  resetPassword: (name) => post(path`/v1/accounts/${name}/reset`),
+  setRole: (name, role) => put(path`/v1/accounts/${name}/role`, { role }),
+  setDisplayName: (displayName) => put('/v1/accounts/me/display-name', { displayName }),
+  removeDisplayName: (name) => remove(path`/v1/accounts/${name}/display-name`),
+  setPicture: (file) => put('/v1/accounts/me/picture', { file }),
+  removePicture: (name) => remove(path`/v1/accounts/${name}/picture`),
+
+  policy: () => get('/v1/policy'),
+  changePolicy: (setting, value) => patch('/v1/policy', { [setting]: value }),
+  policyPreview: (settings = {}) => get(`/v1/policy/preview${query(settings)}`),
+  invitations: (parameters = {}) => get(`/v1/invitations${query(parameters)}`),
+  invite: (uses, expires) => post('/v1/invitations', { uses, expires }),
+  revokeInvitation: (code) => remove(path`/v1/invitations/${code}`),
+  revokeInvitations: () => remove('/v1/invitations'),
+  restrictions: () => get('/v1/restrictions'),
+  restrict: (id, restriction) => put(path`/v1/restrictions/${id}`, restriction),
+  lift: (id) => remove(path`/v1/restrictions/${id}`),
+  reports: () => get('/v1/reports'),
+  report: (id, report) => put(path`/v1/reports/${id}`, report),
+  closeReport: (id) => remove(path`/v1/reports/${id}`),
+  audit: () => get('/v1/audit?limit=100'),
+  hooks: () => get('/v1/hooks'),
+};

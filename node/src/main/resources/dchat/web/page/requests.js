@@ -1,0 +1,59 @@
+// @ts-check
+/**
+ * Sends the calls of dialogs and panels, and shows how they went.
+ *
+ * @typedef {object} World
+ * @prop {import('../api/nodes.js').Nodes} nodes
+ * @prop {() => import('../state/model.js').Model} model
+ * @prop {(message: import('../state/update.js').Message) => void} dispatch
+ * @import { Call } from '../api/calls.js'
+ */
+
+import { OBSOLETE, send, sessionClient } from '../api/client.js';
+import { whoOf } from '../state/model.js';
+import { newId } from '../composer/outbox.js';
+
+/** @param {World} world */
+export function requests({ nodes, model, dispatch }) {
+  const ask = sessionClient({ nodes, model });
+  const key = () => newId(Date.now());
+  const dialog = (/** @type {object | null} */ change) => dispatch({ type: 'dialog', dialog: change });
+  const notify = (/** @type {string} */ notice) => dispatch({ type: 'set', change: { notice } });
+
+  /** Shows a refusal in the dialog, if one is open. @param {Call} call */
+  async function attempt(call) {
+    const who = whoOf(model().me);
+    dialog({ busy: true, problem: '' });
+    const received = await send(nodes, call, { token: model().me?.token, key: key() });
+    // The token can't tell whether somebody else is here now, because some requests end the session themselves.
+    const outcome = who === whoOf(model().me) ? received : OBSOLETE;
+    dialog({ busy: false, problem: outcome.reason });
+    if (outcome.reason && !model().dialog) notify(outcome.reason);
+    return outcome;
+  }
+
+  /** Keeps the outcome in the model, for Remote. @param {Call} call */
+  async function read(call) {
+    const outcome = await ask(call);
+    const found = outcome.ok ? outcome.data : { problem: outcome.reason };
+    if (outcome !== OBSOLETE) dispatch({ type: 'set', change: { data: { ...model().data, [call.path]: found } } });
+  }
+
+  /** Makes a change, and reads again what it outdates. @param {Call} call @param {...Call} stale */
+  async function change(call, ...stale) {
+    const outcome = await ask(call, { key: key() });
+    if (outcome.reason) notify(outcome.reason);
+    if (outcome !== OBSOLETE) stale.forEach(read);
+    return outcome;
+  }
+
+  /** Makes the change of a dialog, and closes it unless that fails. @param {Call} call @param {...Call} stale */
+  async function submit(call, ...stale) {
+    const outcome = await attempt(call);
+    if (outcome.ok) dialog(null);
+    stale.forEach(read);
+    return outcome;
+  }
+
+  return { ask, key, dialog, notify, attempt, read, change, submit };
+}

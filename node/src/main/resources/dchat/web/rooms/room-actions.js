@@ -1,0 +1,65 @@
+// @ts-check
+/** Changes of rooms that take more than one call. */
+
+import { api } from '../api/calls.js';
+import { requests } from '../page/requests.js';
+import { GENERAL, roomKey } from '../state/conversation.js';
+import { MAIN } from '../state/panes.js';
+
+/** @param {import('../page/requests.js').World} world */
+export function roomActions(world) {
+  const { model, dispatch } = world;
+  const { attempt, dialog, key, notify, submit } = requests(world);
+
+  /** Guests can only use POST /chat. @param {string} type @param {string} room */
+  const asGuest = (type, room) => api.command({ type, room, user: model().me?.name, id: key() });
+
+  /**
+   * Returns whether the room is private now, or shows why not. A node of 0.2.0 ignores the wish and creates a public room.
+   * @param {string} name @param {boolean} isNew A room that was there before is left as it is.
+   */
+  async function ensurePrivate(name, isNew) {
+    const list = await attempt(api.rooms({ consistency: 'linearizable' }));
+    const room = list.data?.rooms?.find((/** @type {{name: string}} */ one) => one.name === name);
+    if (room?.private || (isNew && (await attempt(api.changeRoom(name, { private: true }))).ok)) return true;
+    const taken = `#${name} exists and is public. Choose another name, or make it private in its settings.`;
+    const unsure = `#${name} may be public. Make it private in its settings before you write there.`;
+    dialog({ problem: room && !isNew ? taken : unsure });
+    return false;
+  }
+
+  return {
+    /** @param {{name: string, access?: string}} given */
+    async createRoom({ name, access }) {
+      const settings = access ? { private: true } : undefined;
+      const outcome = await attempt(model().me?.token ? api.createRoom(name, settings) : asGuest('room_add', name));
+      // Somebody else's private room has the same name, but can't be opened.
+      const known = outcome.code === 'room-exists' && model().chats[roomKey(name)];
+      if (!outcome.ok && !known) return;
+      if (access && !(await ensurePrivate(name, outcome.status === 201))) return;
+      dialog(null);
+      dispatch({ type: 'open', chat: roomKey(name) });
+    },
+
+    /** @param {string} room */
+    async deleteRoom(room) {
+      const { ok } = await submit(model().me?.token ? api.deleteRoom(room) : asGuest('room_delete', room));
+      if (ok && model().panes[MAIN].chat === roomKey(room)) dispatch({ type: 'open', chat: GENERAL });
+    },
+
+    /** If the name is taken, asks for another one. @param {{id: number, name: string, as?: string}} deleted */
+    async restoreRoom({ id, name, as = name }) {
+      const { code } = await submit(api.restoreRoom(as, id), api.deletedRooms());
+      if (!/room-exists|name-taken/.test(code)) return;
+      notify('');
+      dialog({ kind: 'restore-room', id, name, wanted: `${as}-2`.slice(-32) });
+    },
+
+    /** @param {{room: string, topic: string, slow?: string, slowMode: number}} given */
+    async setRoom({ room, topic, slow, slowMode }) {
+      if (!(await attempt(api.setTopic(room, topic))).ok) return;
+      if (slow === undefined || Number(slow) === slowMode) dialog(null);
+      else await submit(api.changeRoom(room, { slowMode: Number(slow) }));
+    },
+  };
+}
