@@ -179,7 +179,7 @@ test('a mention above the newest lines is searched for', () => {
 test('a room to which the reader was added keeps its owner', () => {
   const added = { id: 'room 3', room: 'plans', user: 'bob', member: true };
   const [model, commands] = receive(opened(), ['room_add', added]);
-  assert.deepEqual([model.chats['#plans'].owner, commands], [undefined, [{ do: 'rooms' }]]);
+  assert.deepEqual([model.chats['#plans'].owner, commands], [undefined, [{ do: 'rooms' }, { do: 'find-room', chat: '#plans' }]]);
   assert.equal(receive(opened(), ['room_add', { ...added, id: 'x' }])[0].chats['#plans'].owner, 'bob');
 });
 

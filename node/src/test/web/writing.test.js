@@ -42,7 +42,7 @@ test('a refused message for a deleted room is still there', () => {
 });
 
 test('the first visit opens #general if the last room is gone', () => {
-  assert.equal(opened({ current: '#gone' }).panes.main.chat, '#general');
+  assert.equal(after(opened({ current: '#gone' }), { type: 'room-found', asked: '#gone', room: null }).panes.main.chat, '#general');
 });
 
 test('a session that ends while someone writes stops only the sending', () => {

@@ -30,6 +30,7 @@ import { api } from './api/calls.js';
 import { requests } from './page/requests.js';
 import { roomActions } from './rooms/room-actions.js';
 import { moderationActions } from './moderation/moderation-actions.js';
+import { presentKey } from './rooms/renaming.js';
 /** @import { Key } from './state/conversation.js' */
 
 const route = readRoute();
@@ -101,6 +102,7 @@ function actionsIn(pane) {
     attached: (chat) => attachedTo(model, chat, pane),
     /** Whether the reader may delete what others wrote here. */
     rules: () => isModerator(model) || model.chats[here()]?.owner === model.me?.name,
+    archived: () => Boolean(model.chats[here()]?.archived),
     about: (what, line) => tell({ type: 'about', about: { act: what, line } }),
     toQuoted(line) {
       const quoted = model.chats[here()].lines.find((other) => other.id === line.replyTo);
@@ -238,7 +240,7 @@ async function people() {
 setInterval(people, 10_000);
 
 function readRoute() {
-  const [, chat, panel, index, id] = location.hash.match(/^#\/(@?[\w.-]+)(?:\/(\w+))?(?:\/(\d+)-(.+))?$/) ?? [];
+  const [, chat, panel, index, id] = location.hash.replace(/^[^/]*\/[^/]*/, (start) => start.replace(/%2C/gi, ',')).match(/^#\/(@[\w.-]+(?:,[\w.-]+)*|[\w.-]+)(?:\/(\w+))?(?:\/(\d+)-(.+))?$/) ?? [];
   // A notification leads to its message.
   const line = index ? { index: Number(index), id: decodeURIComponent(id) } : null;
   return { chat: chat ? (chat.startsWith('@') ? directKey(chat.slice(1)) : roomKey(chat)) : null, panel, line };
@@ -249,8 +251,12 @@ let routed = false;
 function showRoute() {
   const { kind, name, key } = conversationOf(actions.current());
   const hash = `#/${kind === 'room' ? name : key}${model.panel ? '/' + model.panel : ''}`;
-  // The first address isn't a step to which anybody wants to go back.
-  if (location.hash !== hash) history[routed ? 'pushState' : 'replaceState'](null, '', hash);
+  if (location.hash !== hash) {
+    const shown = readRoute();
+    // Neither the first address nor a former name of this room is a step to which anybody wants to go back.
+    const renamed = shown.chat && shown.chat !== key && presentKey(model, shown.chat) === key;
+    history[routed && !renamed ? 'pushState' : 'replaceState'](null, '', hash);
+  }
   routed = true;
 }
 

@@ -90,7 +90,7 @@ async function show({ chat, user, text = 'New message', id, index }, pushed) {
   // A repetition must not replace a newer message, so it shows the present notification again.
   const [shown] = fresh ? [] : await registration.getNotifications({ tag: chat });
   const { title, body, data } = shown ?? {
-    title: chat.startsWith('#') ? `${user} in ${chat}` : user,
+    title: chat.startsWith('#') || chat.includes(',') ? `${user} in ${chat}` : user,
     body: text.slice(0, 200),
     data: { chat, line: { id, index } },
   };

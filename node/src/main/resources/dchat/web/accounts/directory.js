@@ -2,6 +2,7 @@
 /** What people are called, and how they are found. Messages contain only the names of accounts. */
 
 import { api } from '../api/calls.js';
+import { isNotes } from '../state/conversation.js';
 
 /** The display names and pictures of everybody. An event says when to read them again. */
 export const PEOPLE = api.people().path;
@@ -46,7 +47,20 @@ export function shownName(model, name, member = true) {
 }
 
 /** Returns what a conversation is called on the screen. @param {Model} model @param {import('../state/conversation.js').Conversation} chat */
-export const titleOf = (model, { kind, key, name }) => (kind === 'room' ? key : shownName(model, name));
+export function titleOf(model, chat) {
+  if (chat.kind === 'room') return chat.key;
+  return chat.people.map((name) => shownName(model, name)).join(', ') + (isNotes(chat, model.me?.name) ? ' (you)' : '');
+}
+
+/** Returns the accounts that this page has met, the likeliest partners first. @param {Model} model */
+export function knownAccounts(model) {
+  const chats = Object.values(model.chats).filter((chat) => !chat.gone).sort((a, b) => b.lastIndex - a.lastIndex);
+  const partners = chats.flatMap((chat) => (chat.kind === 'direct' && chat.lastIndex ? chat.people : []));
+  const authors = chats.flatMap(({ lines }) => lines.filter((line) => line.member).map((line) => line.user).reverse());
+  const all = [...partners, ...model.people.connected, ...authors, ...everybody(model).map(({ name }) => name)];
+  const me = model.me?.token ? [model.me.name] : [];
+  return [...new Set([...all.filter((name) => !me.includes(name)), ...me])];
+}
 
 /** "Müller" and "MULLER" are the same to somebody who types in a hurry. @param {string} text */
 const plain = (text) => text.normalize('NFKD').replace(/\p{M}+/gu, '').toLowerCase();

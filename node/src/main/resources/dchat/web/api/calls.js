@@ -39,6 +39,7 @@ export const api = {
   continueFile: (id, offset) => patch(path`/v1/files/${id}` + query({ offset })),
 
   rooms: (parameters = {}) => get(`/v1/rooms${query(parameters)}`),
+  room: (room) => get(path`/v1/rooms/${room}`),
   createRoom: (room, settings) => put(path`/v1/rooms/${room}`, settings),
   changeRoom: (room, settings) => patch(path`/v1/rooms/${room}`, settings),
   deleteRoom: (room) => remove(path`/v1/rooms/${room}`),

@@ -48,7 +48,7 @@ export class Composer extends Component {
       return h('footer', { class: 'composer' }, h('p', null, 'Direct messages need an account. ',
         h('button', { onClick: () => actions.dialog({ kind: 'register', name: model.me?.name }) }, 'Create one')));
     }
-    const place = titleOf(model, chat);
+    const label = chat.archived ? 'Archived: only commands such as /unarchive' : `Write to ${titleOf(model, chat)}`;
     const { text, about } = draftIn(this.props);
     const files = attachedTo(model, chat.key, pane.id);
     const typing = Object.keys(chat.typing).filter((name) => model.now - chat.typing[name] < TYPING).map((name) => shownName(model, name));
@@ -67,8 +67,8 @@ export class Composer extends Component {
         rows: 1,
         dir: 'auto',
         enterKeyHint: 'send',
-        placeholder: `Write to ${place}`,
-        'aria-label': `Write to ${place}`,
+        placeholder: label,
+        'aria-label': label,
         'aria-autocomplete': 'list',
         'aria-activedescendant': choices.length ? choiceOf(at) : undefined,
         ref: this.take,
@@ -188,7 +188,7 @@ export class Composer extends Component {
   editLast() {
     const { model, actions, chat } = this.props;
     const last = chat.lines.findLast((line) => line.member && line.user === model.me?.name && !line.deleted);
-    if (last && chat.live && model.me?.token) actions.about('edit', last);
+    if (last && chat.live && !chat.archived && model.me?.token) actions.about('edit', last);
   }
 
   leave() {
@@ -229,11 +229,12 @@ export class Composer extends Component {
     const typed = this.ready(this.input.value);
     const files = actions.attached(chat.key);
     if (!typed.trim() && !files.length) return;
-    if (obstacle(model, chat.key)) {
+    const command = draftIn(this.props).about?.act === 'edit' ? { text: typed } : parse(typed);
+    // Commands such as /unarchive work in an archived room.
+    if (obstacle(model, chat.key) && ('text' in command || chat.gone || model.me?.ended)) {
       this.input.parentElement?.querySelector('.obstacle')?.animate([{ outline: '3px solid currentColor' }, {}], 600);
       return;
     }
-    const command = draftIn(this.props).about?.act === 'edit' ? { text: typed } : parse(typed);
     const say = (/** @type {string} */ text) => actions.send(chat.key, text, whoOf(model.me));
     if ('text' in command) say(command.text);
     else {
@@ -308,14 +309,16 @@ function Obstacle({ model, actions, chat, text }) {
   const words = obstacle(model, chat.key);
   if (!words) return null;
   const { me } = model;
+  const kept = text.trim() && !(chat.archived && /^\/[a-z]*(\s|$)/.test(text));
   /** @param {string} label @param {() => void} act */
   const button = (label, act) => h('button', { onClick: act }, label);
-  return h('p', { class: 'obstacle', role: 'status' }, h('span', null, words, text.trim() && ' Your text stays here.'),
+  return h('p', { class: chat.archived ? 'obstacle archived' : 'obstacle', role: 'status' }, h('span', null, words, kept && ' Your text stays here.'),
     me?.ended
       ? [button(`Sign in as ${me.name}`, () => actions.dialog({ kind: 'sign-in', name: me.name })), button('Use another name', actions.signOut)]
       : [
-          text.trim() && h('button', { onClick: (/** @type {any} */ event) => copy(text, event.target) }, 'Copy it'),
-          text.trim() && button('Discard it', () => actions.dispatch({ type: 'leave', chat: chat.key })),
+          chat.archived && !chat.gone && me?.token && actions.rules() && button('Unarchive', () => actions.unarchiveRoom(chat.name)),
+          kept && h('button', { onClick: (/** @type {any} */ event) => copy(text, event.target) }, 'Copy it'),
+          kept && button('Discard it', () => actions.dispatch({ type: 'leave', chat: chat.key })),
           button('Go to #general', () => actions.open(GENERAL)),
         ]);
 }

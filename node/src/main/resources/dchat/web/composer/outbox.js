@@ -79,9 +79,12 @@ export class Outbox {
 
   /** Sends all waiting lines. A slow conversation doesn't hold up the others. */
   deliver() {
-    for (const line of this.model().outbox) {
+    const { outbox } = this.model();
+    // When a room is renamed, the line that is on its way changes lanes, too.
+    const held = new Set(outbox.filter(({ state }) => state === 'sending' || state === 'unknown').map(laneOf));
+    for (const line of outbox) {
       const lane = laneOf(line);
-      if (!this.busy.has(lane) && this.isDue(line)) this.run(lane);
+      if (!this.busy.has(lane) && !held.has(lane) && this.isDue(line)) this.run(lane);
     }
   }
 
@@ -140,10 +143,11 @@ export class Outbox {
     for (let tries = 0; ; tries++) {
       const { me, outbox } = this.model();
       // The stream may deliver the message before its answer arrives, and the reader may discard it.
-      if (!outbox.some((waiting) => waiting.id === line.id)) return;
+      const present = outbox.find((waiting) => waiting.id === line.id);
+      if (!present) return;
       if (!me || line.who !== whoOf(me) || me.ended) return report({ state: 'waiting' });
       const node = this.nodes.after(this.nodes.current, tries % this.nodes.all.length);
-      const answer = await sendOnce(this.nodes, requestFor(line), { token: me.token, key: line.kind && line.id, node });
+      const answer = await sendOnce(this.nodes, requestFor({ ...line, chat: present.chat }), { token: me.token, key: line.kind && line.id, node });
       if (answer.ok || line.kind === 'delete' && answer.code === 'unknown-message') {
         if (line.files) this.files.forget(line.files);
         return report({ state: 'sent', index: answer.data?.index });

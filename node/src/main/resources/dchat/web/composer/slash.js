@@ -3,12 +3,14 @@
  * Slash commands, as in the terminal client. One that doesn't exist is refused, because "/ban bob" isn't meant for everyone.
  */
 
-import { isName } from '../accounts/directory.js';
+import { isName, knownAccounts } from '../accounts/directory.js';
 import { chatOf, isModerator } from '../state/model.js';
 import { parseRestriction } from '../moderation/restrictions.js';
-import { conversationOf, directKey, roomKey } from '../state/conversation.js';
+import { GENERAL, MAX_PARTICIPANTS, conversationOf, directWith, roomKey } from '../state/conversation.js';
 import { MAIN } from '../state/panes.js';
 import { api } from '../api/calls.js';
+import { obstacle } from './writing.js';
+import { presentKey } from '../rooms/renaming.js';
 
 /**
  * @typedef {import('../state/model.js').Model} Model
@@ -38,27 +40,54 @@ const lift = (kind) => (typed, model, actions, chat) => {
 const muting = (muted, withName) => (typed, model, actions, chat) =>
   typed ? withName(typed, model, actions, chat) : actions.dispatch({ type: 'mute', chat: chat.key, muted });
 
+/** Returns why the reader can't rename or archive a conversation. @param {string} verb @param {Model} model @param {import('../state/model.js').Chat} chat */
+function whyNot(verb, model, chat) {
+  if (chat.kind !== 'room') return `You can only ${verb} rooms.`;
+  if (chat.key === GENERAL) return `Nobody can ${verb} ${GENERAL}.`;
+  return model.me?.token && (chat.owner === model.me.name || isModerator(model)) ? '' : `Only the room’s owner and moderators can ${verb} it.`;
+}
+
 /** @type {Command[]} */
 export const COMMANDS = [
   { names: ['join', 'room'], what: 'ROOM', does: 'go to a room', run(name, model, actions) {
-    const key = roomKey(name.replace(/^#/, ''));
-    if (!model.chats[key]) return `There is no room ${key}. To create it, write /create ${conversationOf(key).name}`;
+    const key = presentKey(model, roomKey(name.replace(/^#/, '')));
+    if (!model.chats[key]) return `There is no room ${key} in your list; /archived shows archived ones. To create it, write /create ${conversationOf(key).name}`;
     actions.open(key);
   } },
   { names: ['create'], what: 'ROOM', does: 'create a room', run: (name, model, actions) =>
     actions.dialog({ kind: 'new-room', name: name.replace(/^#/, '') }) },
   { names: ['topic'], what: '[TEXT]', does: 'show or change the topic of this room', run: (topic, model, actions, chat) =>
-    chat.kind === 'room' ? actions.dialog({ kind: 'room', room: chat.name, ...(topic && { wanted: topic }) }) : 'Only rooms have a topic.' },
-  { names: ['dm', 'msg', 'query'], what: 'NAME [TEXT]', does: 'write to one person', run(what, model, actions) {
-    const [, name = '', text = ''] = what.match(/^@?(\S+)\s*([^]*)$/) ?? [];
-    if (!model.me?.token) return 'Direct messages need an account.';
-    if (!isName(name)) return `${name} isn’t the name of an account.`;
-    const gone = model.chats[directKey(name)]?.gone;
-    if (gone) return gone;
-    actions.open(directKey(name));
-    if (text) actions.tell(directKey(name), text);
+    topic && chat.archived ? obstacle(model, chat.key) : chat.kind === 'room' ? actions.dialog({ kind: 'room', room: chat.name, ...(topic && { wanted: topic }) }) : 'Only rooms have a topic.' },
+  { names: ['rename'], what: 'NEW', does: 'give this room another name', run(typed, model, actions, chat) {
+    const name = typed.replace(/^#/, '');
+    return whyNot('rename', model, chat) || (isName(name) ? void actions.renameRoom(chat.name, name) : 'A room’s name has up to 32 letters, digits and _ . - without spaces.');
   } },
-  { names: ['me'], what: 'TEXT', does: 'say what you are doing', run: (text, model, actions) => actions.say(`* ${model.me?.name} ${text}`) },
+  { names: ['archive'], does: 'make this room read-only, and take it off everyone’s list', run(what, model, actions, chat) {
+    if (what) return 'Go to the room, and write only /archive there.';
+    return whyNot('archive', model, chat) || (chat.archived ? `${chat.key} is archived already.` : actions.dialog({ kind: 'archive-room', room: chat.name }));
+  } },
+  { names: ['unarchive'], what: '[ROOM]', does: 'bring back this archived room, or another one', run(typed, model, actions, chat) {
+    const name = typed.replace(/^#/, '') || (chat.archived ? chat.name : '');
+    return isName(name) ? void actions.unarchiveRoom(name) : 'Write /unarchive ROOM. /archived lists the archived rooms.';
+  } },
+  { names: ['archived'], does: 'list the archived rooms', run: (_, model, actions) => actions.dialog({ kind: 'archived-rooms' }) },
+  { names: ['dm', 'msg', 'query'], what: '[NAME,NAME… [TEXT]]', does: 'write to one person, to several, or to yourself', run(what, model, actions) {
+    if (!model.me?.token) return 'Direct messages need an account.';
+    if (!what) return actions.dialog({ kind: 'new-direct' });
+    const [, list = '', text = ''] = what.match(/^(\S+)\s*([^]*)$/) ?? [];
+    const names = list.split(',').map((name) => name.replace(/^@/, ''));
+    const wrong = names.find((name) => !isName(name));
+    if (wrong !== undefined) return `${wrong || list} isn’t the name of an account. Join several names by commas without spaces: /dm bob,carl`;
+    const known = knownAccounts(model);
+    const spelled = names.map((name) => known.find((one) => one.toLowerCase() === name.toLowerCase()) ?? name);
+    const chat = chatOf(model, presentKey(model, directWith(spelled, model.me.name)));
+    if (chat.kind === 'direct' && chat.people.length >= MAX_PARTICIPANTS) return `A conversation has at most ${MAX_PARTICIPANTS} people, you included. For more, create a private room.`;
+    if (chat.gone) return chat.gone;
+    actions.open(chat.key);
+    if (text) actions.tell(chat.key, text);
+  } },
+  { names: ['me'], what: 'TEXT', does: 'say what you are doing', run: (text, model, actions, chat) =>
+    obstacle(model, chat.key) || actions.say(`* ${model.me?.name} ${text}`) },
   { names: ['search'], what: 'WORDS', does: 'search all messages', run(text, model, actions) {
     actions.set({ panel: 'search' });
     actions.dispatch({ type: 'search', text });

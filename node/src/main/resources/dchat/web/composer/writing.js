@@ -8,6 +8,8 @@
 import { chatOf, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
 import { GENERAL, conversationOf } from '../state/conversation.js';
 import { MAIN, chatOfDraft, draftKey, isOpen, panesOn, turned, withPane } from '../state/panes.js';
+import { followRenames } from '../rooms/renaming.js';
+import { findMissing } from '../rooms/archiving.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /**
@@ -44,7 +46,8 @@ const alone = ({ text, about, aside = '', files }) => ({ text: about?.act === 'e
 const withFiles = (draft, more) => ({ ...draft, files: [...(draft.files ?? []), ...more].slice(0, MOST_FILES) });
 
 /** Why the reader can't write there now; empty if nothing is in the way. @param {Model} model @param {Key} chat */
-export const obstacle = (model, chat) => model.me?.ended || model.chats[chat]?.gone || '';
+export const obstacle = (model, chat) => model.me?.ended || model.chats[chat]?.gone
+  || (model.chats[chat]?.archived ? `${chat} is archived. You can read and search it, but not write.` : '');
 
 /** @param {Outgoing} line */
 const isText = (line) => !line.kind || line.kind === 'edit';
@@ -133,7 +136,7 @@ const queued = (model, line) => {
 export const WRITING = {
   draft: (model, { pane, chat, text }) => [
     withDraft(model, chat, pane, { ...draftOf(model, chat, pane), text }),
-    [{ do: 'check' }, ...(text && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat }] : [])],
+    [{ do: 'check' }, ...(text && !obstacle(model, chat) && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat }] : [])],
   ],
 
   /** The reader adds files to the next message, or removes one. */
@@ -247,7 +250,10 @@ export const WRITING = {
   },
 
   /** Texts and settings of this person, from the store or from another tab. */
-  kept: (model, { kept }) => [placed({ ...model, ...kept }), [{ do: 'deliver' }]],
+  kept(model, { kept }) {
+    const next = placed(followRenames({ ...model, ...kept }));
+    return [next, [{ do: 'deliver' }, ...findMissing(next, model.chats)]];
+  },
 
   /** The browser has stored some lines, or couldn't. */
   stored(model, { ids, stored }) {

@@ -39,7 +39,7 @@ export function deedsFor(line, me, actions) {
   const dialog = (kind) => () => actions.dialog({ kind, line, chat: actions.current() });
   const react = REACTIONS.map((emoji, index) =>
     ({ key: String(index + 1), label: `React with ${emoji}`, emoji, act: () => actions.react(line, emoji) }));
-  return [
+  const all = [
     ...(me.token ? [...react, { key: '+', label: 'Other reactions', icon: 'react', act: dialog('react') }] : []),
     { key: 'r', label: 'Reply', icon: 'reply', act: () => actions.about('reply', line) },
     own && { key: 'e', label: 'Edit', icon: 'edit', act: () => actions.about('edit', line) },
@@ -53,6 +53,7 @@ export function deedsFor(line, me, actions) {
       { key: 'd', label: 'Delete', icon: 'remove', act: dialog('delete-message') },
     !own && line.room && me.token && { key: '!', label: 'Report', icon: 'report', act: dialog('report') },
   ].filter(Boolean);
+  return actions.archived() ? all.filter(({ icon }) => icon === 'remove' || icon === 'report') : all;
 }
 
 /** A tap and a key press are clicks, too. @param {any} event */
@@ -60,7 +61,7 @@ export const isMouse = ({ pointerType }) => pointerType === 'mouse' || (pointerT
 
 /** @param {Deed[]} deeds */
 export const DeedBar = (deeds) =>
-  h('span', { class: 'deeds' },
+  deeds.length > 0 && h('span', { class: 'deeds' },
     deeds.filter(({ emoji }) => !emoji || REACTIONS.indexOf(emoji) < IN_BAR).map(({ key, label, icon, emoji, act }) =>
       h('button', { key, title: `${label} (${key})`, 'aria-label': label, onClick: act },
         emoji ?? h('svg', { viewBox: '0 0 20 20', class: 'icon', 'aria-hidden': 'true' }, h('path', { d: ICONS[icon] })))));

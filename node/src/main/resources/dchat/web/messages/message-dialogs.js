@@ -42,7 +42,7 @@ export const MESSAGE_DIALOGS = {
       h('h2', null, 'Reactions'),
       h('ul', { class: 'rows' }, all.map(([emoji, names]) => h('li', { key: emoji },
         h('span', null, emoji, ' ', names.map((name) => shownName(model, name)).join(', ')),
-        actions.member() && h('button', { onClick: () => actions.react(line, emoji, chat) }, names.includes(model.me.name) ? 'Remove mine' : 'Me, too')))),
+        actions.member() && !chatOf(model, chat).archived && h('button', { onClick: () => actions.react(line, emoji, chat) }, names.includes(model.me.name) ? 'Remove mine' : 'Me, too')))),
       all.length === 0 && h('p', { class: 'faint' }, 'None any more.'),
     ];
   },

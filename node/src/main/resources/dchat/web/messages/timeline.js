@@ -77,13 +77,14 @@ export class Timeline extends Component {
   line(line, before, model, active, actions) {
     const { me } = model;
     const people = model.data[PEOPLE];
+    const { archived } = this.props.chat;
     const found = line.id === this.props.pane.jump?.id;
     const changes = this.changes.get(line.id);
     const zone = new Date(line.at).getTimezoneOffset();
     const known = this.drawn.get(line);
-    if (known && known.before === before && known.active === active && known.found === found && known.me === me && known.people === people && known.changes === changes && known.zone === zone) return known.row;
+    if (known && known.before === before && known.active === active && known.found === found && known.me === me && known.people === people && known.changes === changes && known.zone === zone && known.archived === archived) return known.row;
     const row = drawLine(changed(line, changes), before, me, { active, found, pending: Boolean(changes), model }, actions);
-    this.drawn.set(line, { before, active, found, me, people, changes, zone, row });
+    this.drawn.set(line, { before, active, found, me, people, changes, zone, archived, row });
     return row;
   }
 
@@ -225,7 +226,7 @@ const reactions = (line, model, actions) =>
     h('button', {
       key: emoji, title: names.map((name) => shownName(model, name)).join(', '), 'aria-pressed': String(names.includes(model.me?.name)),
       // Without a mouse, there is no other way to see the names.
-      onClick: (event) => (isMouse(event) && actions.member() ? actions.react(line, emoji) : actions.dialog({ kind: 'reactions', chat: actions.current(), id: line.id })),
+      onClick: (event) => (isMouse(event) && actions.member() && !actions.archived() ? actions.react(line, emoji) : actions.dialog({ kind: 'reactions', chat: actions.current(), id: line.id })),
     }, emoji, ' ', names.length)));
 
 /** Guests are marked, because anyone may use their names. */

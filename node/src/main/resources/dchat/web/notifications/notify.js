@@ -2,7 +2,7 @@
 /** Notifications about messages that nobody sees. Phones allow only a service worker to show them. */
 
 import { isSilent } from './push.js';
-import { conversationOf } from '../state/conversation.js';
+import { conversationOf, isGroup } from '../state/conversation.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /** After a laptop has slept, many messages arrive at once. */
@@ -39,7 +39,7 @@ export const isSeen = () => !document.hidden && document.hasFocus();
 /** @param {News} news @param {Open} open */
 function showAlone({ chat, user, text, id, index }, open) {
   try {
-    const note = new Notification(conversationOf(chat).kind === 'room' ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: chat });
+    const note = new Notification(conversationOf(chat).kind === 'room' || isGroup(conversationOf(chat)) ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: chat });
     note.onclick = () => {
       window.focus();
       open(chat, { id, index });

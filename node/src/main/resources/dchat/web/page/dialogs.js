@@ -10,6 +10,7 @@ import { MESSAGE_DIALOGS } from '../messages/message-dialogs.js';
 import { PERSON_DIALOG } from '../accounts/people.js';
 import { ROOM_DIALOGS } from '../rooms/room-dialogs.js';
 import { Switcher } from './switcher.js';
+import { DIRECT_DIALOGS } from '../direct/direct-dialogs.js';
 
 /** @type {Record<string, (props: any) => any>} */
 const KINDS = {
@@ -17,6 +18,7 @@ const KINDS = {
   ...PERSON_DIALOG,
   ...INVITATION_DIALOGS,
   ...ROOM_DIALOGS,
+  ...DIRECT_DIALOGS,
   ...MESSAGE_DIALOGS,
   confirm: ({ actions, question: { title, words, done }, call, stale = [], ...state }) =>
     form({ title, done, careful: true, submit: () => actions.submit(call, ...stale), ...state }, h('p', null, words)),

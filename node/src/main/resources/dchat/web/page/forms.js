@@ -86,8 +86,8 @@ export class Remote extends Component {
 
   /** @param {Remote['props']} old */
   componentDidUpdate(old) {
-    const { model, revision } = this.props;
-    if (old.revision !== revision || old.model.me?.token !== model.me?.token) this.componentDidMount();
+    const { model, call, revision } = this.props;
+    if (old.call.path !== call.path || old.revision !== revision || old.model.me?.token !== model.me?.token) this.componentDidMount();
   }
 
   render() {

@@ -16,7 +16,7 @@ export function listButtons(key, model, actions) {
   const place = chat.kind === 'room' ? '' : ' conversation';
   return [
     h('button', { onClick: act('mute', { muted: !model.muted[key] }), title: 'No notifications from this conversation' }, (model.muted[key] ? 'Unmute' : 'Mute') + place),
-    key !== GENERAL &&
+    key !== GENERAL && !chat.archived &&
       h('button', { onClick: act('close'), title: 'It comes back when someone mentions you there' }, chat.kind === 'room' ? 'Hide' : 'Close' + place),
     chat.private && h('button', { onClick: () => actions.dialog({ kind: 'leave-room', room: chat.name }) }, 'Leave …'),
   ];

@@ -6,25 +6,31 @@ import { accountsLike, isCalled, isName, titleOf } from '../accounts/directory.j
 import { isEnter } from './forms.js';
 import { conversations } from '../state/model.js';
 import { conversationOf, directKey, roomKey } from '../state/conversation.js';
+import { ARCHIVED, archivedRooms } from '../rooms/room-dialogs.js';
 
 export class Switcher extends Component {
   state = { text: '', at: 0, names: [] };
+
+  componentDidMount() {
+    this.props.actions.read(ARCHIVED);
+  }
 
   choices() {
     const { model, actions } = this.props;
     const typed = this.state.text.trim();
     const text = typed.replace(/^[#@]/, '');
     const sign = typed.slice(0, typed.length - text.length);
-    const matches = ({ key, kind, name }) => key.startsWith(sign)
-      && (name.toLowerCase().includes(text.toLowerCase()) || (kind === 'direct' && isCalled(model, name, text)));
+    const matches = (chat) => chat.key.startsWith(sign)
+      && (chat.name.toLowerCase().includes(text.toLowerCase()) || chat.people?.some((one) => isCalled(model, one, text)));
     /** A whole name comes before one that begins like it, and that before all others. */
     const rank = ({ name }) => (name.toLowerCase().startsWith(text.toLowerCase()) ? (name.length === text.length ? 2 : 1) : 0);
-    const go = (chat) => ({ key: chat.key, label: titleOf(model, chat), act: () => actions.open(chat.key) });
+    const archived = text ? archivedRooms(model).map(({ name }) => roomKey(name)).filter((key) => model.chats[key]?.archived ?? !model.chats[key]) : [];
+    const go = (chat) => ({ key: chat.key, label: titleOf(model, chat) + (archived.includes(chat.key) ? ' (archived)' : ''), act: () => actions.open(chat.key) });
     const { rooms, directs } = conversations({ ...model, closed: {} });
     const known = [...rooms, ...directs].map((chat) => chat.key);
-    const people = model.me?.token ? [...model.people.connected, ...accountsLike(model, text), ...this.state.names].map((name) => directKey(name)) : [];
-    const places = [...new Set([...known, ...people])].map(conversationOf).filter((chat) => matches(chat) && chat.key !== directKey(model.me?.name));
-    const isNew = isName(text) && !model.chats[roomKey(text)];
+    const people = model.me?.token ? [...model.people.connected, ...accountsLike(model, text), ...this.state.names, model.me.name].map((name) => directKey(name)) : [];
+    const places = [...new Set([...known, ...people, ...archived])].map(conversationOf).filter(matches);
+    const isNew = isName(text) && !model.chats[roomKey(text)] && !archived.includes(roomKey(text));
     return [
       ...(text ? places.sort((a, b) => rank(b) - rank(a)) : places).slice(0, 9).map(go),
       ...(text ? [{ label: `Search for “${text}”`, act: () => { actions.set({ panel: 'search', drawer: false }); actions.dispatch({ type: 'search', text }); } }] : []),

@@ -14,6 +14,7 @@ import { spanWords } from '../messages/text.js';
 import { Timeline } from '../messages/timeline.js';
 import { PATIENCE, Trouble } from './trouble.js';
 import { MAIN } from '../state/panes.js';
+import { conversationOf, isGroup, isNotes } from '../state/conversation.js';
 
 /** @type {Record<string, [string, any]>} */
 const PANELS = {
@@ -57,14 +58,16 @@ function Header({ model, actions, chat }) {
       onClick: () => actions.set({ panel: model.panel === panel ? null : panel }),
     }, icon(glyph), h('span', { class: 'label' }, label));
   const { name } = chat;
-  const about = () => actions.dialog(chat.kind === 'room' ? { kind: 'room', room: name } : { kind: 'person', name, member: true });
-  const wanted = model.me?.token && actions.rules() ? 'Set a topic' : '';
-  const words = chat.kind === 'room' ? chat.topic || wanted : 'Only you two can read this.';
+  const notes = isNotes(chat, model.me?.name);
+  const about = () => actions.dialog(chat.kind === 'room' ? { kind: 'room', room: name }
+    : isGroup(chat) || notes ? { kind: 'group', chat: conversationOf(chat.key) } : { kind: 'person', name, member: true });
+  const wanted = model.me?.token && actions.rules() && !chat.archived ? 'Set a topic' : '';
+  const words = chat.kind === 'room' ? chat.topic || wanted : `Only ${notes ? 'you' : isGroup(chat) ? `the ${chat.people.length + 1} of you` : 'you two'} can read this.`;
   return h('header', { class: 'top' },
     h('button', { class: 'quiet menu', 'aria-label': 'Conversations', onClick: () => actions.set({ drawer: true }) }, icon('menu')),
-    h('h1', null, chat.private && icon('lock'), h('bdi', { title: name }, titleOf(model, chat))),
+    h('h1', null, chat.archived ? icon('archive') : chat.private && icon('lock'), h('bdi', { title: name }, titleOf(model, chat))),
     words ? h('button', { class: 'topic', title: words, onClick: about }, words) : h('span', { class: 'topic' }),
-    h('button', { class: 'quiet', title: chat.kind === 'room' ? 'Topic, members, mute, hide, delete' : 'Mute, close', 'aria-label': `About ${chat.key}`, onClick: about }, icon('more')),
+    h('button', { class: 'quiet', title: chat.kind === 'room' ? 'Topic, members, mute, rename, archive, delete' : 'Mute, close', 'aria-label': `About ${chat.key}`, onClick: about }, icon('more')),
     isModerator(model) && toggle('manage', 'Manage', 'manage'),
     toggle('search', 'Search', 'search'),
     toggle('pins', 'Pinned', 'pin'),
@@ -75,6 +78,7 @@ function Header({ model, actions, chat }) {
 const PATHS = {
   more: 'M4.500 10h.01M10 10h.01M15.500 10h.01',
   manage: 'M10 2.5l6 2v5c0 4-2.5 6.5-6 8c-3.5-1.5-6-4-6-8v-5z',
+  archive: 'M3 4.500h14v3H3zM4.500 7.500V16h11V7.500M8 10.500h4',
   lock: 'M5 9.5h10v7H5zM7 9.5V7a3 3 0 0 1 6 0v2.5',
   muted: 'M3.500 3.500l13 13M6 8.500v4l-1.500 2h10M14 10.500V8a4 4 0 0 0-6.500-3M8.500 16.500a1.600 1.600 0 0 0 3 0',
   menu: 'M3 5h14M3 10h14M3 15h14',
@@ -95,12 +99,13 @@ function Conversations({ model, actions }) {
       h('strong', null, 'DChat'),
       h('button', { class: 'jump', onClick: () => actions.dialog({ kind: 'switch' }) }, 'Go to …', h('kbd', null, 'Ctrl K'))),
     h('div', { class: 'lists' },
-      h('h2', null, 'Rooms',
+      h('h2', null, h('span', null, 'Rooms'),
+        h('button', { class: 'quiet', 'aria-label': 'Archived rooms', title: 'Archived rooms', onClick: () => actions.dialog({ kind: 'archived-rooms' }) }, icon('archive')),
         h('button', { class: 'quiet', 'aria-label': 'New room', title: 'New room', onClick: () => actions.dialog({ kind: 'new-room' }) }, '+')),
-      h('ul', null, rooms.map((chat) => entry(chat, model, actions, h('span', { class: 'hash', title: chat.private ? 'private' : undefined }, chat.private ? icon('lock') : '#')))),
-      directs.length > 0 && h('h2', null, 'Direct messages'),
-      h('ul', null, directs.map((chat) =>
-        entry(chat, model, actions, h('span', { class: online.has(chat.name) ? 'here' : 'away', title: online.has(chat.name) ? 'online' : 'away' }))))),
+      h('ul', null, rooms.map((chat) => entry(chat, model, actions, roomSign(chat)))),
+      (directs.length > 0 || model.me?.token) && h('h2', null, h('span', null, 'Direct messages'),
+        model.me?.token && h('button', { class: 'quiet', 'aria-label': 'New direct message', title: 'New direct message', onClick: () => actions.dialog({ kind: 'new-direct' }) }, '+')),
+      h('ul', null, directs.map((chat) => entry(chat, model, actions, directSign(chat, online))))),
     h('footer', null,
       model.me
         ? h('button', { class: 'me', onClick: () => actions.dialog({ kind: 'account' }) },
@@ -109,6 +114,15 @@ function Conversations({ model, actions }) {
         : h('button', { class: 'me', onClick: () => actions.dialog({ kind: 'sign-in' }) }, 'Sign in'),
       h(ClusterWords, { model, actions })));
 }
+
+/** @param {import('../state/model.js').Chat} room */
+const roomSign = ({ archived, private: closed }) =>
+  h('span', { class: 'hash', title: archived ? 'archived' : closed ? 'private' : undefined }, archived ? icon('archive') : closed ? icon('lock') : '#');
+
+const directSign = (chat, online) =>
+  isGroup(chat)
+    ? h('span', { class: 'group', title: `${chat.people.length} people and you` }, chat.people.length)
+    : h('span', { class: online.has(chat.name) ? 'here' : 'away', title: online.has(chat.name) ? 'online' : 'away' });
 
 /** Preact calls this once when an entry becomes the open one, so the reader can still scroll away. @param {HTMLElement | null} button */
 const reveal = (button) => button?.scrollIntoView({ block: 'nearest' });

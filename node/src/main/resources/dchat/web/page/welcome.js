@@ -2,9 +2,10 @@
 /** What newcomers see: how to join in, and what to do in an empty conversation. */
 
 import { h } from '../preact.js';
-import { NAME, accountFor, shownName } from '../accounts/directory.js';
+import { NAME, accountFor, titleOf } from '../accounts/directory.js';
 import { NAME_HINT, submitTo } from './forms.js';
 import { roleOf } from '../state/model.js';
+import { isNotes } from '../state/conversation.js';
 
 /** @param {{actions: any}} props */
 export const MembersOnly = ({ actions }) =>
@@ -24,14 +25,22 @@ export const Welcome = ({ actions }) =>
       h('span', { class: 'or' }, 'or ',
         h('button', { type: 'button', onClick: () => actions.dialog({ kind: 'sign-in' }) }, 'sign in'))));
 
+/** @param {import('../state/model.js').Model} model @param {import('../state/model.js').Chat} chat */
+function emptyWords(model, chat) {
+  if (chat.archived) return `${chat.key} has no messages.`;
+  if (chat.kind === 'room') return `Nobody has written in ${chat.key} yet. The first message is yours.`;
+  if (isNotes(chat, model.me?.name)) return 'Keep notes, links and files here. Nobody else sees them.';
+  return `You and ${titleOf(model, chat)} haven’t written to each other yet.`;
+}
+
 /** @param {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat}} props */
 export function FirstSteps({ model, actions, chat }) {
   const owner = roleOf(model) === 'owner';
   /** @param {string} label @param {() => void} act */
   const step = (label, act) => h('li', null, h('button', { onClick: act }, label));
   return h('div', { class: 'empty' },
-    h('p', null, chat.kind === 'room' ? `Nobody has written in ${chat.key} yet. The first message is yours.` : `You and ${shownName(model, chat.name)} haven’t written to each other yet.`),
-    chat.kind === 'room' && model.me?.token && h('ul', null,
+    h('p', null, emptyWords(model, chat)),
+    chat.kind === 'room' && !chat.archived && model.me?.token && h('ul', null,
       owner && step('Invite people', () => actions.set({ panel: 'manage' })),
       step('Create a room', () => actions.dialog({ kind: 'new-room' })),
       actions.rules() && !chat.topic && step(`Say what ${chat.key} is for`, () => actions.dialog({ kind: 'room', room: chat.name }))));

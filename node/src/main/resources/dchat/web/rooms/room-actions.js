@@ -36,6 +36,7 @@ export function roomActions(world) {
       // Somebody else's private room has the same name, but can't be opened.
       const known = outcome.code === 'room-exists' && model().chats[roomKey(name)];
       if (!outcome.ok && !known) return;
+      dispatch({ type: 'room-created', name });
       if (access && !(await ensurePrivate(name, outcome.status === 201))) return;
       dialog(null);
       dispatch({ type: 'open', chat: roomKey(name) });
@@ -45,6 +46,21 @@ export function roomActions(world) {
     async deleteRoom(room) {
       const { ok } = await submit(model().me?.token ? api.deleteRoom(room) : asGuest('room_delete', room));
       if (ok && model().panes[MAIN].chat === roomKey(room)) dispatch({ type: 'open', chat: GENERAL });
+    },
+
+    /** A refusal is shown in the dialog, where the name can be corrected. @param {string} room @param {string} name */
+    async renameRoom(room, name) {
+      if (name === room) return dialog(null);
+      const { reason } = await submit(api.changeRoom(room, { name }));
+      if (!reason) return;
+      notify('');
+      dialog({ kind: 'rename-room', room, wanted: name, problem: reason });
+    },
+
+    /** @param {string} room */
+    async unarchiveRoom(room) {
+      const { ok } = await submit(api.changeRoom(room, { archived: false }));
+      if (ok) dispatch({ type: 'open', chat: roomKey(room) });
     },
 
     /** If the name is taken, asks for another one. @param {{id: number, name: string, as?: string}} deleted */

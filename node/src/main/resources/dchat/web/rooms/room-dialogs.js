@@ -12,6 +12,8 @@ import { momentOf } from '../messages/text.js';
 import { roomKey } from '../state/conversation.js';
 import { api } from '../api/calls.js';
 
+export const ARCHIVED = api.rooms({ archived: true });
+
 const SLOW = [['0', 'no limit'], ['10', 'one in 10 seconds'], ['60', 'one a minute'], ['600', 'one in 10 minutes']];
 
 /** @type {Record<string, (props: any) => any>} */
@@ -25,21 +27,27 @@ export const ROOM_DIALOGS = {
       : h('p', null, 'Choose a name first. Then you can create rooms.'),
 
   room: ({ actions, model, room, wanted, ...state }) => {
-    const { topic, owner, private: closed, slowMode = 0, retention } = model.chats[roomKey(room)] ?? {};
+    const { topic, owner, private: closed, slowMode = 0, retention, archived } = model.chats[roomKey(room)] ?? {};
     const owns = model.me?.token && owner === model.me.name;
     const mine = owns || isModerator(model);
     const governs = room !== 'general' && (owns || roleOf(model) === 'owner');
     return [
-      mine
+      mine && !archived
         ? form({ title: `#${room}`, done: 'Save', submit: (given) => actions.setRoom({ room, topic, slowMode, ...given }), ...state },
             field('Topic', { name: 'topic', value: wanted ?? topic, required: false, maxLength: 200, autocomplete: 'off', autofocus: true }),
             choice('Messages per person', 'slow', SLOW, String(slowMode)))
         : [h('h2', null, `#${room}`), h('p', null, topic || 'This room has no topic.')],
-      owner && h('p', { class: 'faint' }, `${closed ? 'Private. ' : ''}Owned by ${owner.startsWith('~') ? owner : shownName(model, owner)}.`),
+      owner && h('p', { class: 'faint' }, `${archived ? 'Archived. ' : ''}${closed ? 'Private. ' : ''}Owned by ${owner.startsWith('~') ? owner : shownName(model, owner)}.`),
       retention ? h('p', { class: 'faint' }, keptWords(retention)) : h(Remote, { model, actions, call: api.policy(), show: (policy) => h('p', { class: 'faint' }, keptWords(policy.retention)) }),
       closed && h(Remote, { model, actions, call: api.members(room), show: ({ members }) => h(Members, { members, room, mine, model, actions }) }),
       h('p', { class: 'buttons more' },
         listButtons(roomKey(room), model, actions),
+        mine && room !== 'general' && [
+          h('button', { onClick: () => actions.dialog({ kind: 'rename-room', room }) }, 'Rename …'),
+          archived
+            ? h('button', { onClick: () => actions.unarchiveRoom(room) }, 'Unarchive')
+            : h('button', { onClick: () => actions.dialog({ kind: 'archive-room', room }) }, 'Archive …'),
+        ],
         governs && !closed && h('button', { onClick: () => actions.dialog({ kind: 'hide-room', room }) }, 'Make it private …'),
         governs && closed && h(Remote, { model, actions, call: api.roomPreview(room), show: ({ wasPublic }) =>
           wasPublic && h('button', { onClick: () => actions.dialog({ kind: 'show-room', room }) }, 'Make it public again …') }),
@@ -47,6 +55,22 @@ export const ROOM_DIALOGS = {
           h('button', { class: 'danger', onClick: () => actions.dialog({ kind: 'delete-room', room }) }, 'Delete …')),
     ];
   },
+
+  'rename-room': ({ actions, room, wanted = room, ...state }) =>
+    form({ title: `Rename #${room}`, done: 'Rename', submit: ({ name }) => actions.renameRoom(room, name), ...state },
+      field('Name', { name: 'name', value: wanted, pattern: NAME, title: NAME_HINT, autocomplete: 'off', autocapitalize: 'off', autofocus: true }),
+      h('p', { class: 'faint' }, 'Links and bots that use the old name keep working until another room takes it.')),
+
+  'archive-room': ({ actions, room, ...state }) =>
+    form({ title: `Archive #${room}?`, done: 'Archive', submit: () => actions.submit(api.changeRoom(room, { archived: true })), ...state },
+      h('p', null, 'It leaves everyone’s list, and nobody can write there. Its messages and files can still be read and searched. You can unarchive it at any time.')),
+
+  'archived-rooms': ({ actions, model, problem }) => [
+    h('h2', null, 'Archived rooms'),
+    h(Remote, { model, actions, call: ARCHIVED, show: () => h(ArchivedRooms, { model, actions }) }),
+    problem && h('p', { class: 'problem', role: 'alert' }, problem),
+    h('p', { class: 'buttons' }, h('button', { onClick: () => actions.dialog(null) }, 'Close')),
+  ],
 
   'hide-room': ({ actions, room, ...state }) =>
     form({ title: `Make #${room} private?`, done: 'Make it private', submit: () => actions.submit(api.changeRoom(room, { private: true })), ...state },
@@ -85,6 +109,20 @@ const keptWords = (retention) => (retention === 'forever' ? 'Messages are kept f
 /** What a change of a room would do. @param {any} props */
 const About = ({ room, model, actions, words }) =>
   h(Remote, { model, actions, call: api.roomPreview(room), show: (found) => h('p', null, words(found)) });
+
+/** Those that were read last. A node of 0.3.0 lists all rooms instead. @param {import('../state/model.js').Model} model @returns {any[]} */
+export const archivedRooms = (model) => (model.data[ARCHIVED.path]?.rooms ?? []).filter((/** @type {any} */ room) => room.archived);
+
+/** @param {{model: import('../state/model.js').Model, actions: any}} props */
+function ArchivedRooms({ model, actions }) {
+  const rooms = archivedRooms(model);
+  if (!rooms.length) return h('p', { class: 'faint' }, 'No room is archived.');
+  return h('ul', { class: 'rows' }, rooms.map(({ name, topic, owner, private: closed }) => h('li', { key: name },
+    h('span', null, `#${name}`, h('small', null, closed && ' private', closed && topic && ',', topic && ` ${topic}`)),
+    h('button', { 'aria-label': `Read #${name}`, onClick: () => { actions.dialog(null); actions.open(roomKey(name)); } }, 'Read'),
+    model.me?.token && (owner === model.me.name || isModerator(model)) &&
+      h('button', { 'aria-label': `Unarchive #${name}`, onClick: () => actions.unarchiveRoom(name) }, 'Unarchive'))));
+}
 
 /** Deleted rooms that the reader can restore. @param {{model: import('../state/model.js').Model, actions: any}} props */
 export const DeletedRooms = ({ model, actions }) =>

@@ -7,7 +7,7 @@ import { isSeen, notifier } from '../notifications/notify.js';
 import { newId } from '../composer/outbox.js';
 import { keep } from '../storage/storage.js';
 import { mentions } from '../messages/text.js';
-import { roomKey } from './conversation.js';
+import { conversationOf, roomKey } from './conversation.js';
 import { MAIN, inputId } from './panes.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
@@ -67,7 +67,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
     if (answer.passing) answer = await get(call);
     if (answer === OBSOLETE) return null;
     if (answer.ok) return answer.data;
-    dispatch({ type: 'page-failed', chat, gone: answer.status === 404 });
+    dispatch({ type: 'page-failed', chat, gone: answer.status === 404, reason: answer.reason });
     // The event stream deals with the end of a session.
     if (answer.status !== 404 && answer.status !== 401) set({ notice: answer.reason });
     return null;
@@ -128,6 +128,11 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
       for (const { room, index, text, user } of answer.ok ? answer.data.messages : []) {
         if (room && index > since[roomKey(room)] && user !== name && mentions(text, name)) dispatch({ type: 'mentioned', chat: roomKey(room) });
       }
+    },
+
+    async 'find-room'({ chat }) {
+      const answer = await get(api.room(conversationOf(chat).name), { after: model().cursor });
+      if (answer !== OBSOLETE) dispatch({ type: 'room-found', asked: chat, room: answer.ok ? answer.data : null });
     },
 
     rooms: () => soon('rooms', async () => {

@@ -6,8 +6,10 @@ import { shownName } from '../accounts/directory.js';
 import { mentions, roleWords } from '../messages/text.js';
 import { goneWords, hasText, lost, placed, withReaction } from '../composer/writing.js';
 import { GENERAL, conversationOf, directKey, keyIn, roomKey } from './conversation.js';
-import { isOpen, turned } from './panes.js';
+import { isOpen, panesOn, turned } from './panes.js';
 import { api } from '../api/calls.js';
+import { followRenames, presentKey, withNameTaken, withRenamed } from '../rooms/renaming.js';
+import { findMissing, withArchived } from '../rooms/archiving.js';
 /** @import { Key } from './conversation.js' */
 
 /**
@@ -31,14 +33,20 @@ const HANDLERS = {
   chat: (model, line) => arrived(model, chatIn(model, line), line),
   dm: (model, line) => arrived(model, chatIn(model, line), { ...line, user: line.from, member: true }),
   room_add: (model, { id, room, user, member }) => {
-    const there = withChat(model, roomKey(room), { gone: undefined });
+    const there = withChat(withNameTaken(model, room), roomKey(room), { gone: undefined });
     // A room that was restored, or to which the reader was added, may belong to someone else.
     // Messages may have been written before that.
     return id.startsWith('room ')
-      ? changedRoom(there, roomKey(room))
+      ? addedTo(there, roomKey(room))
       : withChat(there, roomKey(room), { owner: member ? user : `~${user}` });
   },
-  room_change: (model, { room }) => changedRoom(model, roomKey(room)),
+  room_change(model, { room, renamedFrom, archived }) {
+    const key = roomKey(room);
+    if (!renamedFrom && archived === undefined) return changedRoom(model, key);
+    const named = renamedFrom ? withRenamed(model, renamedFrom, room) : model;
+    const next = archived === undefined ? named : withArchived(named, key, archived);
+    return [next, [{ do: 'rooms' }, ...(archived === false ? [{ do: 'unread' }] : [])]];
+  },
   room_delete: (model, { room }) => lost(model, roomKey(room), goneWords(roomKey(room))),
   room_topic: (model, { room, topic }) => withChat(model, roomKey(room), { topic }),
   message_delete: deleted,
@@ -54,7 +62,7 @@ const HANDLERS = {
   dm_reaction_delete: (model, event) => reacted(model, event, false),
   read: (model, event) => readElsewhere(model, chatIn(model, event), event.marker),
   typing(model, event) {
-    const { user } = event;
+    const user = event.from ?? event.user;
     const key = chatIn(model, event);
     const chat = model.chats[key];
     if (!chat || user === model.me?.name) return model;
@@ -69,6 +77,12 @@ const HANDLERS = {
   'session-ended': (model, { detail }) => [model, [{ do: 'end-session', detail }]],
 };
 
+/** The reader may be added to an archived room. @param {Model} model @param {Key} key @returns {Result} */
+function addedTo(model, key) {
+  const [next, commands] = changedRoom(model, key);
+  return [next, [...commands, { do: 'find-room', chat: key }]];
+}
+
 /** Settings have changed, or old messages were imported, which the stream doesn't send. @param {Model} model @param {Key} key @returns {Result} */
 function changedRoom(model, key) {
   const chat = model.chats[key];
@@ -79,7 +93,7 @@ function changedRoom(model, key) {
 }
 
 /** @param {Model} model @param {any} event */
-const chatIn = (model, event) => keyIn(event, model.me?.name);
+const chatIn = (model, event) => presentKey(model, keyIn(event, model.me?.name));
 
 /**
  * Everything from one moment: the beginning of a stream.
@@ -104,26 +118,30 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   for (const direct of livingFirst(unread?.dms ?? [])) {
     chats[directKey(direct.user)] ??= { ...newChat(directKey(direct.user)), unread: direct.unread, lastIndex: direct.lastIndex, countedTo: cursor, newAfter: direct.unread ? direct.marker : null };
   }
-  for (const { chat } of Object.values(model.panes)) if (conversationOf(chat).kind === 'direct' && model.me?.token) chats[chat] ??= newChat(chat);
   // Only a copy of the chat, such as a restored backup, knows this session. So the texts were meant for it.
   const same = model.me?.token && model.cluster && model.cluster !== clusterId;
   const outbox = same ? model.outbox.map((line) => (line.cluster === model.cluster ? { ...line, cluster: clusterId } : line)) : model.outbox;
-  const next = { ...model, chats, marks, cursor, outbox, cluster: clusterId, started: true };
-  const whole = placed(Object.values(model.panes).reduce((rest, pane) => (chats[pane.chat] ? rest : withoutOpen(rest, pane, model)), next));
+  const next = followRenames({ ...model, chats, marks, cursor, outbox, cluster: clusterId, started: true });
+  const whole = placed(Object.values(next.panes).reduce((rest, { chat }) => (next.chats[chat] ? rest : withUnlisted(rest, chat, model)), next));
+  const opening = Object.values(whole.panes).map(({ chat }) => ({ do: whole.chats[chat] ? 'open' : 'find-room', chat }));
   return [
     withoutKnown(whole, lines),
-    [...Object.values(whole.panes).map(({ chat }) => ({ do: 'open', chat })), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...earlierMentions(whole, unread)],
+    [...opening, ...findMissing(whole), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...earlierMentions(whole, unread)],
   ];
 }
 
 /**
- * A pane's conversation isn't there any more. Readers stay in it, so that the rest of their sentence goes nowhere else.
+ * A pane's conversation isn't in the snapshot. Readers stay in it, so that the rest of their sentence goes nowhere else.
  *
- * @param {Model} next @param {import('./panes.js').Pane} pane @param {Model} before @returns {Model}
+ * @param {Model} next @param {Key} chat @param {Model} before @returns {Model}
  */
-function withoutOpen(next, { id, chat }, { chats, me }) {
+function withUnlisted(next, chat, { chats, me }) {
+  const direct = conversationOf(chat).kind === 'direct';
+  if (direct && me?.token) return withChat(next, chat, {});
   const stays = chats[chat] ?? (me?.ended || hasText(next, chat) ? newChat(chat) : null);
-  return stays ? lost({ ...next, chats: { ...next.chats, [chat]: stays } }, chat, goneWords(chat)) : turned(next, id, GENERAL);
+  if (stays) return lost({ ...next, chats: { ...next.chats, [chat]: stays } }, chat, goneWords(chat));
+  // A room may be archived, which only a node can tell.
+  return direct ? panesOn(next, chat).reduce((rest, { id }) => turned(rest, id, GENERAL), next) : next;
 }
 
 /** An account may have the name of a deleted one. @param {any[]} directs */

@@ -32,6 +32,8 @@
  * @prop {boolean} mention
  * @prop {number | null} newAfter the index after which lines were new when the reader came
  * @prop {string} [gone]          why the reader can't use it any more
+ * @prop {boolean} [archived]
+ * @prop {string[]} [formerNames] those that still lead to this room
  * @prop {string} [owner]
  * @prop {boolean} [private]
  * @prop {number} [slowMode]      seconds between two messages of one person
@@ -134,7 +136,7 @@ export const roleOf = (model) => (model.me?.token && model.data[api.me().path]?.
 export const isModerator = (model) => /moderator|owner/.test(roleOf(model));
 
 /** What the server says about a room, for its conversation. @param {any} room */
-export const aboutRoom = ({ topic, owner, private: closed, slowMode, retention }) => ({ topic, owner, private: closed, slowMode, retention });
+export const aboutRoom = ({ topic, owner, private: closed, slowMode, retention, formerNames }) => ({ topic, owner, private: closed, slowMode, retention, formerNames });
 
 /** @param {Key} key @returns {Chat} */
 export const newChat = (key) => ({

@@ -4,8 +4,10 @@
 import { onEvent, withoutKnown } from './events.js';
 import { MOST_LINES, aboutRoom, chatOf, isWatching, withChat, withoutPast } from './model.js';
 import { WRITING, hasText, lost, withoutPassed } from '../composer/writing.js';
-import { GENERAL, conversationOf, directKey, roomKey } from './conversation.js';
+import { GENERAL, conversationOf, directKey, isGroup, roomKey } from './conversation.js';
 import { MAIN, isOpen, turned, withPane } from './panes.js';
+import { followRenames, presentKey, withNameTaken } from '../rooms/renaming.js';
+import { roomFound, roomMissing } from '../rooms/archiving.js';
 
 /**
  * @typedef {import('./model.js').Model} Model
@@ -17,7 +19,7 @@ import { MAIN, isOpen, turned, withPane } from './panes.js';
 
 /** @param {Model} model @param {Message} message @returns {Result} */
 export function update(model, message) {
-  const result = HANDLERS[message.type](model, { pane: MAIN, ...message });
+  const result = HANDLERS[message.type](model, { pane: MAIN, ...message, chat: message.chat && presentKey(model, message.chat) });
   return Array.isArray(result) ? result : [result, []];
 }
 
@@ -69,11 +71,13 @@ const HANDLERS = {
     const there = same ? model : withoutLeft(turned(line ? model : withoutPast(model, chat), pane, chat), left);
     const opened = withPane({ ...there, closed, panel, drawer: false }, pane, { jump: line && { id: line.id }, atEnd: !line && there.panes[pane].atEnd });
     const known = !line || chatOf(model, chat).lines.some((other) => other.id === line.id);
-    return [
-      model.chats[chat] || conversationOf(chat).kind === 'room' ? opened : withChat(opened, chat, {}),
-      known ? (same && chatOf(model, chat).lines.length ? [] : [{ do: 'open', chat }]) : [{ do: 'load', chat, around: line.index }],
-    ];
+    const commands = known ? (same && chatOf(model, chat).lines.length ? [] : [{ do: 'open', chat }]) : [{ do: 'load', chat, around: line.index }];
+    if (model.chats[chat]) return [opened, commands];
+    return conversationOf(chat).kind === 'room' ? [opened, [...commands, { do: 'find-room', chat }]] : [withChat(opened, chat, {}), commands];
   },
+
+  'room-found': (model, { asked, room }) => (room ? roomFound(model, asked, room) : roomMissing(model, asked)),
+  'room-created': (model, { name }) => withNameTaken(model, name),
 
   'close-pane'(model, { pane }) {
     const { [pane]: closed, ...panes } = model.panes;
@@ -95,7 +99,9 @@ const HANDLERS = {
 
   /** A part of a conversation has been read. */
   page(model, { chat, place, lines, more }) {
-    const old = chatOf(model, chat);
+    const old = model.chats[chat];
+    // The reader has left an archived room meanwhile.
+    if (!old) return model;
     let next;
     if (place === 'before') {
       const first = old.lines[0]?.index ?? Infinity;
@@ -118,10 +124,10 @@ const HANDLERS = {
   },
 
   /** There may be no such conversation, for example after a step back in the browser. */
-  'page-failed': (model, { chat, gone }) =>
+  'page-failed': (model, { chat, gone, reason }) =>
     gone && chat !== GENERAL
-      ? lost(model, chat, missingWords(conversationOf(chat)))
-      : withChat(model, chat, { loading: false }),
+      ? lost(model, chat, isGroup(conversationOf(chat)) ? reason : missingWords(conversationOf(chat)))
+      : model.chats[chat] ? withChat(model, chat, { loading: false }) : model,
 
   more(model, { pane, newer = false }) {
     const chat = chatOf(model, model.panes[pane].chat);
@@ -135,14 +141,16 @@ const HANDLERS = {
     return chat.live ? seen(next) : [next, [{ do: 'load', chat: chat.key, latest: true }]];
   },
 
-  /** The rooms with their settings; nothing else about them changes. */
-  rooms: (model, { rooms }) =>
-    rooms.reduce((/** @type {Model} */ next, /** @type {any} */ room) =>
-      withChat(next, roomKey(room.name), aboutRoom(room)), model),
+  /** The rooms with their settings. The list may be older than an event that has renamed or archived one of them. */
+  rooms(model, { rooms }) {
+    const listed = rooms.filter((/** @type {any} */ { name }) => presentKey(model, roomKey(name)) === roomKey(name));
+    const next = listed.reduce((/** @type {Model} */ rest, /** @type {any} */ room) => withChat(rest, roomKey(room.name), aboutRoom(room)), model);
+    return [followRenames(next), Object.keys(next.chats).filter((key) => !model.chats[key]).map((chat) => ({ do: 'find-room', chat }))];
+  },
 
   /** Unread messages, as a node has counted them. */
   unread: (model, { cursor, rooms, dms }) =>
-    [...rooms.map((/** @type {any} */ one) => [roomKey(one.room), one]), ...dms.filter((/** @type {any} */ one) => !one.gone).map((/** @type {any} */ one) => [directKey(one.user), one])]
+    [...rooms.map((/** @type {any} */ one) => [roomKey(one.room), one]), ...dms.filter((/** @type {any} */ one) => !one.gone).map((/** @type {any} */ one) => [presentKey(model, directKey(one.user)), one])]
       .reduce((next, [key, { unread }]) => {
         const chat = next.chats[key];
         if (!chat) return next;
@@ -174,10 +182,10 @@ const HANDLERS = {
 /** @param {import('./conversation.js').Conversation} conversation */
 const missingWords = ({ kind, key, name }) => (kind === 'room' ? `There is no room ${key}.` : `There is no account ${name}.`);
 
-/** A pane has left a conversation, which may be gone. @param {Model} model @param {import('./conversation.js').Key} key @returns {Model} */
+/** A pane has left a conversation, which may be gone or archived. @param {Model} model @param {import('./conversation.js').Key} key @returns {Model} */
 function withoutLeft(model, key) {
   const left = isOpen(model, key) ? null : model.chats[key];
-  if (left?.gone && !hasText(model, left.key)) {
+  if ((left?.gone || left?.archived) && !hasText(model, left.key)) {
     const { [left.key]: gone, ...chats } = model.chats;
     return { ...model, chats };
   }

@@ -1,0 +1,54 @@
+// @ts-check
+/**
+ * Archived rooms. Nodes don't list them, so the page asks for a room that it doesn't know, and keeps an archived one
+ * only while a pane shows it or it has an unsent text. Pure.
+ *
+ * @import { Key } from '../state/conversation.js'
+ * @import { Model } from '../state/model.js'
+ * @import { Command, Result } from '../state/update.js'
+ */
+
+import { GENERAL, roomKey } from '../state/conversation.js';
+import { isOpen, panesOn, turned } from '../state/panes.js';
+import { aboutRoom, chatOf, withChat } from '../state/model.js';
+import { goneWords, hasText, lost } from '../composer/writing.js';
+import { followRenames } from './renaming.js';
+
+/** @param {Model} model @param {Key} key @param {boolean} archived @returns {Model} */
+export function withArchived(model, key, archived) {
+  if (!archived) return withChat(model, key, { archived, gone: undefined });
+  if (isOpen(model, key) || hasText(model, key)) {
+    return withChat(model, key, { archived, gone: undefined, unread: 0, mention: false, typing: {} });
+  }
+  return { ...model, chats: Object.fromEntries(Object.entries(model.chats).filter(([other]) => other !== key)) };
+}
+
+/** Asks for the rooms that seem to be gone now. @param {Model} model @param {Model['chats']} known @returns {Command[]} */
+export const findMissing = (model, known = {}) =>
+  Object.values(model.chats)
+    .filter(({ kind, key, gone }) => kind === 'room' && gone && !known[key])
+    .map(({ key }) => ({ do: 'find-room', chat: key }));
+
+/** A node knows a room that isn't listed, perhaps by another name. @param {Model} model @param {Key} asked @param {any} room @returns {Result} */
+export function roomFound(model, asked, room) {
+  const key = roomKey(room.name);
+  const { [asked]: before = chatOf(model, asked), ...others } = model.chats;
+  const about = { ...aboutRoom(room), gone: undefined, loading: before.loading };
+  const named = followRenames(withChat(asked === key ? model : { ...model, chats: others }, key, about));
+  const next = withArchived(named, key, Boolean(room.archived));
+  if (before.loading || !isOpen(next, key)) return [next, []];
+  // Messages may have been written between the last one here and the archiving.
+  return before.gone && next.chats[key].lines.length
+    ? [withChat(next, key, { live: false }), [{ do: 'load', chat: key, newer: true }]]
+    : [next, [{ do: 'open', chat: key }]];
+}
+
+/** Leaves a room that was only remembered from the last visit. @param {Model} model @param {Key} asked @returns {Result} */
+export function roomMissing(model, asked) {
+  if (model.chats[asked] || !isOpen(model, asked)) return [model, []];
+  if (hasText(model, asked)) return [lost(model, asked, goneWords(asked)), []];
+  return [
+    panesOn(model, asked).reduce((next, { id }) => turned(next, id, GENERAL), model),
+    [{ do: 'open', chat: GENERAL }],
+  ];
+}

@@ -1,0 +1,107 @@
+// @ts-check
+/**
+ * Moves what the page keeps under a room's name when that name changes. Pure.
+ *
+ * @import { Key } from '../state/conversation.js'
+ * @import { Draft, Model } from '../state/model.js'
+ */
+
+import { conversationOf, directWith, roomKey } from '../state/conversation.js';
+import { chatOfDraft, withPane } from '../state/panes.js';
+import { withChat } from '../state/model.js';
+
+/**
+ * Returns the key of a conversation that may be given by a former name of its room, or by its people in another order
+ * or spelling.
+ *
+ * @param {Model} model @param {Key} key @returns {Key}
+ */
+export function presentKey(model, key) {
+  if (model.chats[key] && !model.chats[key].gone) return key;
+  const wanted = conversationOf(key);
+  const all = Object.values(model.chats);
+  if (wanted.kind === 'room')
+    return all.find((chat) => !chat.gone && chat.formerNames?.includes(wanted.name))?.key ?? key;
+  const sorted = directWith(wanted.people, model.me?.name);
+  return all.find((chat) => chat.key.toLowerCase() === sorted.toLowerCase())?.key ?? sorted;
+}
+
+/** A room has taken this name, so it no longer leads to another one. @param {Model} model @param {string} name */
+export function withNameTaken(model, name) {
+  const former = Object.values(model.chats).find((chat) => chat.formerNames?.includes(name));
+  return former
+    ? withChat(model, former.key, { formerNames: former.formerNames?.filter((one) => one !== name) })
+    : model;
+}
+
+/** Renames a room. It keeps its place in the list. @param {Model} before @param {string} from @param {string} to */
+export function withRenamed(before, from, to) {
+  const model = withNameTaken(before, to);
+  const room = model.chats[roomKey(from)];
+  if (!room) return model;
+  const renamed = { ...room, ...conversationOf(roomKey(to)), formerNames: [...(room.formerNames ?? []), from] };
+  const chats = Object.values(model.chats)
+    .filter((chat) => chat.key !== renamed.key)
+    .map((chat) => (chat === room ? [renamed.key, renamed] : [chat.key, chat]));
+  const found = model.search.found?.map((hit) => (hit.room === from ? { ...hit, room: to } : hit)) ?? null;
+  // A dialog with an id is about a deleted room.
+  const dialog = model.dialog?.room === from && !model.dialog.id ? { ...model.dialog, room: to } : model.dialog;
+  return followRenames({ ...model, chats: Object.fromEntries(chats), search: { ...model.search, found }, dialog });
+}
+
+/** Moves panes, drafts, unsent messages and settings to the present keys. @param {Model} model @returns {Model} */
+export function followRenames(model) {
+  const present = (/** @type {string} */ key) => presentKey(model, /** @type {Key} */ (key));
+  const hasMoved = (/** @type {{chat: Key}} */ { chat }) => present(chat) !== chat;
+  const presentDraft = (/** @type {string} */ key) => present(chatOfDraft(key)) + key.slice(chatOfDraft(key).length);
+  const panes = Object.values(model.panes).filter(hasMoved);
+  return {
+    ...panes.reduce((next, { id, chat }) => withPane(next, id, { chat: present(chat) }), model),
+    chats: rekeyed(model.chats, present),
+    drafts: rekeyed(model.drafts, presentDraft, joined),
+    marks: rekeyed(model.marks, present),
+    muted: rekeyed(model.muted, present),
+    closed: rekeyed(model.closed, present),
+    outbox: model.outbox.some(hasMoved)
+      ? model.outbox.map((line) => ({ ...line, chat: present(line.chat) }))
+      : model.outbox,
+  };
+}
+
+/**
+ * Returns the same object if no key changes, so that nothing is stored again.
+ *
+ * @template T
+ * @param {Record<string, T>} values @param {(key: string) => string} present
+ * @param {(moved: T, there: T) => T} join for a key that has a value already
+ */
+function rekeyed(values, present, join = (moved, there) => there) {
+  const moving = Object.keys(values).filter((key) => present(key) !== key);
+  if (!moving.length) return values;
+  const next = { ...values };
+  for (const key of moving) {
+    const to = present(key);
+    next[to] = to in next ? join(values[key], next[to]) : values[key];
+    delete next[key];
+  }
+  return next;
+}
+
+/** Keeps what was typed under both names, for example in two tabs. @param {Draft} moved @param {Draft} there @returns {Draft} */
+function joined(moved, there) {
+  const both = (a = '', b = '') => (a.startsWith(b) ? a : b.startsWith(a) ? b : `${a}\n${b}`);
+  const files = new Map([...(moved.files ?? []), ...(there.files ?? [])].map((file) => [file.id, file]));
+  const [edit] = [there, moved].filter(({ about }) => about?.act === 'edit');
+  const other = edit === there ? moved : there;
+  // The other text mustn't become part of an edited message.
+  const texts = edit
+    ? {
+        ...edit,
+        aside: both(
+          edit.aside,
+          other.about?.act === 'edit' && other.text === edit.text ? other.aside : both(other.aside, other.text),
+        ),
+      }
+    : { ...moved, ...there, text: both(moved.text, there.text) };
+  return { ...texts, ...(files.size && { files: [...files.values()] }) };
+}

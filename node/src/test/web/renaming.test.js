@@ -1,0 +1,84 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Outbox } from './composer/outbox.js';
+import { draftOf } from './composer/writing.js';
+import { MEMBER, after, line, opened, receive, sent, snapshot, texts, typed } from './sample.js';
+
+const open = (chat) => ({ type: 'open', chat });
+const renamed = (renamedFrom, room) => ['room_change', { room, renamedFrom }];
+const missed = snapshot({ rooms: [{ name: 'general' }, { name: 'sre', formerNames: ['ops'] }] });
+const busy = () =>
+  after(
+    opened({ me: MEMBER }, ['chat', line(3, { room: 'ops' })]),
+    open('#ops'),
+    sent('waits', { chat: '#ops', who: 'ann' }),
+    typed('half a', '#ops'),
+    { type: 'mute', chat: '#ops', muted: true },
+  );
+
+for (const [how, event] of [
+  ['its event', renamed('ops', 'sre')],
+  ['a snapshot', missed],
+]) {
+  test(`the pane, the draft, unsent messages and muting follow a new name from ${how}`, () => {
+    const [model] = receive(busy(), event);
+    assert.deepEqual(Object.keys(model.chats), ['#general', '#sre']);
+    assert.deepEqual(model.panes.main, { ...busy().panes.main, chat: '#sre' });
+    assert.deepEqual(
+      [model.drafts, model.muted, model.outbox[0].chat],
+      [{ '#sre': { text: 'half a' } }, { '#sre': true }, '#sre'],
+    );
+  });
+}
+
+test('what the store has under a former name is added to what was typed since', () => {
+  const [model] = receive(opened({ current: '#ops' }), missed);
+  const stored = (there) =>
+    after(model, { type: 'kept', kept: { drafts: { '#ops': { text: 'old' }, '#sre': there } } });
+  assert.deepEqual(stored({ text: 'new' }).drafts, { '#sre': { text: 'old\nnew' } });
+  assert.deepEqual(stored({ text: 'older' }).drafts, { '#sre': { text: 'older' } });
+  const edit = { text: 'fix', about: { act: 'edit', line: line(1) }, aside: '' };
+  assert.deepEqual(stored(edit).drafts, { '#sre': { ...edit, aside: 'old' } });
+});
+
+test('links and late answers with a former name lead to the room until another one takes it', () => {
+  const [model] = receive(opened(), renamed('ops', 'sre'), renamed('sre', 'infra'));
+  const late = after(
+    model,
+    open('#ops'),
+    { type: 'page', chat: '#sre', place: 'latest', lines: [line(3)] },
+    { type: 'rooms', rooms: [{ name: 'ops' }] },
+  );
+  assert.deepEqual(
+    [Object.keys(late.chats), late.panes.main.chat, texts(late, '#infra')],
+    [['#general', '#infra'], '#infra', ['line 3']],
+  );
+  const [taken] = receive(model, ['room_add', { id: 'x', room: 'ops', user: 'bob' }], ['room_delete', { room: 'ops' }]);
+  for (const one of [taken, after(model, { type: 'room-created', name: 'ops' })])
+    assert.equal(after(one, open('#ops')).panes.main.chat, '#ops');
+});
+
+test('two rooms that swap their names keep their drafts', () => {
+  const both = after(
+    opened({}, ['room_add', { id: 'x', room: 'dev', user: 'bob' }]),
+    typed('o', '#ops'),
+    typed('d', '#dev'),
+  );
+  const [model] = receive(both, renamed('ops', 'tmp'), renamed('dev', 'ops'), renamed('tmp', 'dev'));
+  assert.deepEqual([draftOf(model, '#dev').text, draftOf(model, '#ops').text], ['o', 'd']);
+});
+
+test('a message doesn’t overtake one that was on its way during the renaming', () => {
+  let model = after(busy(), sent('second', { chat: '#ops', who: 'ann', id: 'x2' }));
+  const posted = [];
+  const attempt = (method, path, { body }) => new Promise(() => posted.push(body.text));
+  const outbox = new Outbox(
+    { all: ['n0'], after: () => 'n0', attempt },
+    () => model,
+    (message) => (model = after(model, message)),
+  );
+  outbox.deliver();
+  [model] = receive(model, renamed('ops', 'sre'));
+  outbox.deliver();
+  assert.deepEqual(posted, ['waits']);
+});
