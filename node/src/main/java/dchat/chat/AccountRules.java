@@ -288,7 +288,7 @@ final class AccountRules {
     revokeReset(leaving.id());
     batch.accounts().delete(leaving, now.atMillis());
     tables.delete(leaving, now.atMillis());
-    batch.tables().conversations().forgetMarkers(leaving.id());
+    batch.tables().memberships().forgetMarkers(leaving.id());
     roomMembers.leaveAll(leaving.id(), now);
     batch.tell(new PersonalEvent.SessionsChanged(now.index(), leaving.id()));
     if (leaving.displayName().isPresent()) {

@@ -1,14 +1,17 @@
 package dchat.chat;
 
+import dchat.chat.command.Conversation;
 import dchat.chat.command.SessionRef;
 import java.util.Optional;
 
 /**
- * A public event.
+ * A message, or another event in a conversation. Everybody may see it, unless it is inside of a
+ * {@link PersonalEvent.Addressed} or was read for one account.
  *
  * @param index log index at which it happened
- * @param text of the message, empty if it was deleted; or the topic, the id of a deleted message or
- *     an emoji
+ * @param where as {@code user} names it
+ * @param text of the message, empty if it was deleted; or the topic, the id of a deleted message,
+ *     an emoji or a JSON object with changes
  * @param atMillis milliseconds since 1970 by the leader's clock
  * @param standing whether {@code user} had an account when the event was read
  * @param details replies, edits and reactions
@@ -18,7 +21,7 @@ public record ChatEvent(
     Type type,
     String id,
     String user,
-    String room,
+    Conversation where,
     Optional<String> text,
     long atMillis,
     Standing standing,
@@ -39,7 +42,7 @@ public record ChatEvent(
     }
   }
 
-  /** Creates an event without details. */
+  /** Creates an event in a room, without details. */
   public ChatEvent(
       long index,
       Type type,
@@ -49,7 +52,16 @@ public record ChatEvent(
       Optional<String> text,
       long atMillis,
       Standing standing) {
-    this(index, type, id, user, room, text, atMillis, standing, MessageDetails.NONE);
+    this(
+        index,
+        type,
+        id,
+        user,
+        new Conversation.InRoom(room),
+        text,
+        atMillis,
+        standing,
+        MessageDetails.NONE);
   }
 
   /** Creates an event of a guest. */
@@ -70,6 +82,7 @@ public record ChatEvent(
     ROOM_ADD("room_add"),
     ROOM_DELETE("room_delete"),
     ROOM_TOPIC("room_topic"),
+    /** The text is a JSON object with {@code renamedFrom} and {@code archived}, if they apply. */
     ROOM_CHANGE("room_change"),
     MESSAGE_DELETE("message_delete"),
     MESSAGE_EDIT("message_edit"),
@@ -98,6 +111,30 @@ public record ChatEvent(
     }
   }
 
+  /** Returns the room's name, or an empty text in a direct conversation. */
+  public String room() {
+    return where.room().orElse("");
+  }
+
+  public boolean isDirect() {
+    return !(where instanceof Conversation.InRoom);
+  }
+
+  /** Returns the type in the API, where direct conversations have their own. */
+  public String wireType() {
+    if (!isDirect()) {
+      return type.wireName;
+    }
+    return switch (type) {
+      case CHAT -> "dm";
+      case MESSAGE_DELETE -> "dm_delete";
+      case MESSAGE_EDIT -> "dm_edit";
+      case REACTION_ADD -> "dm_reaction_add";
+      case REACTION_DELETE -> "dm_reaction_delete";
+      case MESSAGE_CHANGE, ROOM_ADD, ROOM_DELETE, ROOM_TOPIC, ROOM_CHANGE -> type.wireName;
+    };
+  }
+
   /** Returns the id of the message that was deleted, edited or got a reaction. */
   public String changedMessage() {
     return type == Type.MESSAGE_DELETE ? text.orElse("") : details.aboutId();
@@ -118,11 +155,26 @@ public record ChatEvent(
   }
 
   private ChatEvent after(ChatEvent change) {
-    if (!change.changesEarlier() || !change.room.equals(room)) {
+    if (!change.changesEarlier() || !change.room().equals(room())) {
       return this;
     }
     Optional<String> newText = change.type == Type.MESSAGE_EDIT ? change.text : Optional.empty();
-    if (type == Type.CHAT && id.equals(change.changedMessage())) {
+    // In a direct conversation, two people may have used the same id.
+    if (type == Type.CHAT
+        && id.equals(change.changedMessage())
+        && (!isDirect() || user.equals(change.user))) {
+      if (isDirect() && newText.isEmpty()) {
+        return new ChatEvent(
+            index,
+            Type.MESSAGE_DELETE,
+            id,
+            user,
+            where,
+            Optional.of(id),
+            atMillis,
+            standing,
+            MessageDetails.NONE);
+      }
       return with(
           newText, newText.isPresent() ? details.editedAt(change.atMillis) : details.ofDeleted());
     }
@@ -132,7 +184,7 @@ public record ChatEvent(
   }
 
   private ChatEvent with(Optional<String> newText, MessageDetails newDetails) {
-    return new ChatEvent(index, type, id, user, room, newText, atMillis, standing, newDetails);
+    return new ChatEvent(index, type, id, user, where, newText, atMillis, standing, newDetails);
   }
 
   @Override

@@ -61,7 +61,7 @@ final class ChatTables implements AutoCloseable {
     events =
         new BulkInsert(
             connection,
-            "chat_event (log_index, type, id, author, room, text, at, account)",
+            "chat_event (log_index, type, id, author, conversation, text, at, account)",
             8,
             "",
             this::check);
@@ -158,13 +158,14 @@ final class ChatTables implements AutoCloseable {
     }
   }
 
-  void insert(ChatEvent event, Optional<SessionRef> session) throws SQLException {
+  void insert(ChatEvent event, long conversation, Optional<SessionRef> session)
+      throws SQLException {
     events.add(
         event.index(),
         event.type().wireName(),
         event.id(),
         event.user(),
-        event.room(),
+        conversation,
         // An edit's text is stored in the message itself.
         event.type() == ChatEvent.Type.MESSAGE_EDIT ? null : event.text().orElse(null),
         event.atMillis(),
@@ -188,9 +189,20 @@ final class ChatTables implements AutoCloseable {
     return new AccountTables(sql);
   }
 
-  /** The tables of direct messages and read markers. */
-  MessageTables conversations() {
+  MessageTables messages() {
     return new MessageTables(sql);
+  }
+
+  MembershipTables memberships() {
+    return new MembershipTables(sql);
+  }
+
+  DirectTables directs() {
+    return new DirectTables(sql);
+  }
+
+  DeletedRoomTables deletedRooms() {
+    return new DeletedRoomTables(sql);
   }
 
   /** The tables of files. */

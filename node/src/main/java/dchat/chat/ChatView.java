@@ -34,6 +34,11 @@ public record ChatView(
     return countedTime.flatMap(CountedTime::unconfirmedGap);
   }
 
+  /** Finds a room by its present or a former name, whoever may see it. */
+  public Optional<Room> room(String name) {
+    return Room.find(rooms, name);
+  }
+
   /**
    * Returns a room with its settings, which queries leave out. If the reader may no longer see the
    * room, returns it as the query found it.

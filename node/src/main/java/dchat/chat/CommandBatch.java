@@ -5,6 +5,7 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Policy;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /**
  * What all rules share while they apply one batch of commands: the open transaction, the state in
@@ -178,6 +180,10 @@ final class CommandBatch {
   }
 
   /** Returns the outcome of an accepted command for its repetition. */
+  Optional<ChatResult> repeated(String id, String content) throws SQLException {
+    return repeated(id, digest(content));
+  }
+
   private Optional<ChatResult> repeated(String id, byte[] digest) throws SQLException {
     return tables
         .findAccepted(id)
@@ -199,14 +205,22 @@ final class CommandBatch {
     return List.copyOf(events);
   }
 
-  /** Records a public event. */
-  void addEvent(ChatEvent event, Optional<SessionRef> session) throws SQLException {
-    tables.insert(event, session);
+  /** Stores an event, and passes it to the readers of its conversation. */
+  void addEvent(ChatEvent event, Place place, Optional<SessionRef> session) throws SQLException {
+    tables.insert(event, place.id(), session);
+    if (event.isDirect()) {
+      tables.directs().setLastEvent(place, event.index());
+    }
     events.add(
-        room(event.room())
-            .flatMap(room -> room.settings().members())
-            .<Event>map(members -> new PersonalEvent.Addressed(event, members, false))
+        place
+            .readers()
+            .<Event>map(readers -> new PersonalEvent.Addressed(event, readers, false))
             .orElse(event));
+  }
+
+  /** The same for an event that names its room. */
+  void addEvent(ChatEvent event, Optional<SessionRef> session) throws SQLException {
+    addEvent(event, Place.of(rooms.get(event.room())), session);
   }
 
   /** Records a change of a room by a moderation command. */
@@ -216,12 +230,6 @@ final class CommandBatch {
         followsPresentRules()
             ? actor.account().map(account -> new SessionRef(account.id(), 0))
             : Optional.empty());
-  }
-
-  /** Records an event in a direct conversation. */
-  void addEvent(PersonalEvent.Direct event) throws SQLException {
-    tables.conversations().insert(event);
-    events.add(event);
   }
 
   void audit(Actor actor, AuditLog.Act act, Moment now) throws SQLException {
@@ -255,12 +263,14 @@ final class CommandBatch {
     return rooms.values().stream().sorted(Room.BY_AGE).toList();
   }
 
+  /** Returns whether a room has this name now. */
   boolean hasRoom(String name) {
     return rooms.containsKey(name);
   }
 
+  /** Finds a room by its present or a former name. */
   Optional<Room> room(String name) {
-    return Optional.ofNullable(rooms.get(name));
+    return Room.find(rooms, name);
   }
 
   /** Returns the room if {@code actor} may know that it exists. */
@@ -277,6 +287,12 @@ final class CommandBatch {
     changeableRooms().put(room.name(), room);
   }
 
+  /** Reads all rooms again, after a change that concerns several. */
+  void reloadRooms() throws SQLException {
+    rooms = tables.rooms().load();
+    roomsAreCopied = false;
+  }
+
   /** Removes a deleted room. */
   void forget(Room room) {
     changeableRooms().remove(room.name());
@@ -290,47 +306,55 @@ final class CommandBatch {
     return rooms;
   }
 
-  // --- messages
+  // --- conversations and messages
+
+  /** Finds the conversation that an account names like this. */
+  Optional<Place> place(Conversation where, long account) throws SQLException {
+    return where instanceof Conversation.InRoom(String name)
+        ? room(name).map(Place::of)
+        : tables.directs().find(where, account);
+  }
 
   /**
-   * Returns the message with this id if it was posted in this room. Ignores messages of a deleted
-   * room with the same name: an event about one of them would reveal to everyone that a private
-   * room existed.
+   * Finds a message by its id. In a direct conversation, several people may have used the same id,
+   * so tries the account's own message first.
    */
-  Optional<Message> message(String id, String name) throws SQLException {
-    OptionalLong posted = accepted(id);
-    return room(name).filter(room -> posted.orElse(0) > room.createdIndex()).isPresent()
-        ? tables.conversations().inRoom(posted.getAsLong(), name)
-        : Optional.empty();
+  Optional<Message> message(String id, Place place, long account) throws SQLException {
+    List<String> requests =
+        place.where().room().isPresent()
+            ? List.of(id)
+            : Stream.concat(Stream.of(account), place.readers().orElseThrow().stream().sorted())
+                .distinct()
+                .map(sender -> RequestIds.direct(sender, id))
+                .toList();
+    for (String request : requests) {
+      OptionalLong posted = accepted(request);
+      Optional<Message> found =
+          posted.isPresent() ? tables.messages().find(posted.getAsLong(), place) : Optional.empty();
+      if (found.isPresent()) {
+        return found;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The same in a room. */
+  Optional<Message> message(String id, Room room) throws SQLException {
+    return message(id, Place.of(room), 0);
   }
 
   /**
    * Same as {@link #message}, but without deleted messages and those that only former members may
    * read, because an event about one of them would quote it.
    */
-  Optional<Message> readableMessage(String id, String name) throws SQLException {
-    Optional<Message> found = message(id, name).filter(message -> message.text().isPresent());
-    return found.isPresent() && tables.rooms().isSecret(rooms.get(name), found.get().index())
+  Optional<Message> readableMessage(String id, Optional<Place> place, long account)
+      throws SQLException {
+    Optional<Message> found =
+        place.isPresent() ? message(id, place.get(), account) : Optional.empty();
+    return found.isEmpty()
+            || found.get().text().isEmpty()
+            || tables.rooms().isSecret(place.get(), found.get().index())
         ? Optional.empty()
         : found;
-  }
-
-  /**
-   * Returns the direct message with this id between two accounts. Both may have used the same id,
-   * so tries the first account's message first.
-   */
-  Optional<Message> directMessage(String messageId, long account, long partner)
-      throws SQLException {
-    for (long sender : List.of(account, partner)) {
-      OptionalLong sent = accepted(RequestIds.direct(sender, messageId));
-      Optional<Message> found =
-          sent.isPresent()
-              ? tables.conversations().direct(sent.getAsLong(), account, partner)
-              : Optional.empty();
-      if (found.isPresent()) {
-        return found;
-      }
-    }
-    return Optional.empty();
   }
 }

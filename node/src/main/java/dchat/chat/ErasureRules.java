@@ -34,21 +34,18 @@ final class ErasureRules {
   private final CommandBatch batch;
   private final ErasureTables tables;
   private final FileTables files;
-  private final RoomTables roomTables;
+  private final DeletedRoomTables deletedRooms;
   private final LogTime time;
   private final AccountRules accountRules;
   private final PolicyRules policyRules;
-  private final RoomRules rooms;
 
-  ErasureRules(
-      CommandBatch batch, AccountRules accountRules, PolicyRules policyRules, RoomRules rooms) {
+  ErasureRules(CommandBatch batch, AccountRules accountRules, PolicyRules policyRules) {
     this.batch = batch;
     this.accountRules = accountRules;
     this.policyRules = policyRules;
-    this.rooms = rooms;
     tables = new ErasureTables(batch.tables().sql(), batch::followsPresentRules);
     files = batch.tables().files();
-    roomTables = batch.tables().rooms();
+    deletedRooms = batch.tables().deletedRooms();
     time = new LogTime(batch.tables().sql());
   }
 
@@ -187,23 +184,23 @@ final class ErasureRules {
   /** The name is erased, too, so nothing in memory may contain it any longer. */
   private void reloadNames() throws SQLException {
     batch.accounts().setDeletedNames(batch.tables().accounts().loadDeletedNames());
-    roomTables.load().values().forEach(batch::change);
+    batch.reloadRooms();
   }
 
   private boolean eraseRoom(Moment now, long dueAt) throws SQLException {
     long days = batch.retention().deletedRoomDays(batch.policy());
-    List<RoomTables.Deleted> due = roomTables.deletedBefore(dueAt - days * DAY_MILLIS);
+    Optional<DeletedRoomTables.Deleted> due = deletedRooms.firstBefore(dueAt - days * DAY_MILLIS);
     if (due.isEmpty()) {
       return false;
     }
-    RoomTables.Deleted room = due.getFirst();
+    DeletedRoomTables.Deleted room = due.get();
     boolean isLast = tables.eraseRoom(room);
     if (isLast
         && batch.followsPresentRules()
-        && batch.room(room.name()).isEmpty()
-        && roomTables.lastDeleted(room.name()).isEmpty()) {
-      tables.forgetReaders(room.name());
-      rooms.liftRestrictions(room.name());
+        && !batch.hasRoom(room.name())
+        && deletedRooms.last(room.name()).isEmpty()) {
+      batch.tables().memberships().forgetDetachedMarkers(room.name());
+      new RoomNames(batch).liftRestrictions(room.name());
     }
     batch.tell(new PersonalEvent.HistoryChanged(now.index(), room.deletedIndex()));
     return true;

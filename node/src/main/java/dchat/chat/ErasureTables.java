@@ -1,6 +1,5 @@
 package dchat.chat;
 
-import dchat.chat.command.Conversation;
 import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -107,22 +106,13 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
     eraseEvents(
         "account = ? AND log_index > ? AND log_index <= ? AND type NOT LIKE 'room%'",
         task.account(), task.doneIndex(), upTo);
-    eraseChanges(
-        "SELECT log_index FROM chat_dm WHERE sender = ? AND log_index > ? AND log_index <= ?",
-        task.account(),
-        task.doneIndex(),
-        upTo);
-    sql.update(
-        "DELETE FROM chat_dm WHERE sender = ? AND log_index > ? AND log_index <= ?",
-        task.account(),
-        task.doneIndex(),
-        upTo);
+    new DirectTables(sql).eraseEmpty();
     if (!finish(task, upTo)) {
       return false;
     }
     FileTables.eraseUnsent(sql, task.account());
     if (followsPresentRules.getAsBoolean()) {
-      sql.update("DELETE FROM chat_room_member WHERE account = ?", task.account());
+      new MembershipTables(sql).removeFromRooms(task.account());
       eraseNameInRooms(task.account());
       reserveName(task.account());
     }
@@ -163,12 +153,10 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
   /** Erases topics that this account has set, including those that rooms still have. */
   private void eraseTopics(long account) throws SQLException {
     String topics = "chat_event WHERE type = 'room_topic' AND account = ?";
-    for (String table : List.of("chat_room", "chat_deleted_room")) {
-      sql.update(
-          "UPDATE %s SET topic = '' WHERE (name, topic) IN (SELECT room, text FROM %s)"
-              .formatted(table, topics),
-          account);
-    }
+    sql.update(
+        "UPDATE chat_conversation SET topic = '' WHERE (name, topic) IN (SELECT %s, text FROM %s)"
+            .formatted(Conversations.ROOM_NOW, topics),
+        account);
     sql.update("DELETE FROM " + topics, account);
   }
 
@@ -251,35 +239,30 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
       sql.update(
           "DELETE FROM chat_reference WHERE log_index > ? AND log_index <= ?"
               + " AND NOT EXISTS (SELECT 1 FROM chat_event e WHERE e.log_index = chat_reference.%1$s)"
-                  .formatted(column)
-              + " AND NOT EXISTS (SELECT 1 FROM chat_dm d WHERE d.log_index = chat_reference.%1$s)"
                   .formatted(column),
           after,
           upTo);
     }
     sql.update(
-        "DELETE FROM chat_read_marker WHERE account > ? AND account <= ?"
-            + " AND conversation LIKE 'room %' AND NOT EXISTS"
-            + " (SELECT 1 FROM chat_room WHERE 'room ' || name = conversation)"
-            + " AND NOT EXISTS"
-            + " (SELECT 1 FROM chat_deleted_room WHERE 'room ' || name = conversation)",
-        after, upTo);
+        "DELETE FROM chat_detached_marker WHERE account > ? AND account <= ? AND room NOT IN"
+            + " (SELECT name FROM chat_conversation)",
+        after,
+        upTo);
     // Earlier versions kept every topic that a room had.
     sql.update(
         "DELETE FROM chat_event WHERE type = 'room_topic' AND log_index > ? AND log_index <= ?"
-            + " AND log_index > (SELECT created_index FROM chat_room WHERE name = room)"
-            + " AND EXISTS (SELECT 1 FROM chat_event later WHERE later.room = chat_event.room"
-            + " AND later.log_index > chat_event.log_index AND later.type = 'room_topic')",
+            + " AND conversation IN (SELECT id FROM chat_conversation c WHERE "
+            + Conversations.IS_ROOM
+            + ") AND EXISTS (SELECT 1 FROM chat_event later WHERE later.conversation ="
+            + " chat_event.conversation AND later.log_index > chat_event.log_index AND later.type ="
+            + " 'room_topic')",
         after,
         upTo);
-    for (String table : OF_ROOM) {
-      sql.update(
-          "DELETE FROM %s WHERE room > ? AND room <= ?".formatted(table)
-              + " AND room NOT IN (SELECT created_index FROM chat_room)"
-              + " AND room NOT IN (SELECT room FROM chat_deleted_room)",
-          after,
-          upTo);
-    }
+    sql.update(
+        "DELETE FROM chat_room_notice WHERE room > ? AND room <= ? AND room NOT IN (SELECT id FROM"
+            + " chat_conversation)",
+        after,
+        upTo);
     sql.update(
         "DELETE FROM chat_report WHERE log_index > ? AND log_index <= ?"
             + " AND message_index NOT IN (SELECT log_index FROM chat_event)"
@@ -287,9 +270,6 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
         after,
         upTo);
   }
-
-  /** Rows in these tables belong to a room, besides those that {@link #eraseRoom} always erases. */
-  private static final List<String> OF_ROOM = List.of("chat_room_setting", "chat_room_notice");
 
   /** Reports from earlier versions contain no message, so they are useless without it. */
   private static final String REPORT_IS_EMPTY = " AND id NOT IN (SELECT report FROM chat_reported)";
@@ -299,37 +279,29 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
    *
    * @return whether the room is erased completely
    */
-  boolean eraseRoom(RoomTables.Deleted room) throws SQLException {
+  boolean eraseRoom(DeletedRoomTables.Deleted room) throws SQLException {
     int part = followsPresentRules.getAsBoolean() ? PART : STEP;
+    long id = room.createdIndex();
+    // The creation and the deletion of a public room stay.
+    int kept = room.wasPrivate() ? 0 : 1;
     int erased =
         eraseEvents(
-            "log_index IN (SELECT e.log_index FROM chat_hidden h JOIN chat_event e"
-                + " ON e.room = h.name AND e.log_index BETWEEN h.first_index AND h.last_index"
-                + " WHERE h.name = ? AND h.room = ? ORDER BY e.log_index LIMIT "
+            "log_index IN (SELECT log_index FROM chat_event WHERE conversation = ?"
+                + " AND log_index BETWEEN ? AND ? ORDER BY log_index LIMIT "
                 + part
                 + ")",
-            room.name(),
-            room.createdIndex());
+            id,
+            id + kept,
+            room.deletedIndex() - kept);
     if (erased == part) {
       return false;
     }
-    List<String> tables =
-        new ArrayList<>(List.of("chat_deleted_room", "chat_hidden", "chat_room_member"));
+    new DeletedRoomTables(sql).remove(id, room.wasPrivate());
+    sql.update("DELETE FROM chat_membership WHERE conversation = ?", id);
     if (followsPresentRules.getAsBoolean()) {
-      tables.addAll(OF_ROOM);
-    }
-    for (String table : tables) {
-      sql.update("DELETE FROM " + table + " WHERE room = ?", room.createdIndex());
+      sql.update("DELETE FROM chat_room_notice WHERE room = ?", id);
     }
     return true;
-  }
-
-  /** Forgets how far people have read a room that no longer exists. */
-  void forgetReaders(String room) throws SQLException {
-    sql.update(
-        "DELETE FROM chat_read_marker WHERE account IN (SELECT id FROM chat_account)"
-            + " AND conversation = ?",
-        new Conversation.InRoom(room).key());
   }
 
   /** The present topic of a room stays, however old it is. */
@@ -339,12 +311,13 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
   Map<String, Long> oldestByRoom() throws SQLException {
     Map<String, Long> oldest = new HashMap<>();
     sql.list(
-        "SELECT name, coalesce((SELECT at FROM chat_event WHERE room = name"
-            + " AND log_index > created_index"
+        "SELECT name, coalesce((SELECT at FROM chat_event WHERE conversation = c.id AND log_index >"
+            + " c.id"
             + EXCEPT_TOPIC
             + " ORDER BY log_index LIMIT 1), "
             + Long.MAX_VALUE
-            + ") FROM chat_room",
+            + ") FROM chat_conversation c WHERE "
+            + Conversations.IS_ROOM,
         row -> oldest.put(row.getString(1), row.getLong(2)));
     return oldest;
   }
@@ -360,16 +333,16 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
   Erased eraseOldest(Room room, long millis, int max) throws SQLException {
     long last =
         lastOfOldest(
-                "chat_event WHERE room = ? AND log_index > ?" + EXCEPT_TOPIC,
+                "chat_event WHERE conversation = ? AND log_index > ?" + EXCEPT_TOPIC,
                 max,
                 millis,
-                room.name(),
+                room.createdIndex(),
                 room.createdIndex())
             .orElseThrow();
     int erased =
         eraseEvents(
-            "room = ? AND log_index > ? AND log_index <= ? AND at < ?" + EXCEPT_TOPIC,
-            room.name(),
+            "conversation = ? AND log_index > ? AND log_index <= ? AND at < ?" + EXCEPT_TOPIC,
+            room.createdIndex(),
             room.createdIndex(),
             last,
             millis);
@@ -382,17 +355,11 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
    * @return the index of the last one, or empty if there was none
    */
   OptionalLong eraseOldestDirect(long millis) throws SQLException {
-    OptionalLong last = lastOfOldest("chat_dm WHERE log_index > ?", PART, millis, 0L);
+    OptionalLong last =
+        lastOfOldest("chat_event WHERE conversation < 0 AND log_index > ?", PART, millis, 0L);
     if (last.isPresent()) {
-      String old = "SELECT log_index FROM chat_dm WHERE log_index <= ? AND at < ?";
-      eraseChanges(old, last.getAsLong(), millis);
-      sql.update("DELETE FROM chat_dm WHERE log_index <= ? AND at < ?", last.getAsLong(), millis);
-      // Nothing remains of a conversation whose last event is erased, now or earlier with its
-      // author.
-      sql.update(
-          "DELETE FROM chat_dm_pair WHERE last_index <= ?"
-              + " AND last_index NOT IN (SELECT log_index FROM chat_dm)",
-          last.getAsLong());
+      eraseEvents("conversation < 0 AND log_index <= ? AND at < ?", last.getAsLong(), millis);
+      new DirectTables(sql).unlistErased(last.getAsLong());
     }
     return last;
   }
@@ -425,10 +392,10 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
   OptionalLong eraseBefore(Room room, long millis) throws SQLException {
     String old =
         "log_index IN (SELECT log_index FROM (SELECT log_index, at, type FROM chat_event"
-            + " WHERE room = ? AND log_index > ? ORDER BY log_index LIMIT "
+            + " WHERE conversation = ? AND log_index > ? ORDER BY log_index LIMIT "
             + STEP
             + ") AS oldest WHERE at < ? AND type NOT LIKE 'room%')";
-    Object[] values = {room.name(), room.createdIndex(), millis};
+    Object[] values = {room.createdIndex(), room.createdIndex(), millis};
     long last =
         sql.first(
                 "SELECT max(log_index) FROM chat_event WHERE " + old, row -> row.getLong(1), values)

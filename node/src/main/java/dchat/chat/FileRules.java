@@ -11,8 +11,8 @@ import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.MemberCommand.AddFile;
 import dchat.chat.command.MemberCommand.AddFilePart;
+import dchat.chat.command.MemberCommand.DirectMessage;
 import dchat.chat.command.MemberCommand.PostFiles;
-import dchat.chat.command.MemberCommand.SendDirect;
 import dchat.chat.command.MemberCommand.SetPicture;
 import dchat.chat.command.Role;
 import dchat.chat.command.SharedFile;
@@ -97,9 +97,7 @@ final class FileRules {
     if (command.account() != author.id()
         && (command.file().isPresent()
             || !permissions.moderation().role(author.id()).includes(Role.MODERATOR)
-            || !permissions
-                .toWrite(Person.of(author), Optional.empty(), now.atMillis())
-                .isEmpty())) {
+            || !permissions.toWrite(Person.of(author), now.atMillis()).isEmpty())) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     Optional<Stored> file = Optional.empty();
@@ -130,26 +128,28 @@ final class FileRules {
     var attached =
         new Attached(
             files,
-            content(command),
+            where -> content(command, where),
             ready && files.stream().distinct().count() == command.files().size()
                 ? Optional.empty()
                 : Optional.of(Reason.UNKNOWN_FILE));
     String text = command.text().isBlank() ? names(files) : command.text();
     ChatResult result =
-        switch (command.conversation()) {
-          case Conversation.InRoom(String room) ->
-              posting.post(
-                  new Chat(command.id(), author.name(), text, room, command.replyTo()),
-                  Optional.of(command.session()),
-                  attached,
-                  now);
-          case Conversation.With(long partner, String name) ->
-              posting.send(
-                  new SendDirect(command.id(), command.session(), partner, text, command.replyTo()),
-                  refusal,
-                  attached,
-                  now);
-        };
+        command.conversation() instanceof Conversation.InRoom(String room)
+            ? posting.post(
+                new Chat(command.id(), author.name(), text, room, command.replyTo()),
+                Optional.of(command.session()),
+                attached,
+                now)
+            : posting.send(
+                DirectMessage.of(
+                    command.id(),
+                    command.session(),
+                    command.conversation(),
+                    text,
+                    command.replyTo()),
+                refusal,
+                attached,
+                now);
     if (result instanceof Accepted(long index, boolean replayed) && !replayed) {
       tables.attach(stored, index);
     }
@@ -165,12 +165,12 @@ final class FileRules {
     return names.isEmpty() ? "?" : names;
   }
 
-  private static String content(PostFiles command) {
+  private static String content(PostFiles command, Conversation where) {
     return String.join(
         "\0",
         "files",
         String.join(" ", command.files()),
-        command.conversation().key(),
+        where.key(),
         command.replyTo().orElse(""),
         command.text());
   }

@@ -39,7 +39,7 @@ final class ImportRules {
     this.batch = batch;
     this.rooms = rooms;
     tables = batch.tables();
-    messages = tables.conversations();
+    messages = tables.messages();
     imports = new ImportTables(tables.sql());
   }
 
@@ -51,7 +51,7 @@ final class ImportRules {
       return new Accepted(now.index(), true);
     }
     // Everyone who moves to a new chat wants to find the old messages in general.
-    boolean isGeneral = command.room().equals(Room.GENERAL) && !imports.hasMessages(Room.GENERAL);
+    boolean isGeneral = command.room().equals(Room.GENERAL) && !imports.generalHasMessages();
     Optional<Reason> obstacle =
         isGeneral ? Optional.empty() : batch.permissions().toNameRoom(command.room());
     if (obstacle.isPresent()) {
@@ -64,7 +64,6 @@ final class ImportRules {
     } else {
       room = hidden(actor, command, now);
       rooms.create(room);
-      tables.rooms().hide(room);
     }
     tables.rooms().setTopic(room);
     if (command.retention().isPresent()) {
@@ -118,7 +117,7 @@ final class ImportRules {
             "import\0" + command.created(),
             obstacle(room, command, files),
             now.index(),
-            () -> insert(command, author, now));
+            () -> insert(command, room.orElseThrow(), author, now));
     // A message that was deleted since stays empty.
     if (result instanceof Accepted(long index, boolean replayed)
         && (!replayed || imports.isThere(index))) {
@@ -158,12 +157,12 @@ final class ImportRules {
     return free;
   }
 
-  private void insert(ImportMessage command, Optional<Account> author, Moment now)
+  private void insert(ImportMessage command, Room room, Optional<Account> author, Moment now)
       throws SQLException {
     long index = now.index();
     Optional<Message> answered =
         command.replyTo().isPresent()
-            ? batch.message(command.replyTo().get(), command.room())
+            ? batch.message(command.replyTo().get(), room)
             : Optional.empty();
     tables.insert(
         new ChatEvent(
@@ -175,6 +174,7 @@ final class ImportRules {
             Optional.of(command.text()),
             // Nothing may lie in the future.
             Math.min(command.writtenAtMillis(), now.atMillis())),
+        room.createdIndex(),
         author.map(account -> new SessionRef(account.id(), 0)));
     tables.mark(index, IMPORTED);
     if (command.pinned()) {

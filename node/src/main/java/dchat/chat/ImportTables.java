@@ -6,8 +6,8 @@ import java.sql.SQLException;
 /** Changes imported messages, in the transaction of its connection. */
 record ImportTables(Statements sql) {
 
-  boolean hasMessages(String room) throws SQLException {
-    return sql.exists("SELECT 1 FROM chat_event WHERE room = ? AND type = 'chat' LIMIT 1", room);
+  boolean generalHasMessages() throws SQLException {
+    return sql.exists("SELECT 1 FROM chat_event WHERE conversation = 0 AND type = 'chat' LIMIT 1");
   }
 
   /** Returns whether a message exists and wasn't deleted. */

@@ -105,7 +105,7 @@ record LogTime(Statements sql) {
   /** Returns when the first thing in a period happened, or its end if nothing did. */
   private long firstBetween(long afterMillis, long untilMillis) throws SQLException {
     long first = untilMillis;
-    for (String table : List.of("chat_event", "chat_dm", "chat_audit")) {
+    for (String table : List.of("chat_event", "chat_audit")) {
       String earlier =
           "SELECT at FROM %s WHERE at > ? AND at < ? ORDER BY at LIMIT 1".formatted(table);
       first = sql.first(earlier, row -> row.getLong(1), afterMillis, first).orElse(first);
@@ -161,12 +161,13 @@ record LogTime(Statements sql) {
         atMillis,
         atMillis);
     limit("chat_reset", "expires_at", atMillis + DAY_MILLIS);
-    for (String table : List.of("chat_event", "chat_dm")) {
+    for (String rows : List.of("(conversation IS NULL OR conversation >= 0)", "conversation < 0")) {
       // Search from the end, because the history may be long.
       sql.update(
-          "UPDATE %1$s SET at = ? WHERE at > ? AND log_index > coalesce((SELECT log_index FROM %1$s"
-                  .formatted(table)
-              + " WHERE at <= ? ORDER BY log_index DESC LIMIT 1), 0)",
+          ("UPDATE chat_event SET at = ? WHERE %1$s AND at > ? AND log_index > coalesce((SELECT"
+               + " log_index FROM chat_event WHERE %1$s AND at <= ? ORDER BY log_index DESC LIMIT"
+               + " 1), 0)")
+              .formatted(rows),
           atMillis,
           atMillis,
           atMillis);
@@ -188,8 +189,7 @@ record LogTime(Statements sql) {
             "chat_hook_delivery at",
             "chat_hook_arrival at",
             "chat_push at",
-            "chat_deleted_room created_at",
-            "chat_deleted_room deleted_at",
+            "chat_conversation deleted_at",
             "chat_account created_at",
             "chat_account deleted_at",
             "chat_reserved_name deleted_at",
@@ -203,7 +203,7 @@ record LogTime(Statements sql) {
     }
     // The creation time of "general" identifies the chat.
     sql.update(
-        "UPDATE chat_room SET created_at = ? WHERE created_at > ? AND name <> ?",
+        "UPDATE chat_conversation SET created_at = ? WHERE created_at > ? AND name <> ?",
         atMillis,
         atMillis,
         Room.GENERAL);

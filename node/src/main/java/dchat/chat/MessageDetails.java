@@ -59,7 +59,7 @@ public record MessageDetails(
   }
 
   /**
-   * Parses details from the columns that {@code StoredDetails} selects.
+   * Parses details from the columns that {@code EventRows} selects.
    *
    * @param about id, author and beginning of the earlier message, separated by spaces; may be null
    * @param editedAtMillis 0 if never

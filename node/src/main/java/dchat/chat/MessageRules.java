@@ -1,14 +1,12 @@
 package dchat.chat;
 
 import dchat.chat.MessageTables.Message;
-import dchat.chat.PersonalEvent.Direct;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.MemberCommand;
-import dchat.chat.command.MemberCommand.DeleteDirect;
 import dchat.chat.command.MemberCommand.DeleteMessage;
 import dchat.chat.command.MemberCommand.EditMessage;
 import dchat.chat.command.MemberCommand.MoveMarker;
@@ -34,130 +32,135 @@ final class MessageRules {
 
   MessageRules(CommandBatch batch) {
     this.batch = batch;
-    tables = batch.tables().conversations();
+    tables = batch.tables().messages();
   }
 
+  /** Deletes the text of a message in a room. Its place in the history stays. */
   ChatResult deleteMessage(DeleteMessage command, Account author, Moment now) throws SQLException {
-    Optional<Message> found = batch.message(command.messageId(), command.room());
+    Optional<Room> room = batch.room(command.room());
+    Optional<Message> found =
+        room.isPresent() ? batch.message(command.messageId(), room.get()) : Optional.empty();
     if (found.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_MESSAGE);
     }
     Message message = found.get();
-    if (!message.isOf(author) && !batch.permissions().mayModerate(command.room(), author)) {
+    if (!message.isOf(author) && !batch.permissions().mayModerate(room.get(), author)) {
       return new Rejected(Reason.NOT_YOURS);
     }
     if (message.text().isEmpty()) {
       return new Accepted(message.index(), true);
     }
     tables.deleteText(message.index());
-    batch.addEvent(
-        new ChatEvent(
-            now.index(),
-            ChatEvent.Type.MESSAGE_DELETE,
-            "delete-" + now.index(),
-            author.name(),
-            command.room(),
-            Optional.of(command.messageId()),
-            now.atMillis(),
-            ChatEvent.Standing.MEMBER),
-        Optional.of(command.session()));
-    return new Accepted(now.index(), false);
+    return deleted(new Change(author, Place.of(room.get()), message, now));
   }
 
   /** Succeeds if the message is already deleted, because the request may be a repetition. */
-  ChatResult deleteDirect(DeleteDirect command, Account author, Moment now) throws SQLException {
-    OptionalLong sent = batch.accepted(RequestIds.direct(author.id(), command.messageId()));
+  ChatResult deleteDirect(Conversation where, String messageId, Account author, Moment now)
+      throws SQLException {
+    OptionalLong sent = batch.accepted(RequestIds.direct(author.id(), messageId));
     if (sent.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_MESSAGE);
     }
-    if (tables.direct(sent.getAsLong(), author.id(), command.to()).isEmpty()) {
+    Optional<Place> place = batch.place(where, author.id());
+    Optional<Message> message =
+        place.isPresent() ? tables.find(sent.getAsLong(), place.get()) : Optional.empty();
+    if (message.isEmpty()) {
       return new Accepted(now.index(), true);
     }
     tables.deleteDirect(sent.getAsLong());
-    batch.addEvent(
-        new Direct(
-            now.index(),
-            Direct.Type.DELETE,
-            command.messageId(),
-            parties(author, command.to()),
-            Optional.of(command.messageId()),
-            now.atMillis(),
-            MessageDetails.NONE));
-    return new Accepted(now.index(), false);
+    return deleted(new Change(author, place.get(), message.get(), now));
+  }
+
+  private ChatResult deleted(Change change) throws SQLException {
+    addEvent(
+        change,
+        ChatEvent.Type.MESSAGE_DELETE,
+        "delete-",
+        change.message().id(),
+        MessageDetails.NONE);
+    return new Accepted(change.index(), false);
   }
 
   ChatResult change(MemberCommand.Change command, Account author, Moment now) throws SQLException {
-    var change =
-        new Change(author, command.session(), command.conversation(), now.index(), now.atMillis());
     return switch (command) {
-      case EditMessage edit -> edit(edit, change);
-      case React react -> react(react, change);
-      case Pin pin -> pin(pin, change);
+      case EditMessage edit ->
+          change(edit, edit.messageId(), author, now, change -> edit(edit, change));
+      case React react ->
+          change(react, react.messageId(), author, now, change -> react(react, change));
+      case Pin pin -> change(pin, pin.messageId(), author, now, change -> pin(pin, change));
       case RestrictPins restrict -> restrictPins(restrict, now.index());
     };
   }
 
-  private ChatResult edit(EditMessage command, Change change) throws SQLException {
-    Account author = change.author();
-    long index = change.index();
-    Optional<Message> found = readable(change, command.messageId());
-    if (found.isEmpty()) {
-      return new Rejected(Reason.UNKNOWN_MESSAGE);
+  /** A change of a message: who makes it, where and when. */
+  private record Change(Account author, Place place, Message message, Moment now) {
+    long index() {
+      return now.index();
     }
-    Message message = found.get();
-    if (!message.isOf(author)) {
+  }
+
+  private interface Rule {
+    ChatResult apply(Change change) throws SQLException;
+  }
+
+  /** Runs a rule if the author of the change can see the message and it isn't deleted. */
+  private ChatResult change(
+      MemberCommand.Change command, String messageId, Account author, Moment now, Rule rule)
+      throws SQLException {
+    Optional<Place> place = batch.place(command.conversation(), author.id());
+    Optional<Message> message = batch.readableMessage(messageId, place, author.id());
+    return message.isPresent()
+        ? rule.apply(new Change(author, place.orElseThrow(), message.get(), now))
+        : new Rejected(Reason.UNKNOWN_MESSAGE);
+  }
+
+  private ChatResult edit(EditMessage command, Change change) throws SQLException {
+    Message message = change.message();
+    if (!message.isOf(change.author())) {
       return new Rejected(Reason.NOT_YOURS);
     }
-    if (message.text().equals(Optional.of(command.text()))) {
-      return new Accepted(index, true);
-    }
-    tables.edit(message, command.text(), index, change.atMillis());
     Optional<String> text = Optional.of(command.text());
-    var quote = MessageDetails.Quote.of(message.id(), message.author(), text);
-    addEvent(change, ChatEvent.Type.MESSAGE_EDIT, Direct.Type.EDIT, message, text, quote);
-    return new Accepted(index, false);
+    if (message.text().equals(text)) {
+      return new Accepted(change.index(), true);
+    }
+    tables.edit(message, command.text(), change.index(), change.now().atMillis());
+    addEvent(
+        change,
+        ChatEvent.Type.MESSAGE_EDIT,
+        command.text(),
+        MessageDetails.Quote.of(message.id(), message.author(), text));
+    return new Accepted(change.index(), false);
   }
 
   private ChatResult react(React command, Change change) throws SQLException {
     long author = change.author().id();
-    long index = change.index();
-    Optional<Message> found = readable(change, command.messageId());
-    if (found.isEmpty()) {
-      return new Rejected(Reason.UNKNOWN_MESSAGE);
-    }
-    Message message = found.get();
+    Message message = change.message();
     String emoji = command.emoji();
     if (command.added() && tables.countOtherEmoji(message.index(), emoji) >= MAX_EMOJI) {
       return new Rejected(Reason.TOO_MANY_REACTIONS);
     }
     boolean changed =
         command.added()
-            ? tables.addReaction(message.index(), emoji, author, index)
+            ? tables.addReaction(message.index(), emoji, author, change.index())
             : tables.deleteReaction(message.index(), emoji, author);
     if (changed) {
       addEvent(
           change,
           command.added() ? ChatEvent.Type.REACTION_ADD : ChatEvent.Type.REACTION_DELETE,
-          command.added() ? Direct.Type.REACTION_ADD : Direct.Type.REACTION_DELETE,
-          message,
-          Optional.of(emoji),
+          emoji,
           message.quoted());
     }
-    return new Accepted(index, !changed);
+    return new Accepted(change.index(), !changed);
   }
 
   private ChatResult pin(Pin command, Change change) throws SQLException {
-    Optional<Message> found = readable(change, command.messageId());
-    if (found.isEmpty()) {
-      return new Rejected(Reason.UNKNOWN_MESSAGE);
-    }
-    Optional<Room> room = change.where().room().flatMap(batch::room);
+    Optional<Room> room = change.place().where().room().flatMap(batch::room);
     if (room.isPresent()
         && tables.isMarked(room.get().createdIndex(), RestrictPins.MARK)
-        && !batch.permissions().mayModerate(room.get().name(), change.author())) {
+        && !batch.permissions().mayModerate(room.get(), change.author())) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    return mark(found.get(), Pin.MARK, command.pinned(), change);
+    return mark(Pin.MARK, command.pinned(), change);
   }
 
   private ChatResult restrictPins(RestrictPins command, long index) throws SQLException {
@@ -174,92 +177,61 @@ final class MessageRules {
    * Changes a property of a message that is either there or not. Its name is the same in the tables
    * and in the API.
    */
-  private ChatResult mark(Message message, String name, boolean added, Change change)
-      throws SQLException {
-    boolean changed = tables.mark(message.index(), name, added, change.index());
+  private ChatResult mark(String name, boolean added, Change change) throws SQLException {
+    boolean changed = tables.mark(change.message().index(), name, added, change.index());
     if (changed) {
       addEvent(
           change,
           ChatEvent.Type.MESSAGE_CHANGE,
-          Direct.Type.CHANGE,
-          message,
-          Optional.of("{\"%s\":%s}".formatted(name, added)),
-          message.quoted());
+          "{\"%s\":%s}".formatted(name, added),
+          change.message().quoted());
     }
     return new Accepted(change.index(), !changed);
   }
 
-  /** Returns a message if the author of the change can see it and it isn't deleted. */
-  private Optional<Message> readable(Change change, String messageId) throws SQLException {
-    Optional<Message> found =
-        switch (change.where()) {
-          case Conversation.InRoom(String room) -> batch.readableMessage(messageId, room);
-          case Conversation.With(long partner, String name) ->
-              batch.directMessage(messageId, change.author().id(), partner);
-        };
-    return found.filter(message -> message.text().isPresent());
-  }
-
-  /** A change of a message: who makes it, where and when. */
-  private record Change(
-      Account author, SessionRef session, Conversation where, long index, long atMillis) {}
-
-  /** Records the change as an event of the conversation that contains the message. */
-  private void addEvent(
-      Change change,
-      ChatEvent.Type inRoom,
-      Direct.Type direct,
-      Message message,
-      Optional<String> text,
-      MessageDetails.Quote quote)
+  /** Records an event that refers to the message. */
+  private void addEvent(Change change, ChatEvent.Type type, String text, MessageDetails.Quote quote)
       throws SQLException {
-    long index = change.index();
-    MessageDetails about = MessageDetails.about(quote);
-    tables.refer(index, message);
-    switch (change.where()) {
-      case Conversation.InRoom(String room) ->
-          batch.addEvent(
-              new ChatEvent(
-                  index,
-                  inRoom,
-                  "change-" + index,
-                  change.author().name(),
-                  room,
-                  text,
-                  change.atMillis(),
-                  ChatEvent.Standing.MEMBER,
-                  about),
-              Optional.of(change.session()));
-      case Conversation.With(long partner, String name) ->
-          batch.addEvent(
-              new Direct(
-                  index,
-                  direct,
-                  "change-" + index,
-                  parties(change.author(), partner),
-                  text,
-                  change.atMillis(),
-                  about));
-    }
+    tables.refer(change.index(), change.message());
+    addEvent(change, type, "change-", text, MessageDetails.about(quote));
   }
 
-  /** The other account may be deleted. */
-  private PersonalEvent.Parties parties(Account from, long to) {
-    return new PersonalEvent.Parties(
-        from.id(), from.name(), to, batch.account(to).map(Account::name).orElse(""));
+  private void addEvent(
+      Change change, ChatEvent.Type type, String idPrefix, String text, MessageDetails details)
+      throws SQLException {
+    batch.addEvent(
+        new ChatEvent(
+            change.index(),
+            type,
+            idPrefix + change.index(),
+            change.author().name(),
+            change.place().where(),
+            Optional.of(text),
+            change.now().atMillis(),
+            ChatEvent.Standing.MEMBER,
+            details),
+        change.place(),
+        Optional.of(new SessionRef(change.author().id(), 0)));
   }
 
   ChatResult moveMarker(MoveMarker command, long index) throws SQLException {
-    if (command.conversation() instanceof Conversation.InRoom(String room)
-        && batch.room(room).isEmpty()) {
-      return new Rejected(Reason.UNKNOWN_ROOM);
+    long account = command.session().account();
+    Conversation where = command.conversation();
+    Optional<Place> place =
+        DirectTables.hasFixedId(where, account)
+            ? Optional.of(batch.tables().directs().open(where, account, index))
+            : batch.place(where, account);
+    if (place.isEmpty()) {
+      // A group without messages has nothing to read.
+      return where.room().isPresent()
+          ? new Rejected(Reason.UNKNOWN_ROOM)
+          : new Accepted(index, true);
     }
     // A marker can't be beyond the last entry.
-    long marker = Math.min(command.marker(), index);
     var moved =
         new PersonalEvent.MarkerMoved(
-            index, command.session().account(), command.conversation(), marker);
-    boolean further = tables.moveMarker(moved);
+            index, account, place.get().where(), Math.min(command.marker(), index));
+    boolean further = batch.tables().memberships().moveMarker(place.get(), moved);
     if (further) {
       batch.tell(moved);
     }

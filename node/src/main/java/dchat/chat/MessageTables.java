@@ -2,17 +2,13 @@ package dchat.chat;
 
 import dchat.storage.Statements;
 import java.sql.SQLException;
-import java.util.List;
 import java.util.Optional;
 
-/**
- * Writes direct messages, changes of messages and read markers, in the transaction of its
- * connection.
- */
+/** Finds and changes messages, in the transaction of its connection. */
 record MessageTables(Statements sql) {
 
   /**
-   * A message, public or between two people.
+   * A message in any conversation.
    *
    * @param account the author's; 0 for a guest's message
    * @param text empty if it was deleted
@@ -28,40 +24,23 @@ record MessageTables(Statements sql) {
     }
   }
 
-  /** Finds the message that was posted in a room at this index. */
-  Optional<Message> inRoom(long index, String room) throws SQLException {
-    return message(
-        "SELECT log_index, id, author, account, text FROM chat_event"
-            + " WHERE log_index = ? AND room = ? AND type = 'chat'",
-        index,
-        room);
-  }
-
-  /** Finds the message between two people that was sent at this index. */
-  Optional<Message> direct(long index, long one, long other) throws SQLException {
-    return message(
-        "SELECT log_index, id, (SELECT name FROM chat_account WHERE chat_account.id = sender),"
-            + " sender, text FROM chat_dm"
-            + " WHERE log_index = ? AND low = ? AND high = ? AND type = 'dm'",
-        index,
-        Math.min(one, other),
-        Math.max(one, other));
-  }
-
-  private Optional<Message> message(String query, Object... values) throws SQLException {
+  /** Finds the message that was posted in a conversation at this index. */
+  Optional<Message> find(long index, Place place) throws SQLException {
     return sql.first(
-        query,
+        "SELECT id, author, account, text FROM chat_event WHERE log_index = ? AND conversation = ?"
+            + " AND type = 'chat'",
         row ->
             new Message(
-                row.getLong(1),
+                index,
+                row.getString(1),
                 row.getString(2),
-                row.getString(3),
-                row.getLong(4),
-                Optional.ofNullable(row.getString(5))),
-        values);
+                row.getLong(3),
+                Optional.ofNullable(row.getString(4))),
+        index,
+        place.id());
   }
 
-  /** Deletes the text of a public message, including earlier versions. */
+  /** Deletes the text of a message in a room, including earlier versions. */
   void deleteText(long message) throws SQLException {
     sql.update("UPDATE chat_event SET text = NULL WHERE log_index = ?", message);
     forgetChanges(message);
@@ -76,9 +55,9 @@ record MessageTables(Statements sql) {
 
   /** Deletes a direct message. Only the event of its deletion remains. */
   void deleteDirect(long message) throws SQLException {
-    sql.update("DELETE FROM chat_dm WHERE log_index = ?", message);
+    sql.update("DELETE FROM chat_event WHERE log_index = ?", message);
     sql.update(
-        "DELETE FROM chat_dm WHERE type <> 'dm'"
+        "DELETE FROM chat_event WHERE type <> 'chat'"
             + " AND log_index IN (SELECT log_index FROM chat_reference WHERE message = ?)",
         message);
     sql.update("DELETE FROM chat_reference WHERE message = ?", message);
@@ -93,9 +72,7 @@ record MessageTables(Statements sql) {
         index,
         message.text().orElseThrow(),
         atMillis);
-    for (String table : List.of("chat_event", "chat_dm")) {
-      sql.update("UPDATE " + table + " SET text = ? WHERE log_index = ?", text, message.index());
-    }
+    sql.update("UPDATE chat_event SET text = ? WHERE log_index = ?", text, message.index());
   }
 
   /**
@@ -160,51 +137,5 @@ record MessageTables(Statements sql) {
   void refer(long index, Message message) throws SQLException {
     sql.update(
         "INSERT INTO chat_reference (log_index, message) VALUES (?, ?)", index, message.index());
-  }
-
-  void insert(PersonalEvent.Direct event) throws SQLException {
-    PersonalEvent.Parties parties = event.parties();
-    long low = Math.min(parties.from(), parties.to());
-    long high = Math.max(parties.from(), parties.to());
-    sql.update(
-        "INSERT INTO chat_dm (log_index, type, id, sender, recipient, low, high, text, at)"
-            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)",
-        event.index(),
-        event.type().wireName(),
-        event.id(),
-        parties.from(),
-        parties.to(),
-        low,
-        high,
-        // The text after an edit is in the message itself.
-        event.type() == PersonalEvent.Direct.Type.EDIT ? "" : event.text().orElseThrow(),
-        event.atMillis());
-    sql.update(
-        "INSERT INTO chat_dm_pair (low, high, last_index) VALUES (?, ?, ?)"
-            + " ON CONFLICT (low, high) DO UPDATE SET last_index = excluded.last_index",
-        low,
-        high,
-        event.index());
-  }
-
-  /**
-   * @return false if the marker is already at that index or later
-   */
-  boolean moveMarker(PersonalEvent.MarkerMoved moved) throws SQLException {
-    return sql.update(
-            "INSERT INTO chat_read_marker (account, conversation, marker, changed_index)"
-                + " VALUES (?, ?, ?, ?)"
-                + " ON CONFLICT (account, conversation) DO UPDATE"
-                + " SET marker = excluded.marker, changed_index = excluded.changed_index"
-                + " WHERE excluded.marker > chat_read_marker.marker",
-            moved.account(),
-            moved.conversation().key(),
-            moved.marker(),
-            moved.index())
-        == 1;
-  }
-
-  void forgetMarkers(long account) throws SQLException {
-    sql.update("DELETE FROM chat_read_marker WHERE account = ?", account);
   }
 }

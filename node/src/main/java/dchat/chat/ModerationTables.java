@@ -83,6 +83,10 @@ record ModerationTables(Statements sql) {
         restriction.untilMillis().isPresent() ? restriction.untilMillis().getAsLong() : null);
   }
 
+  void moveRestrictions(String fromRoom, String toRoom) throws SQLException {
+    sql.update("UPDATE chat_restriction SET room = ? WHERE room = ?", toRoom, fromRoom);
+  }
+
   /** Records when a restriction began. */
   void began(String restriction, long atMillis) throws SQLException {
     sql.update(

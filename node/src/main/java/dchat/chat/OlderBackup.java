@@ -4,6 +4,7 @@ import dchat.raft.StateMachine;
 import dchat.storage.Statements;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -26,7 +27,9 @@ public final class OlderBackup {
    */
   public static void load(BackupFile backup, DataSource tables) throws SQLException {
     try (Statements sql = Statements.open(tables)) {
-      for (String table : SnapshotRows.TABLES) {
+      List<String> names = new ArrayList<>(SnapshotRows.TABLES);
+      names.addAll(OlderSnapshot.TABLES.keySet());
+      for (String table : names) {
         if (sql.exists("SELECT 1 FROM sqlite_master WHERE name = ?", table)) {
           // Migrations have added the first rows, such as the room general.
           sql.execute("DELETE FROM " + table);

@@ -116,14 +116,31 @@ final class Permissions {
   }
 
   private Optional<Reason> refusal(LogCommand command, Person person, long atMillis) {
-    Optional<String> room = command.where().flatMap(Conversation::room);
+    Optional<String> given = command.where().flatMap(Conversation::room);
+    Optional<Room> room = given.flatMap(name -> Room.find(rooms.get(), name));
+    // Bans and mutes have the present name.
+    Optional<String> name = room.map(Room::name).or(() -> given);
+    Optional<Reason> hidden =
+        room.filter(found -> !found.isVisibleTo(person.id())).map(found -> Reason.UNKNOWN_ROOM);
+    Supplier<Optional<Reason>> toWrite =
+        () ->
+            toSpeak(person, atMillis)
+                .or(() -> hidden)
+                .or(() -> restriction(person, name, atMillis));
+    Optional<Reason> archived = room.filter(Room::isArchived).map(found -> Reason.ROOM_ARCHIVED);
     return switch (command.needs()) {
       case SESSION -> Optional.empty();
-      case READ -> room.flatMap(name -> toSee(person, name));
-      case WRITE -> toWrite(person, room, atMillis);
-      case ADD_ROOM -> toAddRoom(person, room.orElseThrow(), atMillis);
+      case READ -> hidden;
+      case WRITE -> toWrite.get().or(() -> archived);
+      case ADD_ROOM -> toAddRoom(person, given.orElseThrow(), atMillis);
       case CHANGE_ROOM ->
-          toWrite(person, room, atMillis).or(() -> toChange(person, room.orElseThrow()));
+          toWrite
+              .get()
+              .or(
+                  () ->
+                      room.filter(found -> !moderates(person, found))
+                          .map(found -> Reason.NOT_ALLOWED))
+              .or(() -> archived.filter(reason -> command instanceof MemberCommand.SetTopic));
     };
   }
 
@@ -141,20 +158,22 @@ final class Permissions {
         : Optional.of(Reason.SESSION_ENDED);
   }
 
-  /**
-   * Returns why a person may not write, either anywhere or in this room, or empty if they may. For
-   * non-members, a private room doesn't exist.
-   */
-  Optional<Reason> toWrite(Person person, Optional<String> room, long atMillis) {
-    if (person.account().isEmpty()) {
-      if (!policy().guestsMayWrite()) {
-        return Optional.of(Reason.SIGN_IN_REQUIRED);
-      }
-      if (isReserved(person.name(), atMillis)) {
-        return Optional.of(Reason.NAME_RESERVED);
-      }
+  /** Returns why a person may not write anywhere, or empty if they may. */
+  Optional<Reason> toWrite(Person person, long atMillis) {
+    return toSpeak(person, atMillis).or(() -> restriction(person, Optional.empty(), atMillis));
+  }
+
+  /** Returns why a guest may not write under this name. */
+  private Optional<Reason> toSpeak(Person person, long atMillis) {
+    if (person.account().isPresent()) {
+      return Optional.empty();
     }
-    return room.flatMap(name -> toSee(person, name)).or(() -> restriction(person, room, atMillis));
+    if (!policy().guestsMayWrite()) {
+      return Optional.of(Reason.SIGN_IN_REQUIRED);
+    }
+    return isReserved(person.name(), atMillis)
+        ? Optional.of(Reason.NAME_RESERVED)
+        : Optional.empty();
   }
 
   /** Returns whether a person is banned or muted, either everywhere or in this room. */
@@ -166,14 +185,8 @@ final class Permissions {
                 restriction.kind() == Restriction.Kind.BAN ? Reason.BANNED : Reason.MUTED);
   }
 
-  private Optional<Reason> toSee(Person person, String room) {
-    return Optional.ofNullable(rooms.get().get(room))
-        .filter(found -> !found.isVisibleTo(person.id()))
-        .map(hidden -> Reason.UNKNOWN_ROOM);
-  }
-
   Optional<Reason> toAddRoom(Person person, String room, long atMillis) {
-    return toWrite(person, Optional.empty(), atMillis).or(() -> toCreate(person, room));
+    return toWrite(person, atMillis).or(() -> toCreate(person, room));
   }
 
   private Optional<Reason> toCreate(Person person, String room) {
@@ -208,16 +221,6 @@ final class Permissions {
     return rooms.get().keySet().stream().anyMatch(name::equalsIgnoreCase)
         ? Optional.of(Reason.NAME_TAKEN)
         : Optional.empty();
-  }
-
-  /**
-   * Returns why a person may not change or delete a room, or empty if they may or the room doesn't
-   * exist.
-   */
-  private Optional<Reason> toChange(Person person, String room) {
-    return Optional.ofNullable(rooms.get().get(room))
-        .filter(found -> !moderates(person, found))
-        .map(found -> Reason.NOT_ALLOWED);
   }
 
   /**
@@ -274,11 +277,8 @@ final class Permissions {
   }
 
   /** Returns whether an account may delete other people's messages in a room, for example. */
-  boolean mayModerate(String room, Account account) {
-    return areInForce()
-        && Optional.ofNullable(rooms.get().get(room))
-            .filter(found -> moderates(Person.of(account), found))
-            .isPresent();
+  boolean mayModerate(Room room, Account account) {
+    return areInForce() && moderates(Person.of(account), room);
   }
 
   private static boolean owns(Person person, Room room) {
@@ -292,9 +292,8 @@ final class Permissions {
   }
 
   /** Returns how long the sender must wait between two messages in the room; 0 for no limit. */
-  int slowModeSeconds(Chat chat, Optional<SessionRef> session) {
-    Room room = rooms.get().get(chat.room());
-    if (room == null || room.settings().slowModeSeconds() == 0) {
+  int slowModeSeconds(Chat chat, Room room, Optional<SessionRef> session) {
+    if (room.settings().slowModeSeconds() == 0) {
       return 0;
     }
     var person = new Person(chat.user(), session.flatMap(ref -> accounts.withId(ref.account())));

@@ -2,10 +2,9 @@ package dchat.chat;
 
 import dchat.chat.command.Conversation;
 import dchat.chat.command.Role;
-import java.util.Optional;
 import java.util.Set;
 
-/** An event that only one or two accounts may see. */
+/** An event that only some accounts may see. */
 public sealed interface PersonalEvent extends Event {
   int WEIGHT = 256;
 
@@ -15,108 +14,6 @@ public sealed interface PersonalEvent extends Event {
   @Override
   default int weight() {
     return WEIGHT;
-  }
-
-  /**
-   * The accounts and names of two people.
-   *
-   * @param from the account that wrote, deleted, edited or reacted
-   */
-  record Parties(long from, String fromName, long to, String toName) {}
-
-  /**
-   * An event in a direct conversation.
-   *
-   * @param text of the message, empty if it was deleted; or the id of a deleted message or an emoji
-   * @param atMillis milliseconds since 1970 by the leader's clock
-   * @param details replies, edits and reactions
-   */
-  record Direct(
-      long index,
-      Type type,
-      String id,
-      Parties parties,
-      Optional<String> text,
-      long atMillis,
-      MessageDetails details)
-      implements PersonalEvent {
-
-    /** The kind of event. The names are part of the API and of the stored format. */
-    public enum Type {
-      MESSAGE("dm"),
-      DELETE("dm_delete"),
-      EDIT("dm_edit"),
-      /** As in {@link ChatEvent.Type#MESSAGE_CHANGE}. */
-      CHANGE("message_change"),
-      REACTION_ADD("dm_reaction_add"),
-      REACTION_DELETE("dm_reaction_delete");
-
-      private final String wireName;
-
-      Type(String wireName) {
-        this.wireName = wireName;
-      }
-
-      public String wireName() {
-        return wireName;
-      }
-
-      public static Type ofWireName(String name) {
-        for (Type type : values()) {
-          if (type.wireName.equals(name)) {
-            return type;
-          }
-        }
-        throw new IllegalArgumentException("unknown event type " + name);
-      }
-    }
-
-    /** Returns the id of the message that was deleted, edited or got a reaction. */
-    public String changedMessage() {
-      return type == Type.DELETE ? id : details.aboutId();
-    }
-
-    @Override
-    public boolean concerns(long account) {
-      return account == parties.from() || account == parties.to();
-    }
-
-    @Override
-    public int weight() {
-      return WEIGHT + text.map(String::length).orElse(0);
-    }
-
-    @Override
-    public boolean changesEarlier() {
-      return type == Type.DELETE || type == Type.EDIT;
-    }
-
-    /** Compares the authors, too, because the other person may have used the same message id. */
-    @Override
-    public Direct after(Event later) {
-      if (!(later instanceof Direct change)
-          || !change.changesEarlier()
-          || !change.concerns(parties.from())
-          || !change.concerns(parties.to())) {
-        return this;
-      }
-      String changed = change.changedMessage();
-      Optional<String> newText = change.type == Type.EDIT ? change.text : Optional.empty();
-      boolean sameAuthor = change.parties.from() == parties.from();
-      if (type == Type.MESSAGE && sameAuthor && id.equals(changed)) {
-        return newText.isPresent()
-            ? with(type, newText, details.editedAt(change.atMillis))
-            : with(Type.DELETE, Optional.of(id), MessageDetails.NONE);
-      }
-      if (!details.isAbout(changed)) {
-        return this;
-      }
-      return with(type, type == Type.EDIT ? newText : text, details.quoting(newText));
-    }
-
-    private Direct with(Type newType, Optional<String> newText, MessageDetails newDetails) {
-      return new Direct(index, newType, id, parties, newText, atMillis, newDetails);
-    }
   }
 
   /** An account has read a conversation up to an index, on any device. */
@@ -187,6 +84,11 @@ public sealed interface PersonalEvent extends Event {
 
     @Override
     public Event after(Event later) {
+      // A direct conversation has no name that is the same for all its participants.
+      if (event.isDirect()
+          && !(later instanceof Addressed other && other.accounts.equals(accounts))) {
+        return this;
+      }
       ChatEvent changed = event.after(later);
       return changed == event ? this : new Addressed(changed, accounts, toOthers);
     }

@@ -1,33 +1,44 @@
 package dchat.chat;
 
 import dchat.chat.MessageTables.Message;
-import dchat.chat.PersonalEvent.Direct;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
-import dchat.chat.command.MemberCommand.SendDirect;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.Conversation.InRoom;
+import dchat.chat.command.Conversation.With;
+import dchat.chat.command.MemberCommand.DirectMessage;
 import dchat.chat.command.ModerationCommand.Recover;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.SharedFile;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
-/** The rules for new messages, in rooms and between two people. */
+/** The rules for new messages, in rooms and in direct conversations. */
 final class PostingRules {
   private final CommandBatch batch;
   private final MessageTables tables;
 
   PostingRules(CommandBatch batch) {
     this.batch = batch;
-    tables = batch.tables().conversations();
+    tables = batch.tables().messages();
   }
 
-  /** The files of a new message, and what distinguishes it from another one with the same id. */
-  record Attached(List<SharedFile> files, String content, Optional<Reason> obstacle) {
-    static Attached nothing(String content) {
+  /**
+   * The files of a new message.
+   *
+   * @param content distinguishes the message from another one with the same id, if it is sent to
+   *     this conversation
+   */
+  record Attached(
+      List<SharedFile> files, Function<Conversation, String> content, Optional<Reason> obstacle) {
+    static Attached nothing(Function<Conversation, String> content) {
       return new Attached(List.of(), content, Optional.empty());
     }
   }
@@ -36,26 +47,65 @@ final class PostingRules {
    * @param session the sender's session; empty for a guest
    */
   ChatResult post(Chat message, Optional<SessionRef> session, Moment now) throws SQLException {
-    return post(message, session, Attached.nothing(content(message)), now);
+    return post(message, session, Attached.nothing(where -> content(message, where)), now);
   }
 
   ChatResult post(Chat message, Optional<SessionRef> session, Attached attached, Moment now)
       throws SQLException {
-    Optional<Message> answered = answeredBy(message);
+    Optional<Room> room = batch.room(message.room());
+    Optional<Message> answered = answered(message.replyTo(), room.map(Place::of), 0);
     Optional<Reason> obstacle =
         batch
             .permissions()
             .refusal(message, session, now.atMillis())
-            .or(() -> obstacle(message, answered));
-    if (obstacle.isEmpty() && isTooSoon(message, session, now.atMillis())) {
+            .or(
+                () ->
+                    room.isPresent()
+                        ? obstacleToReply(message.replyTo(), answered)
+                        : Optional.of(Reason.UNKNOWN_ROOM));
+    if (obstacle.isEmpty() && isTooSoon(message, room.orElseThrow(), session, now.atMillis())) {
       obstacle = Optional.of(Reason.SLOW_MODE);
     }
-    return batch.once(
-        message.id(),
+    return once(
+        message,
         attached.content(),
         obstacle.or(attached::obstacle),
-        now.index(),
-        () -> add(message, session, details(answered, attached.files(), now), now));
+        now,
+        () ->
+            add(
+                message,
+                room.orElseThrow(),
+                session,
+                details(answered, attached.files(), now),
+                now));
+  }
+
+  /** A repetition may call the room by another one of its names. */
+  private ChatResult once(
+      Chat message,
+      Function<Conversation, String> content,
+      Optional<Reason> obstacle,
+      Moment now,
+      CommandBatch.Effect effect)
+      throws SQLException {
+    ChatResult result =
+        batch.once(
+            message.id(), content.apply(new InRoom(message.room())), obstacle, now.index(), effect);
+    Optional<Room> room =
+        result.equals(new Rejected(Reason.ID_REUSED))
+            ? batch.room(message.room())
+            : Optional.empty();
+    if (room.isPresent()) {
+      List<String> names = new ArrayList<>(batch.tables().rooms().earlierNames(room.get()));
+      names.add(room.get().name());
+      for (String name : names) {
+        if (batch.repeated(message.id(), content.apply(new InRoom(name))).orElseThrow()
+            instanceof Accepted first) {
+          return first;
+        }
+      }
+    }
+    return result;
   }
 
   /** Posts a message of a program without an account. It can be muted like a guest. */
@@ -66,24 +116,22 @@ final class PostingRules {
   /** The files aren't part of the content: a retry stores the same text in another file. */
   ChatResult postFromProgram(Chat message, List<SharedFile> files, Moment now) throws SQLException {
     var program = new Permissions.Person(message.user(), Optional.empty());
-    return batch.once(
-        message.id(),
-        content(message),
-        batch.permissions().restriction(program, Optional.of(message.room()), now.atMillis()),
-        now.index(),
-        () -> add(message, Optional.empty(), MessageDetails.NONE.with(files), now));
+    Room room = batch.room(message.room()).orElseThrow();
+    return once(
+        message,
+        where -> content(message, where),
+        room.isArchived()
+            ? Optional.of(Reason.ROOM_ARCHIVED)
+            : batch.permissions().restriction(program, Optional.of(room.name()), now.atMillis()),
+        now,
+        () -> add(message, room, Optional.empty(), MessageDetails.NONE.with(files), now));
   }
 
-  private Optional<Message> answeredBy(Chat message) throws SQLException {
-    return message.replyTo().isPresent()
-        ? batch.readableMessage(message.replyTo().get(), message.room())
+  private Optional<Message> answered(Optional<String> replyTo, Optional<Place> place, long sender)
+      throws SQLException {
+    return replyTo.isPresent()
+        ? batch.readableMessage(replyTo.get(), place, sender)
         : Optional.empty();
-  }
-
-  private Optional<Reason> obstacle(Chat message, Optional<Message> answered) {
-    return batch.hasRoom(message.room())
-        ? obstacleToReply(message.replyTo(), answered)
-        : Optional.of(Reason.UNKNOWN_ROOM);
   }
 
   private static Optional<Reason> obstacleToReply(
@@ -93,28 +141,44 @@ final class PostingRules {
         : Optional.empty();
   }
 
-  private boolean isTooSoon(Chat message, Optional<SessionRef> session, long atMillis)
+  private boolean isTooSoon(Chat message, Room room, Optional<SessionRef> session, long atMillis)
       throws SQLException {
-    long pauseMillis = 1_000L * batch.permissions().slowModeSeconds(message, session);
+    long pauseMillis = 1_000L * batch.permissions().slowModeSeconds(message, room, session);
     if (pauseMillis == 0) {
       return false;
     }
-    return batch.tables().rooms().hasPosted(message.room(), message.user(), atMillis - pauseMillis);
+    return batch.hasVerifiedReplicas()
+        ? batch.tables().rooms().hasPosted(room, message.user(), atMillis - pauseMillis)
+        : batch.tables().rooms().hasPostedUnderName(room, message.user(), atMillis - pauseMillis);
   }
 
-  private void add(Chat message, Optional<SessionRef> session, MessageDetails details, Moment now)
+  private void add(
+      Chat message, Room room, Optional<SessionRef> session, MessageDetails details, Moment now)
+      throws SQLException {
+    add(message.id(), message.user(), message.text(), Place.of(room), session, details, now);
+  }
+
+  private void add(
+      String id,
+      String user,
+      String text,
+      Place place,
+      Optional<SessionRef> session,
+      MessageDetails details,
+      Moment now)
       throws SQLException {
     batch.addEvent(
         new ChatEvent(
             now.index(),
             ChatEvent.Type.CHAT,
-            message.id(),
-            message.user(),
-            message.room(),
-            Optional.of(message.text()),
+            id,
+            user,
+            place.where(),
+            Optional.of(text),
             now.atMillis(),
             ChatEvent.Standing.of(session),
             details),
+        place,
         session);
   }
 
@@ -133,38 +197,47 @@ final class PostingRules {
    *
    * @param refusal why the sender may not do that, for example because the session has ended
    */
-  ChatResult send(SendDirect message, Optional<Reason> refusal, Moment now) throws SQLException {
-    return send(message, refusal, Attached.nothing(content(message)), now);
+  ChatResult send(DirectMessage message, Optional<Reason> refusal, Moment now) throws SQLException {
+    return send(message, refusal, Attached.nothing(where -> content(message)), now);
   }
 
-  ChatResult send(SendDirect message, Optional<Reason> refusal, Attached attached, Moment now)
+  ChatResult send(DirectMessage message, Optional<Reason> refusal, Attached attached, Moment now)
       throws SQLException {
     long from = message.session().account();
-    Optional<Account> to = batch.account(message.to());
-    Optional<Message> answered =
-        message.replyTo().isPresent()
-            ? batch.directMessage(message.replyTo().get(), from, message.to())
-            : Optional.empty();
+    Conversation where = message.conversation();
+    Optional<Place> known = batch.place(where, from);
+    Optional<Message> answered = answered(message.replyTo(), known, from);
     return batch.once(
         RequestIds.direct(from, message.id()),
-        attached.content(),
+        attached.content().apply(where),
         refusal
             .or(attached::obstacle)
-            .or(() -> to.isEmpty() ? Optional.of(Reason.UNKNOWN_ACCOUNT) : Optional.empty())
+            .or(() -> obstacleToReach(where, from, known.isPresent()))
             .or(() -> obstacleToReply(message.replyTo(), answered)),
         now.index(),
-        () -> {
-          String fromName = batch.account(from).orElseThrow().name();
-          batch.addEvent(
-              new Direct(
-                  now.index(),
-                  Direct.Type.MESSAGE,
-                  message.id(),
-                  new PersonalEvent.Parties(from, fromName, message.to(), to.orElseThrow().name()),
-                  Optional.of(message.text()),
-                  now.atMillis(),
-                  details(answered, attached.files(), now)));
-        });
+        () ->
+            add(
+                message.id(),
+                batch.account(from).orElseThrow().name(),
+                message.text(),
+                known.isPresent()
+                    ? known.get()
+                    : batch.tables().directs().open(where, from, now.index()),
+                Optional.of(message.session()),
+                details(answered, attached.files(), now),
+                now));
+  }
+
+  /** A conversation begins only among existing accounts, and goes on while one partner is left. */
+  private Optional<Reason> obstacleToReach(Conversation where, long sender, boolean hasBegun) {
+    List<Long> partners = where.partners().stream().map(With::partner).toList();
+    if (where instanceof Conversation.Group && partners.contains(sender)) {
+      return Optional.of(Reason.MALFORMED);
+    }
+    long existing = partners.stream().filter(id -> batch.account(id).isPresent()).count();
+    return existing < (hasBegun ? 1 : partners.size())
+        ? Optional.of(Reason.UNKNOWN_ACCOUNT)
+        : Optional.empty();
   }
 
   /**
@@ -193,21 +266,35 @@ final class PostingRules {
     if (command.room().isPresent()) {
       var message =
           new Chat(command.id(), command.user(), command.text(), command.room().get(), replyTo);
-      boolean roomFits = batch.room(message.room()).filter(room -> fits(room, command)).isPresent();
-      Optional<Message> answered = answeredBy(message);
-      return batch.once(
-          message.id(),
-          content(message),
-          roomFits ? obstacleToReply(replyTo, answered) : Optional.of(Reason.UNKNOWN_ROOM),
-          written.index(),
-          () -> add(message, author, details(answered, List.of(), written), written));
+      Optional<Room> room = batch.room(message.room()).filter(found -> fits(found, command));
+      Optional<Message> answered = answered(replyTo, room.map(Place::of), 0);
+      return once(
+          message,
+          where -> content(message, where),
+          room.isPresent() ? obstacleToReply(replyTo, answered) : Optional.of(Reason.UNKNOWN_ROOM),
+          written,
+          () ->
+              add(
+                  message,
+                  room.orElseThrow(),
+                  author,
+                  details(answered, List.of(), written),
+                  written));
     }
-    Optional<Long> to = command.recipient().flatMap(batch.accounts()::named).map(Account::id);
-    if (author.isEmpty() || to.isEmpty()) {
+    List<With> to =
+        command.recipients().stream()
+            .flatMap(name -> batch.accounts().named(name).stream())
+            .map(found -> new With(found.id(), found.name()))
+            .distinct()
+            .toList();
+    if (author.isEmpty() || to.isEmpty() || to.size() < command.recipients().size()) {
       return new Rejected(Reason.UNKNOWN_ACCOUNT);
     }
-    var message = new SendDirect(command.id(), author.get(), to.get(), command.text(), replyTo);
-    return send(message, Optional.empty(), written);
+    Conversation where = Conversation.among(to, author.get().account());
+    return send(
+        DirectMessage.of(command.id(), author.get(), where, command.text(), replyTo),
+        Optional.empty(),
+        written);
   }
 
   /** A room of the same name may belong to other people, who mustn't read a private message. */
@@ -232,13 +319,13 @@ final class PostingRules {
    * through a node with a different version. Unambiguous, because names contain no NUL and the text
    * comes last.
    */
-  private static String content(Chat message) {
+  private static String content(Chat message, Conversation room) {
     String kind = message.replyTo().map(id -> "reply\0" + id + '\0').orElse("chat\0");
-    return kind + message.user() + '\0' + message.room() + '\0' + message.text();
+    return kind + message.user() + '\0' + room.name() + '\0' + message.text();
   }
 
-  private static String content(SendDirect message) {
+  private static String content(DirectMessage message) {
     String kind = message.replyTo().map(id -> "reply\0" + id + '\0').orElse("dm\0");
-    return kind + message.to() + '\0' + message.text();
+    return kind + message.conversation().partnerIds() + '\0' + message.text();
   }
 }

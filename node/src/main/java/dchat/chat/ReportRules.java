@@ -32,7 +32,7 @@ final class ReportRules {
     if (actor.account().isEmpty()) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    Optional<Message> message = batch.message(command.messageId(), command.room());
+    Optional<Message> message = batch.message(command.messageId(), room.get());
     if (message.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_MESSAGE);
     }

@@ -40,7 +40,7 @@ final class RestrictionRules {
             command.id(),
             command.kind(),
             command.subject(),
-            command.room(),
+            command.room().flatMap(batch::room).map(Room::name),
             command.reason(),
             command.durationMillis() == 0
                 ? OptionalLong.empty()

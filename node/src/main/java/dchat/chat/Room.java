@@ -2,6 +2,8 @@ package dchat.chat;
 
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -13,6 +15,8 @@ import java.util.Set;
  * @param createdAtMillis milliseconds since 1970 by the leader's clock
  * @param topic empty if none was set
  * @param owner empty for {@link #GENERAL}
+ * @param isArchived whether it is read-only and in no list
+ * @param formerNames those that still lead to it, oldest first
  */
 public record Room(
     String name,
@@ -20,7 +24,9 @@ public record Room(
     long createdAtMillis,
     String topic,
     Optional<Owner> owner,
-    Settings settings) {
+    Settings settings,
+    boolean isArchived,
+    List<String> formerNames) {
 
   /** The room that always exists and can't be deleted. */
   public static final String GENERAL = "general";
@@ -53,7 +59,15 @@ public record Room(
 
   /** Creates a room with default settings. */
   public Room(String name, long createdIndex, long createdAtMillis, String topic) {
-    this(name, createdIndex, createdAtMillis, topic, Optional.empty(), Settings.DEFAULT);
+    this(
+        name,
+        createdIndex,
+        createdAtMillis,
+        topic,
+        Optional.empty(),
+        Settings.DEFAULT,
+        false,
+        List.of());
   }
 
   /** Creates a room without a topic. */
@@ -61,16 +75,39 @@ public record Room(
     this(name, createdIndex, createdAtMillis, "");
   }
 
+  /** Finds a room by its present name, or by a former one that no other room has taken. */
+  static Optional<Room> find(Map<String, Room> byName, String name) {
+    return Optional.ofNullable(byName.get(name))
+        .or(
+            () ->
+                byName.values().stream().filter(room -> room.formerNames.contains(name)).findAny());
+  }
+
+  Room archived(boolean archived) {
+    return new Room(
+        name, createdIndex, createdAtMillis, topic, owner, settings, archived, formerNames);
+  }
+
   Room about(String newTopic) {
-    return new Room(name, createdIndex, createdAtMillis, newTopic, owner, settings);
+    return new Room(
+        name, createdIndex, createdAtMillis, newTopic, owner, settings, isArchived, formerNames);
   }
 
   Room ownedBy(Owner newOwner) {
-    return new Room(name, createdIndex, createdAtMillis, topic, Optional.of(newOwner), settings);
+    return new Room(
+        name,
+        createdIndex,
+        createdAtMillis,
+        topic,
+        Optional.of(newOwner),
+        settings,
+        isArchived,
+        formerNames);
   }
 
   Room with(Settings newSettings) {
-    return new Room(name, createdIndex, createdAtMillis, topic, owner, newSettings);
+    return new Room(
+        name, createdIndex, createdAtMillis, topic, owner, newSettings, isArchived, formerNames);
   }
 
   /**
@@ -84,10 +121,6 @@ public record Room(
     Set<Long> members = new HashSet<>(settings.members().orElseThrow());
     members.add(account);
     return with(settings.with(members));
-  }
-
-  Room madePublic() {
-    return with(new Settings(Optional.empty(), settings.slowModeSeconds(), settings.retention()));
   }
 
   Room withoutMember(long account) {

@@ -20,10 +20,12 @@ final class RoomMemberRules {
 
   private final CommandBatch batch;
   private final RoomTables tables;
+  private final MembershipTables memberships;
 
   RoomMemberRules(CommandBatch batch) {
     this.batch = batch;
     tables = batch.tables().rooms();
+    memberships = batch.tables().memberships();
   }
 
   /** Everyone with an account who has written in a room stays there when it becomes private. */
@@ -57,6 +59,9 @@ final class RoomMemberRules {
     if (room.get().isVisibleTo(OptionalLong.of(command.account()))) {
       return new Accepted(now.index(), true);
     }
+    if (room.get().isArchived()) {
+      return new Rejected(Reason.ROOM_ARCHIVED);
+    }
     if (isBannedFrom(room.get(), account.get(), now)) {
       return new Rejected(Reason.BANNED);
     }
@@ -67,7 +72,7 @@ final class RoomMemberRules {
   }
 
   private void admit(Actor actor, Room room, Account account, Moment now) throws SQLException {
-    tables.addMember(room, account.id());
+    memberships.admit(room.createdIndex(), account.id());
     batch.change(room.withMember(account.id()));
     tell(ChatEvent.Type.ROOM_ADD, actor, room, account.id(), now);
   }
@@ -126,10 +131,10 @@ final class RoomMemberRules {
     }
     if (batch.followsPresentRules() && room.settings().members().orElseThrow().size() == 1) {
       // The last member can restore the room, so remember who it was.
-      tables.delete(room, now.index(), now.atMillis());
+      batch.tables().deletedRooms().delete(room, now.index(), now.atMillis());
       batch.forget(room);
     } else {
-      tables.removeMember(room, account);
+      memberships.remove(room, account);
       withoutMember(room, account, now);
     }
     tell(ChatEvent.Type.ROOM_DELETE, actor, room, account, now);
@@ -139,7 +144,7 @@ final class RoomMemberRules {
     Room left = room.withoutMember(account);
     batch.change(left);
     if (left.settings().members().orElseThrow().isEmpty()) {
-      tables.delete(left, now.index(), now.atMillis());
+      batch.tables().deletedRooms().delete(left, now.index(), now.atMillis());
       batch.forget(left);
     } else {
       handOver(left, now);
@@ -166,7 +171,7 @@ final class RoomMemberRules {
       return;
     }
     Optional<Account> heir =
-        tables.longestStanding(room).stream()
+        memberships.longestStanding(room).stream()
             .flatMap(member -> batch.account(member).stream())
             .filter(member -> !isBannedFrom(room, member, now))
             .findFirst();
@@ -193,9 +198,9 @@ final class RoomMemberRules {
   /** Removes a deleted account from all private rooms, including deleted ones. */
   void leaveAll(long account, Moment now) throws SQLException {
     if (batch.followsPresentRules()) {
-      tables.removeFromShared(account);
+      memberships.removeFromSharedRooms(account);
     } else {
-      tables.removeMember(account);
+      memberships.removeFromRooms(account);
     }
     for (Room room : batch.roomsByAge()) {
       if (isMember(room, account)) {

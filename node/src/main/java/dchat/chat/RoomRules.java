@@ -11,15 +11,14 @@ import dchat.chat.command.MemberCommand.SetTopic;
 import dchat.chat.command.ModerationCommand.AddPrivateRoom;
 import dchat.chat.command.ModerationCommand.ChangeRoom;
 import dchat.chat.command.RequestIds;
-import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** The rules for creating, changing and deleting rooms. */
 final class RoomRules {
@@ -27,12 +26,14 @@ final class RoomRules {
   private final RoomTables tables;
   private final RoomVisibility visibility;
   private final RoomMemberRules memberRules;
+  private final RoomNames names;
 
   RoomRules(CommandBatch batch, RoomMemberRules memberRules) {
     this.batch = batch;
     this.memberRules = memberRules;
     tables = batch.tables().rooms();
-    visibility = new RoomVisibility(batch);
+    names = new RoomNames(batch);
+    visibility = new RoomVisibility(batch, names);
   }
 
   /** Sets the creation time of {@code general}. Called for the first log entry. */
@@ -59,28 +60,16 @@ final class RoomRules {
               session.map(ref -> OptionalLong.of(ref.account())).orElseGet(OptionalLong::empty);
           var owner = new Room.Owner(account, command.user());
           create(new Room(command.room(), now.index(), now.atMillis()).ownedBy(owner));
-          batch.addEvent(event(ChatEvent.Type.ROOM_ADD, command, session, now), session);
+          batch.addEvent(
+              event(ChatEvent.Type.ROOM_ADD, command, command.room(), session, now), session);
         });
   }
 
   void create(Room room) throws SQLException {
+    names.take(room.name());
+    names.liftRestrictions(room.name());
     tables.insert(room);
-    liftRestrictions(room.name());
     batch.change(room);
-  }
-
-  /** Bans from a deleted room of the same name must not apply to a new one. */
-  void liftRestrictions(String room) throws SQLException {
-    Predicate<Restriction> there = restriction -> restriction.room().equals(Optional.of(room));
-    List<Restriction> lifted =
-        batch.moderation().restrictions().values().stream().filter(there).toList();
-    if (lifted.isEmpty()) {
-      return;
-    }
-    for (Restriction restriction : lifted) {
-      batch.tables().moderation().delete(restriction);
-    }
-    batch.change(batch.moderation().without(there));
   }
 
   ChatResult delete(RoomDelete command, Optional<SessionRef> session, Moment now)
@@ -101,13 +90,13 @@ final class RoomRules {
   }
 
   private Optional<Reason> unlessExists(String room) {
-    return batch.hasRoom(room) ? Optional.empty() : Optional.of(Reason.UNKNOWN_ROOM);
+    return batch.room(room).isPresent() ? Optional.empty() : Optional.of(Reason.UNKNOWN_ROOM);
   }
 
   private void delete(Room room, RoomDelete command, Optional<SessionRef> session, Moment now)
       throws SQLException {
     // Record the event while the room still exists: if it is private, only its members may see it.
-    ChatEvent deletion = event(ChatEvent.Type.ROOM_DELETE, command, session, now);
+    ChatEvent deletion = event(ChatEvent.Type.ROOM_DELETE, command, room.name(), session, now);
     batch.addEvent(deletion, session);
     if (batch.permissions().areInForce()) {
       if (room.isPrivate()) {
@@ -120,24 +109,28 @@ final class RoomRules {
               .map(ref -> new AuditLog.Author(ref.account(), command.user(), ""))
               .orElseGet(() -> new AuditLog.Author(0, "~" + command.user(), ""));
       batch.audit(author, AuditLog.Act.of("room-delete", room.name()).in(room), now);
-      tables.delete(room, now.index(), now.atMillis());
+      batch.tables().deletedRooms().delete(room, now.index(), now.atMillis());
       batch.tell(
           new PersonalEvent.RoomHidden(
               now.index(), room.name(), room.createdIndex() + 1, Set.of()));
     } else {
-      tables.deleteForGood(room);
+      batch.tables().deletedRooms().deleteForGood(room);
     }
     batch.forget(room);
   }
 
   private static ChatEvent event(
-      ChatEvent.Type type, ChatCommand command, Optional<SessionRef> session, Moment now) {
+      ChatEvent.Type type,
+      ChatCommand command,
+      String room,
+      Optional<SessionRef> session,
+      Moment now) {
     return new ChatEvent(
         now.index(),
         type,
         command.id(),
         command.user(),
-        command.room(),
+        room,
         Optional.empty(),
         now.atMillis(),
         ChatEvent.Standing.of(session));
@@ -167,7 +160,7 @@ final class RoomRules {
                   ChatEvent.Type.ROOM_TOPIC,
                   command.id(),
                   batch.account(author).orElseThrow().name(),
-                  command.room(),
+                  changed.name(),
                   Optional.of(command.topic()),
                   now.atMillis(),
                   ChatEvent.Standing.MEMBER),
@@ -184,7 +177,7 @@ final class RoomRules {
   ChatResult restore(Actor actor, OptionalLong deleted, String name, Moment now)
       throws SQLException {
     ChatResult result = visibility.restore(actor, deleted, name, now);
-    if (batch.room(name).isPresent()) {
+    if (batch.hasRoom(name)) {
       memberRules.handOver(batch.room(name).get(), now);
     }
     return result;
@@ -199,7 +192,7 @@ final class RoomRules {
       return new Accepted(now.index(), true);
     }
     Optional<Reason> obstacle =
-        tables.wasDeleted(name)
+        batch.tables().deletedRooms().wasDeleted(name)
             ? Optional.of(Reason.UNKNOWN_ROOM)
             : batch.permissions().toNameRoom(name);
     if (obstacle.isPresent()) {
@@ -232,8 +225,7 @@ final class RoomRules {
             .ownedBy(new Room.Owner(OptionalLong.of(creator), actor.name()))
             .with(Room.Settings.DEFAULT.with(Set.of(creator)));
     create(room);
-    tables.hide(room);
-    tables.addMember(room, creator);
+    batch.tables().memberships().admit(room.createdIndex(), creator);
     batch.addEvent(
         RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now),
         command.origin().session());
@@ -273,6 +265,13 @@ final class RoomRules {
       // Don't show what was written for the members of a private room to others.
       return new Rejected(Reason.ROOM_PROTECTED);
     }
+    Optional<Reason> obstacle =
+        room.name().equals(Room.GENERAL) && command.renamesOrArchives()
+            ? Optional.of(Reason.ROOM_PROTECTED)
+            : command.name().flatMap(name -> names.obstacle(room, name));
+    if (obstacle.isPresent()) {
+      return new Rejected(obstacle.get());
+    }
     Room changed = changed(room, command, newOwner);
     if (erasesOthersMessages(actor, room, changed)) {
       return new Rejected(Reason.NOT_ALLOWED);
@@ -285,7 +284,8 @@ final class RoomRules {
       }
       changed = changed.with(changed.settings().with(members));
     }
-    if (changed.equals(room) && !reveals) {
+    Optional<String> newName = command.name().filter(name -> !name.equals(room.name()));
+    if (changed.equals(room) && !reveals && newName.isEmpty()) {
       return new Accepted(now.index(), true);
     }
     batch.retention().change(room, changed, batch.policy(), now);
@@ -297,13 +297,31 @@ final class RoomRules {
         visibility.hide(actor, changed, now);
       }
       batch.change(changed);
-      batch.addEvent(RoomVisibility.event(ChatEvent.Type.ROOM_CHANGE, actor, room, now), actor);
+      if (newName.isPresent()) {
+        changed = names.rename(changed, newName.get(), now);
+      }
+      batch.addEvent(
+          RoomVisibility.event(
+              ChatEvent.Type.ROOM_CHANGE, actor, changed, changes(room, changed), now),
+          actor);
     }
     // A room that was public isn't secret, and others have to learn who has hidden it.
     boolean isSecret = !hides || !batch.followsPresentRules();
     batch.audit(
-        actor, AuditLog.Act.of("room", summary(command)).in(isSecret ? changed : room), now);
+        actor, AuditLog.Act.of("room", summary(room, command)).in(isSecret ? changed : room), now);
     return new Accepted(now.index(), false);
+  }
+
+  /** Returns the changes that clients have to act on, as a JSON object. Names need no escaping. */
+  private static Optional<String> changes(Room before, Room after) {
+    List<String> fields = new ArrayList<>();
+    if (!after.name().equals(before.name())) {
+      fields.add("\"renamedFrom\":\"" + before.name() + "\"");
+    }
+    if (after.isArchived() != before.isArchived()) {
+      fields.add("\"archived\":" + after.isArchived());
+    }
+    return fields.isEmpty() ? Optional.empty() : Optional.of("{" + String.join(",", fields) + "}");
   }
 
   /**
@@ -327,20 +345,23 @@ final class RoomRules {
   private static Room changed(Room room, ChangeRoom command, Optional<Account> newOwner) {
     Room.Settings before = room.settings();
     Room changed =
-        room.with(
-            new Room.Settings(
-                before.members(),
-                command.slowModeSeconds().orElse(before.slowModeSeconds()),
-                command.retention().isPresent()
-                    ? command.retention().filter(value -> !value.equals("policy"))
-                    : before.retention()));
+        room.archived(command.archived().orElse(room.isArchived()))
+            .with(
+                new Room.Settings(
+                    before.members(),
+                    command.slowModeSeconds().orElse(before.slowModeSeconds()),
+                    command.retention().isPresent()
+                        ? command.retention().filter(value -> !value.equals("policy"))
+                        : before.retention()));
     return newOwner
         .map(o -> changed.ownedBy(new Room.Owner(OptionalLong.of(o.id()), o.name())))
         .orElse(changed);
   }
 
-  private static String summary(ChangeRoom command) {
-    StringBuilder summary = new StringBuilder(command.room());
+  private static String summary(Room room, ChangeRoom command) {
+    StringBuilder summary = new StringBuilder(room.name());
+    command.name().ifPresent(name -> summary.append(" name=").append(name));
+    command.archived().ifPresent(archived -> summary.append(" archived=").append(archived));
     command.hidden().ifPresent(hidden -> summary.append(" private=").append(hidden));
     command.slowModeSeconds().ifPresent(slow -> summary.append(" slow-mode=").append(slow));
     command.retention().ifPresent(kept -> summary.append(" retention=").append(kept));
@@ -359,7 +380,7 @@ final class RoomRules {
       return;
     }
     for (long member : members.get()) {
-      tables.addMember(room, member);
+      batch.tables().memberships().admit(room.createdIndex(), member);
     }
     batch.change(room.with(room.settings().with(members.get())));
     ChatEvent event = RoomVisibility.event(ChatEvent.Type.ROOM_ADD, actor, room, now);

@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import dchat.chat.DeletedRoomTables.Deleted;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
@@ -14,9 +15,15 @@ import java.util.Set;
 final class RoomVisibility {
   private final CommandBatch batch;
   private final RoomTables tables;
+  private final DeletedRoomTables deletedRooms;
+  private final MembershipTables memberships;
+  private final RoomNames names;
 
-  RoomVisibility(CommandBatch batch) {
+  RoomVisibility(CommandBatch batch, RoomNames names) {
     this.batch = batch;
+    this.names = names;
+    deletedRooms = batch.tables().deletedRooms();
+    memberships = batch.tables().memberships();
     tables = batch.tables().rooms();
   }
 
@@ -40,24 +47,23 @@ final class RoomVisibility {
             .room(name)
             .filter(found -> found.isPrivate() && batch.followsPresentRules())
             .filter(found -> governs(actor, found));
-    return room.isPresent() && tables.wasPublic(room.get().createdIndex())
+    return room.isPresent() && tables.hiddenSince(room.get().createdIndex()).isPresent()
         ? room
         : Optional.empty();
   }
 
   /** Makes a room private. For non-members, it looks deleted. */
   void hide(Actor actor, Room room, Moment now) throws SQLException {
-    tables.hide(room);
     Set<Long> members = room.settings().members().orElseThrow();
     if (batch.followsPresentRules()) {
       // Some may have been members the last time.
-      tables.forgetMembers(room);
+      memberships.removeAll(room);
     }
     for (long member : members) {
-      tables.addMember(room, member);
+      memberships.admit(room.createdIndex(), member);
     }
     ChatEvent gone = event(ChatEvent.Type.ROOM_DELETE, actor, room, now);
-    tables.notice(gone, room, 0);
+    tables.hide(room, gone);
     batch.tell(
         new PersonalEvent.RoomHidden(now.index(), room.name(), room.createdIndex(), members));
     batch.tell(new PersonalEvent.Addressed(gone, members, true));
@@ -70,7 +76,13 @@ final class RoomVisibility {
    * @param forMembers the event that members get
    */
   void reveal(Actor actor, Room room, ChatEvent.Type forMembers, Moment now) throws SQLException {
-    publish(actor, tables.hasPrivateTopic(room) ? tables.forgetTopic(room) : room, forMembers, now);
+    Room revealed = room;
+    if (tables.hasPrivateTopic(room)) {
+      revealed = room.about("");
+      tables.forgetTopics(room);
+      tables.setTopic(revealed);
+    }
+    publish(actor, revealed, forMembers, now);
   }
 
   /** Shows a room to everybody, with its topic. */
@@ -79,7 +91,7 @@ final class RoomVisibility {
     batch.addEvent(event(forMembers, actor, room, now), actor);
     ChatEvent back = event(ChatEvent.Type.ROOM_ADD, actor, room, now);
     tables.reveal(room, back);
-    batch.change(room.madePublic());
+    batch.reloadRooms();
     batch.historyChanged(now);
     batch.tell(new PersonalEvent.Addressed(back, room.settings().members().orElseThrow(), true));
   }
@@ -92,14 +104,15 @@ final class RoomVisibility {
   ChatResult restore(Actor actor, OptionalLong id, String name, Moment now) throws SQLException {
     Optional<Room> hidden =
         revealable(actor, name)
+            .filter(room -> id.isPresent() || room.name().equals(name))
             .filter(room -> id.isEmpty() || id.getAsLong() == room.createdIndex());
     if (hidden.isPresent()) {
       reveal(actor, hidden.get(), ChatEvent.Type.ROOM_CHANGE, now);
       batch.audit(actor, AuditLog.Act.of("room-restore", name), now);
       return new Accepted(now.index(), false);
     }
-    Optional<RoomTables.Deleted> deleted =
-        id.isPresent() ? tables.deleted(id.getAsLong()) : tables.lastDeleted(name);
+    Optional<Deleted> deleted =
+        id.isPresent() ? deletedRooms.find(id.getAsLong()) : deletedRooms.last(name);
     if (!actor.role().includes(Role.MODERATOR)
         && (deleted.isEmpty()
             || !batch.followsPresentRules()
@@ -107,14 +120,14 @@ final class RoomVisibility {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     if (deleted.isEmpty() || !mayKnow(actor, deleted.get())) {
-      boolean exists = batch.visibleRoom(actor, name).isPresent();
+      boolean exists = batch.hasRoom(name) && batch.visibleRoom(actor, name).isPresent();
       return new Rejected(exists ? Reason.ROOM_EXISTS : Reason.UNKNOWN_ROOM);
     }
     Optional<Reason> obstacle = batch.permissions().toNameRoom(name);
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
-    if (batch.followsPresentRules() && tables.hasDeletedAfter(deleted.get(), name)) {
+    if (batch.followsPresentRules() && deletedRooms.hasDeletedAfter(deleted.get(), name)) {
       // Otherwise the messages of two rooms would have the same name at the same time.
       return new Rejected(Reason.NAME_TAKEN);
     }
@@ -122,13 +135,15 @@ final class RoomVisibility {
     return new Accepted(now.index(), false);
   }
 
-  private void restore(Actor actor, RoomTables.Deleted deleted, String name, Moment now)
-      throws SQLException {
-    Room restored = tables.restore(deleted, name);
-    if (restored.isPrivate() && !tables.wasMember(deleted, actor.person().id())) {
+  private void restore(Actor actor, Deleted deleted, String name, Moment now) throws SQLException {
+    names.take(name);
+    deletedRooms.restore(deleted, name);
+    batch.reloadRooms();
+    Room restored = batch.room(name).orElseThrow();
+    if (restored.isPrivate()
+        && !memberships.isAdmitted(deleted.createdIndex(), actor.person().id())) {
       reveal(actor, restored, ChatEvent.Type.ROOM_ADD, now);
     } else {
-      batch.change(restored);
       batch.historyChanged(now);
       batch.addEvent(event(ChatEvent.Type.ROOM_ADD, actor, restored, now), actor);
     }
@@ -141,15 +156,20 @@ final class RoomVisibility {
    * Only former members may know that a private room existed. Owners of the chat know it if the
    * room was public before.
    */
-  private boolean mayKnow(Actor actor, RoomTables.Deleted room) throws SQLException {
+  private boolean mayKnow(Actor actor, Deleted room) throws SQLException {
     return !room.wasPrivate()
-        || tables.wasMember(room, actor.person().id())
+        || memberships.isAdmitted(room.createdIndex(), actor.person().id())
         || batch.followsPresentRules()
             && actor.role().includes(Role.OWNER)
-            && tables.wasPublic(room.createdIndex());
+            && tables.hiddenSince(room.createdIndex()).isPresent();
   }
 
   static ChatEvent event(ChatEvent.Type type, Actor actor, Room room, Moment now) {
+    return event(type, actor, room, Optional.empty(), now);
+  }
+
+  static ChatEvent event(
+      ChatEvent.Type type, Actor actor, Room room, Optional<String> text, Moment now) {
     return new ChatEvent(
         now.index(),
         type,
@@ -157,7 +177,7 @@ final class RoomVisibility {
         "room " + now.index(),
         actor.name(),
         room.name(),
-        Optional.empty(),
+        text,
         now.atMillis(),
         actor.account().isPresent() ? ChatEvent.Standing.MEMBER : ChatEvent.Standing.GUEST);
   }

@@ -5,6 +5,7 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.MemberCommand.AddFile;
@@ -23,7 +24,6 @@ import dchat.chat.command.MemberCommand.MoveMarkers;
 import dchat.chat.command.MemberCommand.PasswordFailed;
 import dchat.chat.command.MemberCommand.PostFiles;
 import dchat.chat.command.MemberCommand.Register;
-import dchat.chat.command.MemberCommand.SendDirect;
 import dchat.chat.command.MemberCommand.SetPicture;
 import dchat.chat.command.MemberCommand.SetPush;
 import dchat.chat.command.MemberCommand.SetTopic;
@@ -109,7 +109,7 @@ final class Rules {
     policy = new PolicyRules(batch, accounts);
     restrictions = new RestrictionRules(batch, signIns, roomMembers);
     reports = new ReportRules(batch);
-    erasures = new ErasureRules(batch, accounts, policy, rooms);
+    erasures = new ErasureRules(batch, accounts, policy);
     imports = new ImportRules(batch, rooms);
     hooks = new HookRules(batch, posting);
     hookCalls = new HookCallRules(batch, posting);
@@ -164,9 +164,20 @@ final class Rules {
       case DeleteAccount(SessionRef session, long passwordIndex) ->
           accounts.delete(session, passwordIndex, now);
       case SetTopic topic -> rooms.setTopic(topic, refusal(topic, now), now);
-      case SendDirect message -> posting.send(message, refusal(message, now), now);
+      case MemberCommand.DirectMessage message -> posting.send(message, refusal(message, now), now);
       case DeleteMessage delete -> by(delete, now, a -> messages.deleteMessage(delete, a, now));
-      case DeleteDirect delete -> by(delete, now, a -> messages.deleteDirect(delete, a, now));
+      case DeleteDirect delete ->
+          by(
+              delete,
+              now,
+              a ->
+                  messages.deleteDirect(
+                      new Conversation.With(delete.to(), ""), delete.messageId(), a, now));
+      case MemberCommand.DeleteInGroup delete ->
+          by(
+              delete,
+              now,
+              a -> messages.deleteDirect(delete.conversation(), delete.messageId(), a, now));
       case MemberCommand.Change change -> by(change, now, a -> messages.change(change, a, now));
       case AddFile add -> by(add, now, a -> files.add(add, a, now));
       case AddFilePart part -> by(part, now, a -> files.addPart(part, a, now));

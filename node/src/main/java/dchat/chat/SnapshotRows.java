@@ -20,23 +20,19 @@ final class SnapshotRows {
   static final List<String> TABLES =
       List.of(
           "chat_applied",
-          "chat_room",
+          "chat_conversation",
+          "chat_former_name",
+          "chat_membership",
+          "chat_detached_marker",
           "chat_event",
           "chat_accepted",
           "chat_account",
           "chat_password",
-          "chat_dm",
-          "chat_dm_pair",
-          "chat_read_marker",
           "chat_reference",
           "chat_edit",
           "chat_reaction",
           "chat_policy",
           "chat_role",
-          "chat_room_setting",
-          "chat_room_member",
-          "chat_hidden",
-          "chat_deleted_room",
           "chat_room_notice",
           "chat_restriction",
           "chat_report",
@@ -70,12 +66,19 @@ final class SnapshotRows {
           "chat_push",
           "chat_push_sender");
 
-  static final byte VERSION = 1;
+  /**
+   * Earlier versions can't read it. The rows of theirs are converted, see {@link OlderSnapshot}.
+   */
+  static final byte VERSION = 2;
 
   private static final CBORFactory CBOR = new CBORFactory();
 
-  /** One row. A cell is a String, a Long, a byte[] or null. */
-  record Row(String table, List<Object> cells) {}
+  /**
+   * One row. A cell is a String, a Long, a byte[] or null.
+   *
+   * @param isOlder whether it belongs to one of {@link OlderSnapshot#TABLES}
+   */
+  record Row(String table, List<Object> cells, boolean isOlder) {}
 
   private SnapshotRows() {}
 
@@ -115,17 +118,17 @@ final class SnapshotRows {
   }
 
   /**
-   * @throws IllegalArgumentException if {@code chunk} comes from a different version or contains an
+   * @throws IllegalArgumentException if {@code chunk} comes from a later version or contains an
    *     unknown table
    */
   static List<Row> decode(byte[] chunk) {
-    if (chunk.length == 0 || chunk[0] != VERSION) {
+    if (chunk.length == 0 || chunk[0] != VERSION && chunk[0] != OlderSnapshot.VERSION) {
       throw new IllegalArgumentException("not a part of a snapshot of format " + VERSION);
     }
     List<Row> rows = new ArrayList<>();
     try (JsonParser cbor = CBOR.createParser(chunk, 1, chunk.length - 1)) {
       while (cbor.nextToken() != null) {
-        rows.add(readRow(cbor));
+        rows.add(readRow(cbor, chunk[0]));
       }
     } catch (IOException e) {
       throw new IllegalArgumentException("a part of a snapshot is damaged", e);
@@ -133,9 +136,13 @@ final class SnapshotRows {
     return rows;
   }
 
-  private static Row readRow(JsonParser cbor) throws IOException {
+  private static Row readRow(JsonParser cbor, byte version) throws IOException {
     String table = cbor.nextTextValue();
-    if (table == null || !TABLES.contains(table)) {
+    boolean isOlder =
+        table != null
+            && version == OlderSnapshot.VERSION
+            && OlderSnapshot.TABLES.containsKey(table);
+    if (table == null || !isOlder && !TABLES.contains(table)) {
       throw new IllegalArgumentException("a snapshot has no table " + table);
     }
     List<Object> cells = new ArrayList<>();
@@ -151,6 +158,6 @@ final class SnapshotRows {
             case null, default -> throw new IOException("an unexpected " + token);
           });
     }
-    return new Row(table, cells);
+    return new Row(table, cells, isOlder);
   }
 }

@@ -37,8 +37,9 @@ final class SnapshotTables {
 
   /** Creates empty tables with the same columns, and drops those of an earlier snapshot. */
   void prepare() throws SQLException {
+    drop();
+    OlderSnapshot.prepare(sql);
     for (String table : SnapshotRows.TABLES) {
-      sql.execute("DROP TABLE IF EXISTS staged_" + table);
       if (table.equals(CONTENT_OF_FILES)) {
         dialect.createLike(sql, table, "staged_" + table);
       } else {
@@ -48,6 +49,7 @@ final class SnapshotTables {
   }
 
   void drop() throws SQLException {
+    OlderSnapshot.drop(sql);
     for (String table : SnapshotRows.TABLES) {
       sql.execute("DROP TABLE IF EXISTS staged_" + table);
     }
@@ -83,7 +85,12 @@ final class SnapshotTables {
 
   private static String insertInto(SnapshotRows.Row row) {
     String places = String.join(", ", Collections.nCopies(row.cells().size(), "?"));
-    return "INSERT INTO staged_" + row.table() + " VALUES (" + places + ")";
+    return "INSERT INTO "
+        + (row.isOlder() ? OlderSnapshot.PREFIX : "staged_")
+        + row.table()
+        + " VALUES ("
+        + places
+        + ")";
   }
 
   /** Replaces the state, completely or not at all. Durable on return. */
@@ -111,6 +118,7 @@ final class SnapshotTables {
               sql.execute("INSERT INTO " + table + " SELECT * FROM staged_" + table);
             }
           }
+          OlderSnapshot.convert(sql);
           sql.update(
               "INSERT INTO installed_snapshot (only_row, label, verified) VALUES (1, ?, 0)"
                   + " ON CONFLICT (only_row) DO UPDATE SET label = excluded.label, verified = 0",
@@ -130,7 +138,8 @@ final class SnapshotTables {
     var access = new AtomicReference<RestoredAccess>();
     durably(
         () -> {
-          sql.update("UPDATE chat_room SET created_at = ? WHERE name = 'general'", begunAtMillis);
+          sql.update(
+              "UPDATE chat_conversation SET created_at = ? WHERE name = 'general'", begunAtMillis);
           sql.execute("DELETE FROM installed_snapshot");
           access.set(RestoredAccess.end(sql, tokens));
         });

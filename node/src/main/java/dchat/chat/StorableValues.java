@@ -21,9 +21,11 @@ final class StorableValues {
       Set.of(
           "chat_accepted.id",
           "chat_account.name",
-          "chat_event.room",
+          "chat_conversation.kind",
+          "chat_conversation.name",
+          "chat_detached_marker.room",
           "chat_file.id",
-          "chat_hidden.name",
+          "chat_former_name.name",
           "chat_hook.key",
           "chat_hook_call.hook",
           "chat_hook_holder.hook",
@@ -32,13 +34,11 @@ final class StorableValues {
           "chat_mark.name",
           "chat_policy.name",
           "chat_reaction.emoji",
-          "chat_read_marker.conversation",
           "chat_report.id",
           "chat_reported.report",
           "chat_reserved_name.hash",
           "chat_restriction.id",
           "chat_restriction_start.id",
-          "chat_room.name",
           "chat_shortened_retention.subject");
 
   /** New keys arrive only in statements of this form. Others copy keys or use valid names. */

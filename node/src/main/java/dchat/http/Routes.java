@@ -17,12 +17,12 @@ import dchat.http.endpoint.cluster.MembershipEndpoints;
 import dchat.http.endpoint.cluster.MetricsEndpoint;
 import dchat.http.endpoint.cluster.RecoveryEndpoint;
 import dchat.http.endpoint.conversation.ChatEndpoint;
-import dchat.http.endpoint.conversation.DirectMessageEndpoints;
+import dchat.http.endpoint.conversation.ConversationEndpoints;
 import dchat.http.endpoint.conversation.MessagesEndpoint;
 import dchat.http.endpoint.conversation.RoomEndpoints;
 import dchat.http.endpoint.conversation.RoomSettingEndpoints;
 import dchat.http.endpoint.conversation.SearchEndpoints;
-import dchat.http.endpoint.conversation.TypingEndpoints;
+import dchat.http.endpoint.conversation.UnreadEndpoints;
 import dchat.http.endpoint.file.FileEndpoints;
 import dchat.http.endpoint.file.FileUsageEndpoint;
 import dchat.http.endpoint.imports.ImportEndpoints;
@@ -69,13 +69,13 @@ final class Routes {
                     chat.otherMethods(),
                     new EventsEndpoint(context, setup.feed(), clusterEvents).routes(),
                     new RoomEndpoints(context).routes(),
-                    new DirectMessageEndpoints(context).routes(),
+                    new UnreadEndpoints(context).routes(),
                     new MessagesEndpoint(context).routes(),
                     new FileEndpoints(system, context).routes(),
                     new FileUsageEndpoint(context).routes(),
                     new PortraitEndpoints(context).routes(),
                     new SearchEndpoints(context).routes(),
-                    new TypingEndpoints(context).routes(),
+                    new ConversationEndpoints(context).routes(),
                     new SessionEndpoints(context).routes(),
                     new PushEndpoint(context).routes(),
                     new AccountEndpoints(context).routes(),

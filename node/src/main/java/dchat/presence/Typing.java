@@ -1,5 +1,6 @@
 package dchat.presence;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -9,5 +10,13 @@ import java.util.OptionalLong;
  * @param user the name of the person who is typing
  * @param room empty for a direct message
  * @param recipient the account that will receive the direct message
+ * @param participants the names of everybody in a group; none otherwise
  */
-public record Typing(String user, Optional<String> room, OptionalLong recipient) {}
+public record Typing(
+    String user, Optional<String> room, OptionalLong recipient, List<String> participants) {
+
+  /** Earlier versions send no participants. */
+  public Typing {
+    participants = participants == null ? List.of() : List.copyOf(participants);
+  }
+}

@@ -92,7 +92,7 @@ public final class PushEndpoint extends Endpoint {
           "key", "key and secret must be p256dh and auth of the browser's subscription.");
     }
     return new SetPush(
-        member.session(), fields.ids("muted", SetPush.MAX_MUTED), address, key, secret);
+        member.session(), fields.conversations("muted", SetPush.MAX_MUTED), address, key, secret);
   }
 
   private CompletionStage<HttpResponse> end(Request request, Caller member) {

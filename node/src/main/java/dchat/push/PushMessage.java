@@ -2,55 +2,28 @@ package dchat.push;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.ChatEvent;
-import dchat.chat.Event;
 import dchat.chat.MessageDetails;
-import dchat.chat.PersonalEvent;
-import dchat.chat.command.Conversation;
 import dchat.chat.command.SharedFile;
 import dchat.http.message.Json;
-import java.util.Optional;
 
 /**
  * A message as its notification shows it.
  *
- * @param chat the conversation as the reader knows it: {@code #ops} or {@code @bob}
- * @param where the same as it is stored
+ * @param chat the conversation as the reader knows it: {@code #ops}, {@code @bob} or
+ *     {@code @bob,carl}
  * @param text its beginning
  */
-record PushMessage(
-    long index, String id, String chat, Conversation where, String user, String text) {
+record PushMessage(long index, String id, String chat, String user, String text) {
   /** Phones show less. */
   private static final int MAX_CHARACTERS = 200;
 
-  /** Returns a message, unless it was deleted. */
-  static Optional<PushMessage> of(Event event) {
-    return switch (event) {
-      case ChatEvent posted when posted.type() == ChatEvent.Type.CHAT ->
-          posted
-              .text()
-              .map(
-                  text ->
-                      new PushMessage(
-                          posted.index(),
-                          posted.id(),
-                          "#" + posted.room(),
-                          new Conversation.InRoom(posted.room()),
-                          posted.user(),
-                          beginning(text, posted.details())));
-      case PersonalEvent.Addressed(ChatEvent posted, var accounts, var toOthers) -> of(posted);
-      case PersonalEvent.Direct sent when sent.type() == PersonalEvent.Direct.Type.MESSAGE ->
-          sent.text()
-              .map(
-                  text ->
-                      new PushMessage(
-                          sent.index(),
-                          sent.id(),
-                          "@" + sent.parties().fromName(),
-                          new Conversation.With(sent.parties().from(), sent.parties().fromName()),
-                          sent.parties().fromName(),
-                          beginning(text, sent.details())));
-      default -> Optional.empty();
-    };
+  static PushMessage of(ChatEvent posted, String chat) {
+    return new PushMessage(
+        posted.index(),
+        posted.id(),
+        chat,
+        posted.user(),
+        beginning(posted.text().orElse(""), posted.details()));
   }
 
   private static String beginning(String text, MessageDetails details) {

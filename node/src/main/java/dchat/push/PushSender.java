@@ -2,6 +2,7 @@ package dchat.push;
 
 import dchat.chat.Account;
 import dchat.chat.ChatView;
+import dchat.chat.command.Conversation;
 import dchat.chat.command.ModerationCommand.RecordPush;
 import dchat.chat.command.SessionRef;
 import dchat.chat.history.PushHistory;
@@ -21,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -205,28 +205,24 @@ public final class PushSender {
   }
 
   private Stream<Account> recipients(Posted message) {
-    OptionalLong recipient = message.recipient();
-    return recipient.isPresent()
-        ? services.accounts().withId(recipient.getAsLong()).stream()
+    return message.room().isEmpty()
+        ? message.participants().stream()
+            .flatMap(one -> services.accounts().withId(one.partner()).stream())
         : Mentions.in(message.text()).stream()
             .flatMap(name -> services.accounts().named(name).stream());
   }
 
   private void note(Posted message, Account account) {
     String chat =
-        message.recipient().isEmpty()
-            ? "#" + message.room()
-            : services
-                .accounts()
-                .withId(message.author())
-                .map(from -> "@" + from.name())
-                .orElse("");
+        message.room().isEmpty()
+            ? "@" + Conversation.among(message.participants(), account.id()).name()
+            : "#" + message.room();
     boolean connected = services.presence().connected().contains(account.id());
     // The clock of another leader may have been ahead.
     long now = Math.min(services.clock().millis(), message.atMillis());
     long due = connected ? now + TO_READ.toMillis() : now;
     for (Device device : history.devicesOf(account.id())) {
-      if (device.since() < message.index() && !device.muted().contains(chat)) {
+      if (device.since() < message.index() && !isMuted(device, chat, message.room())) {
         var place = new Place(PushClient.serviceOf(device), device.session(), chat);
         var notice =
             new Notice(
@@ -243,6 +239,14 @@ public final class PushSender {
         }
       }
     }
+  }
+
+  /** A device that is closed doesn't know that a room was renamed. */
+  private boolean isMuted(Device device, String chat, String room) {
+    return device.muted().contains(chat)
+        || services.room(room).stream()
+            .flatMap(found -> found.formerNames().stream())
+            .anyMatch(name -> device.muted().contains("#" + name));
   }
 
   // --- sending
@@ -290,15 +294,11 @@ public final class PushSender {
 
   /** Reads the messages again: they may have been edited, deleted, hidden or read meanwhile. */
   private Optional<PushMessage> unread(Notice notice) {
-    return notice.messages().flatMap(index -> unread(notice.account(), index).stream()).findFirst();
-  }
-
-  private Optional<PushMessage> unread(long account, long index) {
-    return services.history().eventsAfter(index - 1, 1, OptionalLong.of(account)).stream()
-        .filter(event -> event.index() == index)
-        .flatMap(event -> PushMessage.of(event).stream())
-        .filter(message -> history.readUpTo(account, message.where().key()) < index)
-        .findFirst();
+    return notice
+        .messages()
+        .flatMap(index -> history.unread(notice.account(), index).stream())
+        .findFirst()
+        .map(message -> PushMessage.of(message, notice.place().conversation()));
   }
 
   private void finish(Notice notice, Device device, Result result) {

@@ -301,7 +301,7 @@ final class Peer {
   }
 
   private void sendSnapshot() {
-    boolean canTakeIt = hasAnswered && isInContact() && !replica.versions().isTooOld(this);
+    boolean canTakeIt = hasAnswered && isInContact() && replica.versions().canInstallSnapshot(this);
     replicator.tell(new Replicator.SendSnapshot(canTakeIt));
   }
 

@@ -51,9 +51,18 @@ final class Versions {
     return isEarlier(peer.commandFormat(), stateMachine.formatInUse());
   }
 
+  /** Snapshots go only from earlier versions to later ones, whose tables may differ. */
+  boolean canInstallSnapshot(Peer peer) {
+    return !isEarlier(peer.commandFormat(), stateMachine.readableFormat());
+  }
+
+  private boolean cannotCatchUp(Peer peer) {
+    return isTooOld(peer) || peer.needsSnapshot() && !canInstallSnapshot(peer);
+  }
+
   /** Logs once that a peer is too old. */
   void peerAnswered(Peer peer) {
-    if (!isTooOld(peer)) {
+    if (!cannotCatchUp(peer)) {
       logged.remove(peer.id());
     } else if (logged.add(peer.id())) {
       log.warn("{}", tooOld(peer.id()));
@@ -64,9 +73,9 @@ final class Versions {
     int own = stateMachine.readableFormat();
     int newest = peers.all().stream().mapToInt(Peer::commandFormat).reduce(own, Math::max);
     List<String> warnings = new ArrayList<>();
-    ids(peers, this::isTooOld).forEach(id -> warnings.add(tooOld(id)));
+    ids(peers, this::cannotCatchUp).forEach(id -> warnings.add(tooOld(id)));
     Set<NodeId> earlier =
-        ids(peers, peer -> isEarlier(peer.commandFormat(), newest) && !isTooOld(peer));
+        ids(peers, peer -> isEarlier(peer.commandFormat(), newest) && !cannotCatchUp(peer));
     if (own < newest) {
       earlier.add(replica.self());
     }

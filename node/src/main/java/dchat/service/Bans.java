@@ -3,7 +3,6 @@ package dchat.service;
 import dchat.chat.Account;
 import dchat.chat.Moderation;
 import dchat.chat.command.ChatCommand;
-import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Restriction;
@@ -61,8 +60,8 @@ final class Bans {
   }
 
   /** Returns why the author of a command may not write, if that is because of a ban or a mute. */
-  static Optional<String> explanation(Moderation moderation, LogCommand command, long atMillis) {
-    Optional<String> room = command.where().flatMap(Conversation::room);
+  static Optional<String> explanation(
+      Moderation moderation, LogCommand command, Optional<String> room, long atMillis) {
     return switch (command) {
       case ChatCommand guest -> explanation(moderation, isGuest(guest.user()), room, atMillis);
       case ModerationCommand.SignIn signIn ->

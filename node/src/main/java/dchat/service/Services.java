@@ -6,6 +6,7 @@ import dchat.chat.ChatView;
 import dchat.chat.Moderation;
 import dchat.chat.Room;
 import dchat.chat.command.ChatCommand;
+import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Policy;
 import dchat.chat.files.CheckedFiles;
@@ -90,9 +91,9 @@ public record Services(
     return chat.get().moderation();
   }
 
-  /** Returns the room with this name, whoever may see it. */
+  /** Finds a room by its present or a former name, whoever may see it. */
   public Optional<Room> room(String name) {
-    return Optional.ofNullable(chat.get().rooms().get(name));
+    return chat.get().room(name);
   }
 
   /** Returns the policy currently in force. */
@@ -107,7 +108,11 @@ public record Services(
 
   /** Returns why the author of a rejected command may not write, if they are banned or muted. */
   public Optional<String> restriction(LogCommand rejected) {
-    return Bans.explanation(moderation(), rejected, clock.millis());
+    return Bans.explanation(
+        moderation(),
+        rejected,
+        rejected.where().flatMap(Conversation::room).flatMap(this::room).map(Room::name),
+        clock.millis());
   }
 
   /**
@@ -118,8 +123,8 @@ public record Services(
     long pauseMillis =
         room(rejected.room()).map(room -> 1_000L * room.settings().slowModeSeconds()).orElse(0L);
     long sinceMillis =
-        history
-            .lastPostMillis(rejected.room(), rejected.user())
+        room(rejected.room())
+            .flatMap(room -> history.lastPostMillis(room, rejected.user()))
             .map(at -> clock.millis() - at)
             .orElse(0L);
     // The clocks of the nodes differ a little.

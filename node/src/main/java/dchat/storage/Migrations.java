@@ -31,6 +31,8 @@ final class Migrations {
     Flyway flyway =
         database
             .locations("classpath:db/" + folder)
+            // A node that is killed meanwhile has the old tables, which the old version can open.
+            .group(true)
             // The identity mark exists before the first migration.
             .baselineOnMigrate(true)
             .baselineVersion("0")

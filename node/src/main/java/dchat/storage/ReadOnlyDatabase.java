@@ -64,6 +64,10 @@ public final class ReadOnlyDatabase implements AutoCloseable {
     }
   }
 
+  public boolean hasTable(String name) {
+    return !rows("SELECT 1 FROM sqlite_master WHERE name = ?", name).isEmpty();
+  }
+
   private static Map<String, Object> cells(ResultSet row) throws SQLException {
     Map<String, Object> cells = new LinkedHashMap<>();
     for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {

@@ -210,7 +210,7 @@ paths:
                   type: boolean
                   description: >-
                     Whether the room was private. Its messages aren't posted to a public room of the same name
-                to: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$", description: "The other person's name"}
+                to: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}(,[A-Za-z0-9_.-]{1,32}){0,8}$", description: "The names of the others, separated by commas"}
                 text: {type: string}
                 at: {type: integer, format: int64, description: Milliseconds since 1970. A later time than now becomes now}
                 replyTo: {type: string, description: "The id of the message that it answers, ignored if that is gone"}
@@ -1034,9 +1034,10 @@ paths:
   /v1/rooms:
     get:
       operationId: getRooms
-      summary: "All rooms you can see; with a session, unread counts, too"
+      summary: "All rooms you can see, except archived ones; with a session, unread counts, too"
       security: [{}, {session: []}]
       parameters:
+        - {name: archived, in: query, schema: {type: boolean, default: false}, description: "lists only archived rooms, without unread counts"}
         - {$ref: "#/components/parameters/consistency"}
         - {$ref: "#/components/parameters/minIndex"}
       responses:
@@ -1044,6 +1045,16 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
   /v1/rooms/{room}:
     parameters: [{$ref: "#/components/parameters/path-room"}]
+    get:
+      operationId: getRoom
+      summary: "One room, also an archived one, by its present or a former name"
+      security: [{}, {session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/consistency"}
+        - {$ref: "#/components/parameters/minIndex"}
+      responses:
+        "200": {description: The room, content: {application/json: {schema: {$ref: "#/components/schemas/Room"}}}}
+        default: {$ref: "#/components/responses/Problem"}
     put:
       operationId: createRoom
       summary: Create a room
@@ -1061,7 +1072,7 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeRoom
-      summary: "Make a room private or public, or set its slow mode, retention or owner (its owner, moderators)"
+      summary: "Rename or archive a room, make it private or public, or set its slow mode, retention or owner (its owner, moderators)"
       security: [{session: []}, {admin: []}]
       parameters:
         - {$ref: "#/components/parameters/prefer"}
@@ -1613,8 +1624,8 @@ components:
       name: user
       in: path
       required: true
-      description: The name of a user
-      schema: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
+      description: "The other participants: up to eight names, separated by commas. Your own name alone stands for notes to yourself"
+      schema: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}(,[A-Za-z0-9_.-]{1,32}){0,8}$"}
     path-id:
       name: id
       in: path
@@ -1864,6 +1875,7 @@ components:
             - unknown-field
             - unknown-type
             - invalid-name
+            - too-many-participants
             - invalid-id
             - invalid-parameter
             - invalid-last-event-id
@@ -1899,6 +1911,7 @@ components:
             - already-logged-in
             - room-exists
             - room-public
+            - room-archived
             - room-protected
             - room-limit
             - file-limit
@@ -2005,9 +2018,12 @@ components:
             - dm_reaction_delete
         user: {type: string}
         from: {type: string}
-        to: {type: string}
+        to: {type: string, description: "the other participants, separated by commas"}
+        participants: {type: array, items: {type: string}, description: "everybody in a group of three or more people"}
         text: {type: string}
         room: {type: string}
+        renamedFrom: {type: string, description: "in room_change, the room's name until now"}
+        archived: {type: boolean, description: "in room_change, if the room was archived or unarchived"}
         topic: {type: string}
         message: {type: string}
         id: {type: string}
@@ -2240,6 +2256,8 @@ components:
         createdAt: {type: string, format: date-time}
         owner: {type: string, description: ~ before the name marks a guest}
         private: {type: boolean}
+        archived: {type: boolean}
+        formerNames: {type: array, items: {type: string}, description: those that still lead to the room}
         slowMode: {type: integer}
         retention: {type: string, description: "how long messages are kept, if not by the policy"}
         unread: {type: integer, description: at most 100}
@@ -2318,8 +2336,9 @@ components:
       type: object
       required: [user, lastIndex, unread, marker]
       properties:
-        user: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
-        gone: {type: boolean}
+        user: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}(,[A-Za-z0-9_.-]{1,32}){0,8}$", description: "the other participants, separated by commas"}
+        participants: {type: array, items: {type: string}, description: "everybody in a group of three or more people"}
+        gone: {type: boolean, description: none of the others has an account any longer}
         lastIndex: {type: integer, format: int64}
         unread: {type: integer}
         orMore: {type: boolean}
@@ -2557,7 +2576,7 @@ components:
         address: {type: string, format: uri, maxLength: 2000, description: its `endpoint`}
         key: {type: string, description: its key `p256dh`}
         secret: {type: string, description: its key `auth`}
-        muted: {type: array, maxItems: 1000, items: {type: string, maxLength: 64}, description: "conversations without notifications, such as `#ops` and `@bob`"}
+        muted: {type: array, maxItems: 1000, items: {type: string, maxLength: 264}, description: "conversations without notifications, such as `#ops`, `@bob` and `@bob,carl`"}
     Policy:
       type: object
       required:
@@ -2840,6 +2859,8 @@ components:
           maximum: 3600
         retention: {type: string, pattern: "^(policy|forever|[1-9][0-9]*d)$"}
         owner: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
+        name: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$", description: "the new name; not together with private"}
+        archived: {type: boolean, description: "makes the room read-only and takes it off all lists; not together with private"}
     PolicyChange:
       type: object
       additionalProperties: false
@@ -2991,7 +3012,10 @@ components:
     Typing:
       type: object
       required: [user]
-      properties: {user: {type: string}, room: {type: string, description: missing for a direct message to you}}
+      properties:
+        user: {type: string}
+        room: {type: string, description: missing for a direct message to you}
+        participants: {type: array, items: {type: string}, description: "everybody in a group of three or more people"}
     ClusterState:
       type: object
       required: [node, leader, term, commitIndex, appliedIndex, nodes]

@@ -93,7 +93,7 @@ class BackupFileTest {
     assertThat(target.chat.installedLabel()).isEmpty();
     assertThat(target.chat.accounts().named("carol").orElseThrow().sessions()).isEmpty();
     for (String table : SnapshotRows.TABLES) {
-      if (!table.equals("chat_account") && !table.equals("chat_room")) {
+      if (!table.equals("chat_account") && !table.equals("chat_conversation")) {
         assertThat(target.rows(table)).as(table).isEqualTo(source.rows(table));
       }
     }

@@ -213,14 +213,14 @@ class ChatStateMachineTest {
   void a_batch_that_cannot_be_stored_leaves_no_trace_and_can_be_applied_again() throws Exception {
     node.commit(say("0", "general", "before"));
     String before = node.stateHash();
-    node.sql("ALTER TABLE chat_room RENAME TO out_of_reach");
+    node.sql("ALTER TABLE chat_conversation RENAME TO out_of_reach");
     ChatCommand[] batch = {
       say("1", "general", "first"), add("2", "ops"), say("3", "general", "before")
     };
     assertThatThrownBy(() -> node.commit(batch))
         .isInstanceOf(ChatStorageException.class)
-        .hasMessageMatching("(?is).*chat_room.*");
-    node.sql("ALTER TABLE out_of_reach RENAME TO chat_room");
+        .hasMessageMatching("(?is).*chat_conversation.*");
+    node.sql("ALTER TABLE out_of_reach RENAME TO chat_conversation");
     assertThat(node.stateHash()).isEqualTo(before);
     assertThat(node.chat.lastAppliedIndex()).isEqualTo(1);
     assertThat(node.chat.view().rooms()).containsOnlyKeys("general");

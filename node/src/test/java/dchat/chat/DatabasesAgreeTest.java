@@ -86,11 +86,15 @@ class DatabasesAgreeTest {
           PublicHistory.Range.ofRoom(node.chat.view(), room, 10)
               .map(range -> chat.page(range, 100)));
       answers.add(
-          personal.room(
-              OptionalLong.empty(), room, new PageRequest(400, PageRequest.Direction.BEFORE, 10)));
+          personal.page(
+              OptionalLong.empty(),
+              new Conversation.InRoom(room),
+              new PageRequest(400, PageRequest.Direction.BEFORE, 10)));
       answers.add(
-          personal.room(
-              OptionalLong.empty(), room, new PageRequest(100, PageRequest.Direction.AFTER, 10)));
+          personal.page(
+              OptionalLong.empty(),
+              new Conversation.InRoom(room),
+              new PageRequest(100, PageRequest.Direction.AFTER, 10)));
     }
     List<Long> accounts = node.chat.accounts().beginningWith("").map(Account::id).limit(6).toList();
     for (long account : accounts) {
@@ -98,7 +102,7 @@ class DatabasesAgreeTest {
       answers.add(chat.password(account));
       answers.add(personal.unread(account));
       answers.add(push.devicesOf(account));
-      answers.add(push.readUpTo(account, "room general"));
+      LongStream.range(300, 320).forEach(index -> answers.add(push.unread(account, index)));
       answers.add(personal.arrival(chat, account, 20, 5));
       answers.add(personal.partner(account, name.toUpperCase(Locale.ROOT)));
       for (OptionalLong reader :
@@ -120,7 +124,10 @@ class DatabasesAgreeTest {
       }
       for (long partner : accounts) {
         answers.add(
-            personal.direct(account, partner, new PageRequest(0, PageRequest.Direction.AFTER, 20)));
+            personal.page(
+                OptionalLong.of(account),
+                new Conversation.With(partner, ""),
+                new PageRequest(0, PageRequest.Direction.AFTER, 20)));
       }
     }
     return answers;

@@ -204,14 +204,20 @@ class ErasureRulesTest {
     people.now += 2 * DAY;
     cleanUp();
     for (String table :
-        List.of("chat_dm", "chat_dm_pair", "chat_edit", "chat_reaction", "chat_reference")) {
+        List.of(
+            "chat_event WHERE conversation < 0",
+            "chat_conversation WHERE id < 0",
+            "chat_membership",
+            "chat_edit",
+            "chat_reaction",
+            "chat_reference")) {
       assertThat(node.rows(table)).as(table).isEmpty();
     }
 
     people.signIn("ann", people.account("ann"));
     people.accepted(direct("d2", "new"));
     cleanUp();
-    assertThat(node.rows("chat_dm")).hasSize(1);
+    assertThat(node.rows("chat_event WHERE conversation < 0")).hasSize(1);
   }
 
   private SendDirect direct(String id, String text) {
@@ -408,14 +414,13 @@ class ErasureRulesTest {
     for (String table :
         List.of(
             "chat_event",
-            "chat_read_marker",
+            "chat_detached_marker",
             "chat_reference",
-            "chat_room_setting",
+            "chat_membership",
             "chat_room_notice",
             "chat_report",
             "chat_reported",
-            "chat_hidden",
-            "chat_deleted_room")) {
+            "chat_conversation WHERE id <> 0")) {
       assertThat(node.rows(table)).as(table).isEmpty();
     }
   }
@@ -427,18 +432,18 @@ class ErasureRulesTest {
   @Test
   void what_earlier_versions_left_behind_is_removed() throws Exception {
     node.sql("INSERT INTO chat_reference VALUES (3, 2)");
-    node.sql("INSERT INTO chat_read_marker VALUES (1, 'room gone', 1, 1)");
-    node.sql("INSERT INTO chat_room_setting VALUES (2, 5, NULL, NULL)");
-    people.accepted(people.create("ann", "plans"));
+    node.sql("INSERT INTO chat_detached_marker VALUES ('gone', 1, 1, 1)");
+    node.sql("INSERT INTO chat_room_notice VALUES (4, 'room_add', 'gone', 2, 1, 'ann', 1)");
+    long plans = people.accepted(people.create("ann", "plans"));
     long former = people.accepted(topic("former"));
     people.accepted(topic("present"));
     node.sql(
-        "INSERT INTO chat_event (log_index, type, id, author, room, text, at)"
-            + " VALUES (%d, 'room_topic', 'x', 'ann', 'plans', 'former', 1)".formatted(former));
+        "INSERT INTO chat_event (log_index, type, id, author, conversation, text, at)"
+            + " VALUES (%d, 'room_topic', 'x', 'ann', %d, 'former', 1)".formatted(former, plans));
     cleanUp();
     assertThat(node.rows("chat_event").toString()).contains("present").doesNotContain("former");
 
-    for (String table : List.of("chat_reference", "chat_read_marker", "chat_room_setting")) {
+    for (String table : List.of("chat_reference", "chat_detached_marker", "chat_room_notice")) {
       assertThat(node.rows(table)).as(table).isEmpty();
     }
   }

@@ -247,7 +247,7 @@ class GovernedRoomsTest {
   @Test
   void rooms_of_earlier_versions_get_an_owner_who_is_still_there() throws Exception {
     people.accepted(makePrivate(people.by("ann"), true));
-    node.sql("DELETE FROM chat_room_member WHERE account = " + people.account("ann"));
+    node.sql("DELETE FROM chat_membership WHERE account = " + people.account("ann"));
     node.reopen();
     people.accepted(new CleanUp());
 
@@ -305,9 +305,18 @@ class GovernedRoomsTest {
     assertThat(readBy("cat")).containsExactly("by bob", "by a guest");
     var newest = new ConversationHistory.PageRequest(Long.MAX_VALUE, Direction.BEFORE, 10);
     var history = new ConversationHistory(node.queries);
-    assertThat(history.room(OptionalLong.empty(), "plans-2", newest).orElseThrow().items())
+    assertThat(
+            history
+                .page(OptionalLong.empty(), new Conversation.InRoom("plans-2"), newest)
+                .orElseThrow()
+                .items())
         .hasSize(2);
-    assertThat(history.room(OptionalLong.empty(), "plans", newest).orElseThrow().items()).isEmpty();
+    assertThat(
+            history
+                .page(OptionalLong.empty(), new Conversation.InRoom("plans"), newest)
+                .orElseThrow()
+                .items())
+        .isEmpty();
     Room room = node.chat.view().rooms().get("plans-2");
     assertThat(room.owner()).map(Room.Owner::name).contains("ann");
     node.reopen();

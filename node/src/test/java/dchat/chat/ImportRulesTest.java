@@ -2,6 +2,7 @@ package dchat.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.chat.command.Conversation;
 import dchat.chat.command.MemberCommand.AddFile;
 import dchat.chat.command.MemberCommand.AddFilePart;
 import dchat.chat.command.MemberCommand.DeleteMessage;
@@ -82,9 +83,9 @@ class ImportRulesTest {
 
   private Optional<List<ChatEvent>> read(String name, String room) {
     return new ConversationHistory(node.queries)
-        .room(
+        .page(
             OptionalLong.of(people.account(name)),
-            room,
+            new Conversation.InRoom(room),
             new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 100))
         .map(page -> page.items());
   }

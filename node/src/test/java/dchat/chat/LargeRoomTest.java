@@ -2,6 +2,7 @@ package dchat.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.history.ConversationHistory;
@@ -61,16 +62,28 @@ class LargeRoomTest {
       time(
           "newest page",
           () ->
-              personal.room(OptionalLong.empty(), "general", newest).orElseThrow().items().size());
+              personal
+                  .page(OptionalLong.empty(), new Conversation.InRoom("general"), newest)
+                  .orElseThrow()
+                  .items()
+                  .size());
       time(
           "middle page",
           () ->
-              personal.room(OptionalLong.empty(), "general", middle).orElseThrow().items().size());
+              personal
+                  .page(OptionalLong.empty(), new Conversation.InRoom("general"), middle)
+                  .orElseThrow()
+                  .items()
+                  .size());
       time("unread", () -> personal.unread(1).rooms().size());
       time("search, common word", () -> found(index, "deploy"));
       time("search, rare word", () -> found(index, "message " + (MESSAGES - 7)));
 
-      assertThat(personal.room(OptionalLong.empty(), "general", newest).orElseThrow().items())
+      assertThat(
+              personal
+                  .page(OptionalLong.empty(), new Conversation.InRoom("general"), newest)
+                  .orElseThrow()
+                  .items())
           .hasSize(50)
           .last()
           .satisfies(line -> assertThat(line.id()).isEqualTo("m" + (MESSAGES - 1)));

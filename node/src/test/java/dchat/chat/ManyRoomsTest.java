@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
+import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
 import dchat.chat.command.ModerationCommand.CleanUp;
@@ -78,9 +79,15 @@ class ManyRoomsTest {
           seen);
       time(
           "newest page",
-          () -> history.room(OptionalLong.of(other), "room1", newest).orElseThrow().items().size(),
+          () ->
+              history
+                  .page(OptionalLong.of(other), new Conversation.InRoom("room1"), newest)
+                  .orElseThrow()
+                  .items()
+                  .size(),
           Math.min(50, MESSAGES / ROOMS));
-      assertThat(history.room(OptionalLong.of(other), "room0", newest)).isEqualTo(Optional.empty());
+      assertThat(history.page(OptionalLong.of(other), new Conversation.InRoom("room0"), newest))
+          .isEqualTo(Optional.empty());
 
       people.accepted(new ChangePolicy(People.ADMINISTRATOR, Map.of("retention", "30d")));
       // A new period begins a day later, and only after the clock has been right for a while.

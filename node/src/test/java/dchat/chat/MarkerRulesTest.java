@@ -11,7 +11,7 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.MemberCommand.LogOut;
 import dchat.chat.command.MemberCommand.MoveMarker;
 import dchat.chat.command.MemberCommand.MoveMarkers;
-import dchat.chat.history.PushHistory;
+import dchat.chat.history.ConversationHistory;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -110,6 +110,11 @@ class MarkerRulesTest {
   }
 
   private long marker(String who, String room) {
-    return new PushHistory(node.queries).readUpTo(people.account(who), "room " + room);
+    return new ConversationHistory(node.queries)
+        .unread(people.account(who)).rooms().stream()
+            .filter(unread -> unread.room().name().equals(room))
+            .mapToLong(ConversationHistory.RoomUnread::marker)
+            .findAny()
+            .orElse(0);
   }
 }

@@ -124,8 +124,7 @@ class MessageChangesTest {
         .as("a reader that resumes gets only the current text")
         .hasSize(2)
         .allSatisfy(event -> assertThat(event.text()).contains("3rd"));
-    ConversationHistory.Edited m1 =
-        history().message(OptionalLong.empty(), "m1", "general").orElseThrow();
+    ConversationHistory.Edited m1 = history().message(0, GENERAL, "m1").orElseThrow();
     Page<ConversationHistory.Version> versions = history().versions(m1, 0, 2);
     assertThat(versions.more()).isTrue();
     assertThat(versions.items())
@@ -239,9 +238,9 @@ class MessageChangesTest {
     assertThat(apply(new EditMessage(ann, GENERAL, "m1", "back")))
         .isEqualTo(new Rejected(Reason.UNKNOWN_MESSAGE));
     assertThat(node.queries.eventsAfter(0, 100, OptionalLong.of(ann.account())))
-        .filteredOn(PersonalEvent.Direct.class::isInstance)
-        .extracting(event -> ((PersonalEvent.Direct) event).type())
-        .containsExactly(PersonalEvent.Direct.Type.DELETE);
+        .filteredOn(event -> event instanceof ChatEvent stored && stored.isDirect())
+        .extracting(event -> ((ChatEvent) event).wireType())
+        .containsExactly("dm_delete");
   }
 
   @Test
@@ -251,10 +250,13 @@ class MessageChangesTest {
     accepted(apply(new EditMessage(ann, withBob, "d1", "pssst")));
     accepted(apply(new React(ann, withBob, "d2", "🤫", true)));
 
-    List<PersonalEvent.Direct> read =
+    List<ChatEvent> read =
         history()
-            .direct(
-                bob.account(), ann.account(), new PageRequest(0, PageRequest.Direction.AFTER, 10))
+            .page(
+                OptionalLong.of(bob.account()),
+                new Conversation.With(ann.account(), "ann"),
+                new PageRequest(0, PageRequest.Direction.AFTER, 10))
+            .orElseThrow()
             .items();
     assertThat(read).extracting(dm -> dm.text().orElseThrow()).containsExactly("pssst", "what?");
     assertThat(read.getFirst().details().editedAtMillis()).isPresent();
@@ -266,14 +268,13 @@ class MessageChangesTest {
                 Map.of("🤫", List.of("ann")),
                 List.of(),
                 List.of()));
-    ConversationHistory.Edited d1 =
-        history().directMessage("d1", ann.account(), bob.account()).orElseThrow();
+    ConversationHistory.Edited d1 = history().message(ann.account(), withBob, "d1").orElseThrow();
     assertThat(history().versions(d1, 0, 10).items())
         .extracting(ConversationHistory.Version::text)
         .containsExactly("psst", "pssst");
     assertThat(node.queries.eventsAfter(0, 100, OptionalLong.of(bob.account())))
         .as("resuming gives the events that were announced")
-        .containsAll(node.events.subList(node.events.size() - 2, node.events.size()));
+        .containsAll(unwrapped(node.events.subList(node.events.size() - 2, node.events.size())));
   }
 
   @Test
@@ -286,8 +287,15 @@ class MessageChangesTest {
     assertThat(message("m1").details().marks()).containsExactly("pinned");
     assertThat(pinnedInGeneral()).containsExactly("m1");
     var pinned = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 10, "pinned");
-    assertThat(history().direct(bob.account(), ann.account(), pinned).items())
-        .extracting(PersonalEvent.Direct::id)
+    assertThat(
+            history()
+                .page(
+                    OptionalLong.of(bob.account()),
+                    new Conversation.With(ann.account(), "ann"),
+                    pinned)
+                .orElseThrow()
+                .items())
+        .extracting(ChatEvent::id)
         .containsExactly("d1");
     assertThat(node.queries.eventsAfter(0, 100, OptionalLong.of(bob.account())))
         .as("resuming gives the events that were announced")
@@ -353,7 +361,11 @@ class MessageChangesTest {
 
   private List<String> pinnedInGeneral() {
     var pinned = new PageRequest(Long.MAX_VALUE, PageRequest.Direction.BEFORE, 10, "pinned");
-    return history().room(OptionalLong.empty(), "general", pinned).orElseThrow().items().stream()
+    return history()
+        .page(OptionalLong.empty(), new Conversation.InRoom("general"), pinned)
+        .orElseThrow()
+        .items()
+        .stream()
         .map(ChatEvent::id)
         .toList();
   }
@@ -445,5 +457,12 @@ class MessageChangesTest {
   private static long accepted(ChatResult result) {
     assertThat(result).isInstanceOf(Accepted.class);
     return ((Accepted) result).index();
+  }
+
+  /** Stored events are read for one account, so they don't say who else may see them. */
+  private static List<Event> unwrapped(List<Event> announced) {
+    return announced.stream()
+        .map(event -> event instanceof PersonalEvent.Addressed some ? some.event() : event)
+        .toList();
   }
 }

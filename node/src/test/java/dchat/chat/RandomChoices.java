@@ -4,8 +4,8 @@ import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand.AsMember;
+import dchat.chat.command.MemberCommand.DirectMessage;
 import dchat.chat.command.MemberCommand.PostFiles;
-import dchat.chat.command.MemberCommand.SendDirect;
 import dchat.chat.command.ModerationCommand.ImportMessage;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
@@ -241,7 +241,7 @@ final class RandomChoices {
                         command instanceof Chat
                             || command instanceof AsMember member
                                 && member.command() instanceof Chat
-                            || command instanceof SendDirect
+                            || command instanceof DirectMessage
                             || command instanceof PostFiles
                             || command instanceof ImportMessage)
                 .toList());
@@ -249,7 +249,7 @@ final class RandomChoices {
     return switch (post) {
       case Chat said -> new Posted(said.id(), reader, said.where().orElseThrow());
       case AsMember said -> new Posted(said.command().id(), reader, said.where().orElseThrow());
-      case SendDirect sent -> new Posted(sent.id(), reader, sent.where().orElseThrow());
+      case DirectMessage sent -> new Posted(sent.id(), reader, sent.where().orElseThrow());
       case PostFiles sent -> new Posted(sent.id(), reader, sent.conversation());
       case ImportMessage old -> new Posted(old.id(), reader, new Conversation.InRoom(old.room()));
       default -> throw new AssertionError(post);
@@ -257,8 +257,19 @@ final class RandomChoices {
   }
 
   Conversation conversation() {
-    return below(3) > 0
-        ? new Conversation.InRoom(room().name())
-        : new Conversation.With(accountId(), "partner");
+    return switch (below(7)) {
+      case 0 -> group();
+      case 1, 2 -> new Conversation.With(accountId(), "partner");
+      default -> new Conversation.InRoom(room().name());
+    };
+  }
+
+  /** Draws from few accounts, so that groups get several messages. */
+  Conversation.Group group() {
+    long first = any(accounts().limit(3)).id();
+    long second =
+        isWild() ? first + 1 : any(accounts().limit(3).filter(other -> other.id() != first)).id();
+    return new Conversation.Group(
+        List.of(new Conversation.With(first, "one"), new Conversation.With(second, "other")));
   }
 }

@@ -11,6 +11,7 @@ import dchat.chat.command.MemberCommand.AddFile;
 import dchat.chat.command.MemberCommand.AddFilePart;
 import dchat.chat.command.MemberCommand.AsMember;
 import dchat.chat.command.MemberCommand.DeleteDirect;
+import dchat.chat.command.MemberCommand.DeleteInGroup;
 import dchat.chat.command.MemberCommand.DeleteMessage;
 import dchat.chat.command.MemberCommand.EditMessage;
 import dchat.chat.command.MemberCommand.MoveMarker;
@@ -20,6 +21,7 @@ import dchat.chat.command.MemberCommand.PostFiles;
 import dchat.chat.command.MemberCommand.React;
 import dchat.chat.command.MemberCommand.RestrictPins;
 import dchat.chat.command.MemberCommand.SendDirect;
+import dchat.chat.command.MemberCommand.SendToGroup;
 import dchat.chat.command.MemberCommand.SetPicture;
 import dchat.chat.command.MemberCommand.SetTopic;
 import dchat.chat.command.ModerationCommand.AddPrivateRoom;
@@ -145,17 +147,19 @@ final class RandomConversations {
     all.add(
         3, SetTopic.class, a::room, r -> new SetTopic(a.newId(), a.ownerOf(r), r.name(), a.text()));
     all.add(
-        6,
+        9,
         ChangeRoom.class,
         a::room,
         r ->
-            new ChangeRoom(
-                a.governing(r),
-                r.name(),
-                a.flag() ? Optional.of(!r.isPrivate()) : Optional.empty(),
-                a.flag() ? OptionalInt.of(a.below(2) * 60) : OptionalInt.empty(),
-                a.rarely(a.oneOf("1d", "forever", "policy")),
-                a.rarely(a.accountId())));
+            !a.continues && a.below(3) == 0
+                ? renameOrArchive(r)
+                : new ChangeRoom(
+                    a.governing(r),
+                    r.name(),
+                    a.flag() ? Optional.of(!r.isPrivate()) : Optional.empty(),
+                    a.flag() ? OptionalInt.of(a.below(2) * 60) : OptionalInt.empty(),
+                    a.rarely(a.oneOf("1d", "forever", "policy")),
+                    a.rarely(a.accountId())));
     all.add(
         4,
         AddToRoom.class,
@@ -175,6 +179,19 @@ final class RandomConversations {
     all.add(1, RecoverRoom.class, () -> new RecoverRoom(People.ADMINISTRATOR, a.roomName()));
   }
 
+  private ChangeRoom renameOrArchive(Room room) {
+    boolean renames = a.below(3) > 0;
+    return new ChangeRoom(
+        a.governing(room),
+        room.name(),
+        Optional.empty(),
+        OptionalInt.empty(),
+        Optional.empty(),
+        Optional.empty(),
+        renames ? Optional.of(a.roomName()) : Optional.empty(),
+        renames ? a.rarely(a.flag()) : Optional.of(!room.isArchived()));
+  }
+
   private MoveMarker marker(SessionRef session) {
     return new MoveMarker(session, a.conversation(), a.index());
   }
@@ -192,6 +209,17 @@ final class RandomConversations {
           return new SendDirect(
               a.newId(), to.reader(), to.partner(), a.text(), Optional.of(to.id()));
         });
+    all.add(
+        4,
+        SendToGroup.class,
+        () -> new SendToGroup(a.newId(), a.session(), a.group(), a.text(), Optional.empty()));
+    all.add(
+        2,
+        DeleteInGroup.class,
+        () -> a.earlier(SendToGroup.class),
+        sent ->
+            new DeleteInGroup(
+                a.sessionOf(sent.session().account()), sent.conversation(), sent.id()));
     all.add(
         3, DeleteMessage.class, a::message, m -> new DeleteMessage(m.reader(), m.room(), m.id()));
     all.add(
@@ -235,7 +263,9 @@ final class RandomConversations {
               direct || a.flag(),
               direct ? Optional.empty() : Optional.of(r.name()),
               r.isPrivate(),
-              direct ? Optional.of(a.account().name()) : Optional.empty(),
+              direct
+                  ? Optional.of(a.account().name() + a.rarely("," + a.account().name()).orElse(""))
+                  : Optional.empty(),
               a.text(),
               a.now() + a.oneOf(-1, -1, 1) * a.duration(),
               a.rarely(a.message().id()),

@@ -45,10 +45,10 @@ class SnapshotTablesTest {
       var tables = new SnapshotTables(connection, SqlDialect.SQLITE);
       for (int snapshot = 1; snapshot <= 2; snapshot++) {
         tables.prepare();
-        tables.insert(List.of(new Row("chat_applied", List.of(1L, 100L, 1L, 0L))));
+        tables.insert(List.of(new Row("chat_applied", List.of(1L, 100L, 1L, 0L), false)));
         for (long part = 0; part < PARTS; part++) {
           Object content = new byte[PART_BYTES];
-          tables.insert(List.of(new Row("chat_file_part", List.of(7L, part, content))));
+          tables.insert(List.of(new Row("chat_file_part", List.of(7L, part, content), false)));
         }
         long staged = pages(connection);
 

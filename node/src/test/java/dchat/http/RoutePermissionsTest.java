@@ -66,6 +66,8 @@ class RoutePermissionsTest extends HttpTest {
       GET /v1/rooms | 200 200 200 200 200 200 403 401 401
       PUT /v1/rooms/new{id} | 401 201 201 201 201 403 403 401 401
       PUT /v1/rooms/new{id} {"private":true} | 401 201 201 201 201 403 403 401 401
+      GET /v1/rooms/{room} | 200 200 200 200 200 200 403 401 401
+      PATCH /v1/rooms/{room} {"archived":true} | 401 403 200 200 200 403 403 401 401
       DELETE /v1/rooms/{room} | 401 403 200 200 200 403 403 401 401
       PATCH /v1/rooms/{room} {"slowMode":10} | 401 403 200 200 200 403 403 401 401
       PATCH /v1/rooms/{room} {"private":true} | 401 403 200 403 200 403 403 401 401

@@ -136,7 +136,7 @@ class PresenceSystemTest {
     nodes
         .getFirst()
         .presence()
-        .publish(new Typing(user, Optional.of("general"), OptionalLong.empty()));
+        .publish(new Typing(user, Optional.of("general"), OptionalLong.empty(), List.of()));
   }
 
   private boolean allSeeAll() {

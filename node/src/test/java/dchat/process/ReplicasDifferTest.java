@@ -78,11 +78,11 @@ class ReplicasDifferTest {
     ApiClient eve = ApiClient.registered(CLUSTER.http(), odd, "eve");
     change(
         odd,
-        "UPDATE chat_room_member SET account = (SELECT id FROM chat_account WHERE name = 'eve')");
+        "UPDATE chat_membership SET account = (SELECT id FROM chat_account WHERE name = 'eve')");
 
     assertThat(ADMIN.attempt(odd, "GET", BACKUP, "").filter(answer -> answer.statusCode() == 200))
         .isEmpty();
-    awaitRepair(odd, "chat_room_member", CLUSTER.node(1));
+    awaitRepair(odd, "chat_membership", CLUSTER.node(1));
     assertThat(eve.answer(odd, "GET", BOARD, "").statusCode()).isEqualTo(404);
     assertThat(ADMIN.answer(odd, "GET", BACKUP, "").headers().firstValue("DChat-Verified"))
         .contains("true");

@@ -73,7 +73,8 @@ public final class Postgres implements BeforeAllCallback, AfterAllCallback {
           "TRUNCATE search.search_progress, search.search_line, search.search_message");
       statement.execute("UPDATE search.search_done SET log_index = 0");
       statement.execute("INSERT INTO chat_applied VALUES (1, 0, 0, 0)");
-      statement.execute("INSERT INTO chat_room VALUES ('general', 0, 0)");
+      statement.execute(
+          "INSERT INTO chat_conversation (id, kind, name) VALUES (0, 'public', 'general')");
       statement.execute("INSERT INTO search.search_progress VALUES (1, 0)");
     } catch (SQLException e) {
       throw new AssertionError(e);

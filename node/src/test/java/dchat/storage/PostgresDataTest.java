@@ -121,17 +121,18 @@ class PostgresDataTest {
         Connection reader = data.chat().reader().getConnection();
         Statement reading = reader.createStatement()) {
       assertThatExceptionOfType(SQLException.class)
-          .isThrownBy(() -> reading.execute("DELETE FROM chat_room"))
+          .isThrownBy(() -> reading.execute("DELETE FROM chat_conversation"))
           .withMessageContaining("read-only");
       reader.setAutoCommit(false);
-      assertThat(string(reading, "SELECT count(*) FROM chat_room")).isEqualTo("1");
+      assertThat(string(reading, "SELECT count(*) FROM chat_conversation")).isEqualTo("1");
       try (Connection writer = data.chat().writer().getConnection();
           Statement writing = writer.createStatement()) {
-        writing.execute("INSERT INTO chat_room VALUES ('ops', 1, 1)");
+        writing.execute(
+            "INSERT INTO chat_conversation (id, kind, name) VALUES (1, 'public', 'ops')");
       }
-      assertThat(string(reading, "SELECT count(*) FROM chat_room")).isEqualTo("1");
+      assertThat(string(reading, "SELECT count(*) FROM chat_conversation")).isEqualTo("1");
       reader.rollback();
-      assertThat(string(reading, "SELECT count(*) FROM chat_room")).isEqualTo("2");
+      assertThat(string(reading, "SELECT count(*) FROM chat_conversation")).isEqualTo("2");
       reader.rollback();
     }
   }

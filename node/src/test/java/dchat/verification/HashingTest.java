@@ -67,7 +67,7 @@ class HashingTest {
   /** Another method would look like a difference while a cluster is being upgraded. */
   @Test
   void the_hash_of_a_table_is_what_it_always_was() throws SQLException {
-    assertThat(hashes(data.chat())).containsEntry("chat_event", "49dab40f7b36c6df1ef5785f8c6132d9");
+    assertThat(hashes(data.chat())).containsEntry("chat_event", "68778968f0af6b74ad71dfd173cbe5ca");
   }
 
   @Test
@@ -159,8 +159,8 @@ class HashingTest {
     try (Statements sql = Statements.open(database.writer())) {
       for (Object[] event : events) {
         sql.update(
-            "INSERT INTO chat_event (log_index, id, text, account, type, author, room, at)"
-                + " VALUES (?, ?, ?, ?, 'chat', 'ann', 'general', 5)",
+            "INSERT INTO chat_event (log_index, id, text, account, type, author, conversation, at)"
+                + " VALUES (?, ?, ?, ?, 'chat', 'ann', 0, 5)",
             event);
       }
     }

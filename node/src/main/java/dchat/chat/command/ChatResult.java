@@ -18,7 +18,8 @@ public sealed interface ChatResult {
   enum Reason {
     UNKNOWN_ROOM("unknown-room"),
     ROOM_EXISTS("room-exists"),
-    /** {@code general} can't be deleted. */
+    ROOM_ARCHIVED("room-archived"),
+    /** {@code general} can't be deleted, renamed or archived. */
     ROOM_PROTECTED("room-protected"),
     /** The id belongs to an accepted command with different content. */
     ID_REUSED("id-reused"),

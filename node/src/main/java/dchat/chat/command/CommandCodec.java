@@ -17,6 +17,7 @@ import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.Conversation.Group;
 import dchat.chat.command.Conversation.InRoom;
 import dchat.chat.command.Conversation.With;
 import dchat.chat.command.MemberCommand.AsMember;
@@ -29,6 +30,7 @@ import dchat.chat.command.ModerationCommand.RegisterFrom;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -113,6 +115,14 @@ public final class CommandCodec {
     }
   }
 
+  @Stored(name = "read_group", format = LogCommand.VERIFIED_REPLICAS)
+  record ReadGroup(SessionRef session, Group group, long marker) implements Converted {
+    @Override
+    public LogCommand command() {
+      return new MoveMarker(session, group, marker);
+    }
+  }
+
   /** Encodes a command in the first format that contains it. */
   public static byte[] encode(LogCommand command) {
     return switch (command) {
@@ -127,9 +137,20 @@ public final class CommandCodec {
           array(2, new ReadRoom(session, room, marker));
       case MoveMarker(SessionRef session, With partner, long marker) ->
           array(2, new ReadDirect(session, partner, marker));
-      case MemberCommand member -> array(RecordCodec.formatOf(member), member);
+      case MoveMarker(SessionRef session, Group group, long marker) ->
+          array(LogCommand.VERIFIED_REPLICAS, new ReadGroup(session, group, marker));
+      case MemberCommand member ->
+          array(
+              namesGroup(member) ? LogCommand.VERIFIED_REPLICAS : RecordCodec.formatOf(member),
+              member);
       case ModerationCommand moderation -> object(moderation);
     };
+  }
+
+  private static boolean namesGroup(MemberCommand command) {
+    return command instanceof MemberCommand.MoveMarkers(List<MoveMarker> moves)
+        ? moves.stream().anyMatch(CommandCodec::namesGroup)
+        : command.where().filter(Group.class::isInstance).isPresent();
   }
 
   private static byte[] array(int format, Object fields) {
@@ -145,6 +166,10 @@ public final class CommandCodec {
           case RegisterFrom register -> register.displayName().isPresent() ? FILES : first;
           case ModerationCommand.PostByHook post ->
               post.isKnownBefore() ? first : LogCommand.VERIFIED_REPLICAS;
+          case ModerationCommand.ChangeRoom change when change.renamesOrArchives() ->
+              LogCommand.VERIFIED_REPLICAS;
+          case ModerationCommand.Recover recover when recover.recipients().size() > 1 ->
+              LogCommand.VERIFIED_REPLICAS;
           case CleanUp cleanUp -> Math.max(first, cleanUp.rules());
           // Only nodes that can read the change may get it.
           case Once once -> Math.max(first, LogCommand.formatOf(once.change()));

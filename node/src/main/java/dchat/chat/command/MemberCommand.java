@@ -32,6 +32,24 @@ public sealed interface MemberCommand extends LogCommand {
   /** A change that someone else may undo, so a late repetition must have no effect. */
   sealed interface Change extends InConversation {}
 
+  /** A new message in a direct conversation. */
+  sealed interface DirectMessage extends InConversation {
+    String id();
+
+    Optional<String> replyTo();
+
+    /** Returns the command of the oldest format that can say this. */
+    static DirectMessage of(
+        String id, SessionRef session, Conversation where, String text, Optional<String> replyTo) {
+      return switch (where) {
+        case Conversation.With(long to, String name) ->
+            new SendDirect(id, session, to, text, replyTo);
+        case Conversation.Group group -> new SendToGroup(id, session, group, text, replyTo);
+        case Conversation.InRoom room -> throw new IllegalArgumentException("a room");
+      };
+    }
+  }
+
   /** A command that guests can send too, sent by a signed-in user under the account's name. */
   record AsMember(SessionRef session, ChatCommand command) implements InSession {
     @Override
@@ -175,7 +193,8 @@ public sealed interface MemberCommand extends LogCommand {
       long to,
       String text,
       @Stored(name = "reply_direct", format = 5) Optional<String> replyTo)
-      implements InSession {
+      implements DirectMessage {
+
     /** Creates a message that isn't a reply. */
     public SendDirect(String id, SessionRef session, long to, String text) {
       this(id, session, to, text, Optional.empty());
@@ -191,14 +210,39 @@ public sealed interface MemberCommand extends LogCommand {
     }
 
     @Override
-    public Optional<Conversation> where() {
-      return Optional.of(new Conversation.With(to, ""));
+    public Conversation conversation() {
+      return new Conversation.With(to, "");
+    }
+  }
+
+  /** The same as {@link SendDirect}, to several people. */
+  @Stored(name = "send_to_group", format = VERIFIED_REPLICAS)
+  record SendToGroup(
+      String id,
+      SessionRef session,
+      Conversation.Group conversation,
+      String text,
+      Optional<String> replyTo)
+      implements DirectMessage {
+
+    /**
+     * @throws IllegalArgumentException if a field isn't valid
+     */
+    public SendToGroup {
+      if (!ChatSyntax.isId(id) || ChatSyntax.forbiddenCharacter(text).isPresent()) {
+        throw new IllegalArgumentException("id or text isn't valid");
+      }
     }
   }
 
   /** Deletes one of this account's direct messages. */
   @Stored(name = "delete_direct", format = 2)
   record DeleteDirect(SessionRef session, long to, String messageId) implements InSession {}
+
+  /** Deletes one of this account's messages in a group. */
+  @Stored(name = "delete_in_group", format = VERIFIED_REPLICAS)
+  record DeleteInGroup(SessionRef session, Conversation.Group conversation, String messageId)
+      implements InSession {}
 
   /** Replaces the text of one of this account's messages. */
   @Stored(name = "edit_message", format = 5)

@@ -111,6 +111,8 @@ public sealed interface ModerationCommand extends LogCommand {
    * @param slowModeSeconds how long a person must wait between two messages; 0 for no limit
    * @param retention as in {@link Policy#retention}, or {@code policy} to follow the policy
    * @param owner the new owner's account
+   * @param name the new name
+   * @param archived whether the room is read-only and in no list
    */
   @Stored(name = "change_room", format = 4)
   record ChangeRoom(
@@ -119,8 +121,44 @@ public sealed interface ModerationCommand extends LogCommand {
       Optional<Boolean> hidden,
       OptionalInt slowModeSeconds,
       Optional<String> retention,
-      Optional<Long> owner)
-      implements By {}
+      Optional<Long> owner,
+      @JsonInclude(NON_EMPTY) Optional<String> name,
+      @JsonInclude(NON_EMPTY) Optional<Boolean> archived)
+      implements By {
+
+    /** Creates a change that neither renames nor archives the room. */
+    public ChangeRoom(
+        Origin origin,
+        String room,
+        Optional<Boolean> hidden,
+        OptionalInt slowModeSeconds,
+        Optional<String> retention,
+        Optional<Long> owner) {
+      this(
+          origin,
+          room,
+          hidden,
+          slowModeSeconds,
+          retention,
+          owner,
+          Optional.empty(),
+          Optional.empty());
+    }
+
+    /**
+     * @throws IllegalArgumentException if the name isn't valid, or the change needs two events
+     */
+    public ChangeRoom {
+      if (!name.map(ChatSyntax::isName).orElse(true)
+          || hidden.isPresent() && (name.isPresent() || archived.isPresent())) {
+        throw new IllegalArgumentException("an invalid name, or too much at once");
+      }
+    }
+
+    public boolean renamesOrArchives() {
+      return name.isPresent() || archived.isPresent();
+    }
+  }
 
   /** Lets an account see a private room. */
   @Stored(name = "add_to_room", format = 4)
@@ -332,7 +370,8 @@ public sealed interface ModerationCommand extends LogCommand {
    *
    * @param member whether the author had an account
    * @param hidden whether the room was private
-   * @param recipient the other person's name, for a direct message instead of one in a room
+   * @param recipient the others' names, separated by commas, for a direct message instead of one in
+   *     a room
    * @param replyTo left out if that message isn't there
    * @param readers the names of the private room's members
    */
@@ -349,7 +388,12 @@ public sealed interface ModerationCommand extends LogCommand {
       long writtenAtMillis,
       Optional<String> replyTo,
       List<String> readers)
-      implements By {}
+      implements By {
+
+    public List<String> recipients() {
+      return recipient.map(names -> List.of(names.split(","))).orElse(List.of());
+    }
+  }
 
   /** Creates a public room for {@link Recover}, unless the chat has it or has deleted it. */
   @Stored(name = "recover_room", format = 7)

@@ -1,20 +1,15 @@
 package dchat.chat.history;
 
 import dchat.chat.ChatEvent;
-import dchat.chat.Event;
-import dchat.chat.PersonalEvent;
 import dchat.chat.Room;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.RequestIds;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
 /**
  * Reads the messages that one account may see, and unread counts. Each result is consistent. All
@@ -23,14 +18,6 @@ import org.jdbi.v3.core.Handle;
 public final class ConversationHistory {
   /** The highest number of unread messages that is counted. */
   public static final int MAX_UNREAD = 100;
-
-  private static final String DM_COLUMNS =
-      "log_index, type, id, sender, recipient, "
-          + StoredDetails.text("chat_dm", "dm_edit")
-          + ", at, (SELECT name FROM chat_account WHERE chat_account.id = sender),"
-          + " (SELECT name FROM chat_account WHERE chat_account.id = recipient), "
-          + StoredDetails.columns(
-              "chat_dm", "(SELECT name FROM chat_account WHERE chat_account.id = m.sender)");
 
   private final ReadOnlyJdbi reading;
 
@@ -48,15 +35,23 @@ public final class ConversationHistory {
   /**
    * A direct conversation.
    *
-   * @param partner the other account
-   * @param gone whether that account was deleted
+   * @param with as the reader names it
+   * @param participants the names of everybody in a group; none otherwise
+   * @param gone whether the accounts of all partners were deleted
    * @param lastIndex log index of its last event
    * @param marker log index up to which the account has read; 0 if never
    */
   public record DirectUnread(
-      long partner, String name, boolean gone, long lastIndex, int unread, long marker) {}
+      Conversation with,
+      List<String> participants,
+      boolean gone,
+      long lastIndex,
+      int unread,
+      long marker) {}
 
-  /** All conversations of an account, with their numbers of unread messages. */
+  /**
+   * All conversations of an account, except archived rooms, with their numbers of unread messages.
+   */
   public record Unread(long cursor, List<RoomUnread> rooms, List<DirectUnread> directs) {}
 
   public Unread unread(long account) {
@@ -112,39 +107,36 @@ public final class ConversationHistory {
   }
 
   /**
-   * Returns messages of a room since its creation, newest last. Deleted messages have no text.
+   * Returns messages of a conversation, newest last. In a room, deleted messages are there without
+   * a text.
    *
    * @param account the reader's; empty for a guest
    * @return empty if the reader can't see such a room
    */
-  public Optional<Page<ChatEvent>> room(OptionalLong account, String room, PageRequest request) {
+  public Optional<Page<ChatEvent>> page(
+      OptionalLong account, Conversation where, PageRequest request) {
+    long me = account.orElse(0);
     return reading.inTransaction(
-        handle ->
-            handle
-                .createQuery(
-                    "SELECT created_index FROM chat_room r WHERE name = :room"
-                        + Visibility.ofRoomToMe())
-                .bind("me", account.orElse(0))
-                .bind("room", room)
-                .mapTo(Long.class)
-                .findOne()
-                .map(
-                    created ->
-                        request.newestLast(
-                            PublicHistory.readPage(
-                                handle
-                                    .createQuery(
-                                        "SELECT "
-                                            + PublicHistory.EVENT_COLUMNS
-                                            + " FROM chat_event WHERE room = :room"
-                                            + " AND type = 'chat' AND log_index > :created"
-                                            + Visibility.toMe()
-                                            + request.condition())
-                                    .bind("me", account.orElse(0))
-                                    .bind("room", room)
-                                    .bind("created", created)
-                                    .bind("index", request.index()),
-                                request.limit()))));
+        handle -> {
+          Optional<Long> id = Visibility.find(handle, where, me);
+          if (id.isEmpty()) {
+            // A direct conversation begins with its first message.
+            return where.room().isPresent()
+                ? Optional.empty()
+                : Optional.of(new Page<>(List.of(), false));
+          }
+          Query query =
+              handle
+                  .createQuery(
+                      EventRows.MESSAGES
+                          + " WHERE conversation = :id AND type = 'chat' AND "
+                          + Visibility.READABLE
+                          + request.condition())
+                  .bind("me", me)
+                  .bind("id", id.get())
+                  .bind("index", request.index());
+          return Optional.of(request.newestLast(PublicHistory.readPage(query, request.limit())));
+        });
   }
 
   /**
@@ -153,38 +145,17 @@ public final class ConversationHistory {
    * @return empty if the reader can't see such a room
    */
   public Optional<Boolean> isMarked(OptionalLong account, String room, String mark) {
-    return reading.withHandle(
-        handle ->
-            handle
-                .createQuery(
-                    "SELECT EXISTS (SELECT 1 FROM chat_mark WHERE name = :mark"
-                        + " AND target = r.created_index) FROM chat_room r WHERE name = :room"
-                        + Visibility.ofRoomToMe())
-                .bind("me", account.orElse(0))
-                .bind("room", room)
-                .bind("mark", mark)
-                .mapTo(Boolean.class)
-                .findOne());
-  }
-
-  /** Returns direct messages between two accounts, newest last. */
-  public Page<PersonalEvent.Direct> direct(long me, long partner, PageRequest request) {
     return reading.inTransaction(
         handle ->
-            request.newestLast(
-                PublicHistory.readPage(
-                    handle
-                        .createQuery(
-                            "SELECT "
-                                + DM_COLUMNS
-                                + " FROM chat_dm WHERE low = :low AND high = :high AND type = 'dm'"
-                                + request.condition())
-                        .bind("low", Math.min(me, partner))
-                        .bind("high", Math.max(me, partner))
-                        .bind("index", request.index()),
-                    request.limit(),
-                    ConversationHistory::direct,
-                    PersonalEvent.Direct::weight)));
+            Visibility.find(handle, new Conversation.InRoom(room), account.orElse(0))
+                .map(
+                    id ->
+                        handle
+                            .select(
+                                "SELECT 1 FROM chat_mark WHERE name = ? AND target = ?", mark, id)
+                            .mapTo(Integer.class)
+                            .findOne()
+                            .isPresent()));
   }
 
   /**
@@ -196,39 +167,31 @@ public final class ConversationHistory {
   public record Edited(long index, OptionalLong author) {}
 
   /**
-   * Finds a message in a room. Empty if there is none or it was deleted.
-   *
-   * @param reader the reader's account; empty for a guest
+   * Finds a message in a room, or one of the reader's own in a direct conversation. Empty if there
+   * is none or it was deleted.
    */
-  public Optional<Edited> message(OptionalLong reader, String messageId, String room) {
-    return reading.withHandle(
+  public Optional<Edited> message(long me, Conversation where, String messageId) {
+    return reading.inTransaction(
         handle ->
-            handle
-                .createQuery(
-                    "SELECT log_index, account FROM chat_event WHERE log_index ="
-                        + " (SELECT log_index FROM chat_accepted WHERE id = :id)"
-                        + " AND room = :room AND type = 'chat' AND text IS NOT NULL"
-                        + Visibility.toMe())
-                .bind("me", reader.orElse(0))
-                .bind("id", messageId)
-                .bind("room", room)
-                .map((row, context) -> edited(row))
-                .findOne());
-  }
-
-  /** Finds a direct message that {@code author} has sent to {@code partner}. */
-  public Optional<Edited> directMessage(String messageId, long author, long partner) {
-    return reading.withHandle(
-        handle ->
-            handle
-                .createQuery(
-                    "SELECT log_index, sender FROM chat_dm WHERE log_index ="
-                        + " (SELECT log_index FROM chat_accepted WHERE id = :id)"
-                        + " AND recipient = :partner AND type = 'dm'")
-                .bind("id", RequestIds.direct(author, messageId))
-                .bind("partner", partner)
-                .map((row, context) -> edited(row))
-                .findOne());
+            Visibility.find(handle, where, me)
+                .flatMap(
+                    conversation ->
+                        handle
+                            .createQuery(
+                                "SELECT log_index, account FROM chat_event WHERE log_index ="
+                                    + " (SELECT log_index FROM chat_accepted WHERE id = :id) AND"
+                                    + " conversation = :conversation AND type = 'chat' AND text IS"
+                                    + " NOT NULL AND "
+                                    + Visibility.READABLE)
+                            .bind("me", me)
+                            .bind(
+                                "id",
+                                where.room().isPresent()
+                                    ? messageId
+                                    : RequestIds.direct(me, messageId))
+                            .bind("conversation", conversation)
+                            .map((row, context) -> edited(row))
+                            .findOne()));
   }
 
   private static Edited edited(ResultSet row) throws SQLException {
@@ -261,7 +224,6 @@ public final class ConversationHistory {
                     .createQuery(
                         // Each edit has stored the text that it replaced.
                         "WITH present AS (SELECT text, at FROM chat_event WHERE log_index ="
-                            + " :message UNION ALL SELECT text, at FROM chat_dm WHERE log_index ="
                             + " :message) SELECT replaced, log_index, coalesce("
                             + EDITED_AT
                             + " AND b.log_index < e.log_index ORDER BY b.log_index DESC LIMIT 1),"
@@ -287,136 +249,20 @@ public final class ConversationHistory {
    * Finds an account by name: the existing one or, if there is none, the last deleted one that
    * {@code me} has exchanged messages with.
    */
-  public Optional<Long> partner(long me, String name) {
+  public Optional<Conversation.With> partner(long me, String name) {
     return reading.withHandle(
         handle ->
             handle
                 .createQuery(
                     "SELECT id FROM chat_account a WHERE lower(name) = lower(:name)"
-                        + " AND (deleted_at IS NULL OR EXISTS (SELECT 1 FROM chat_dm_pair"
-                        + " WHERE low = CASE WHEN a.id < :me THEN a.id ELSE :me END"
-                        + " AND high = CASE WHEN a.id < :me THEN :me ELSE a.id END))"
-                        + " ORDER BY deleted_at IS NOT NULL, id DESC LIMIT 1")
+                        + " AND (deleted_at IS NULL OR EXISTS (SELECT 1 FROM chat_membership m"
+                        + " JOIN chat_conversation c ON c.id = m.conversation"
+                        + " WHERE m.account = a.id AND c.last_index > 0 AND "
+                        + Visibility.KNOWN
+                        + ")) ORDER BY deleted_at IS NOT NULL, id DESC LIMIT 1")
                 .bind("name", name)
                 .bind("me", me)
-                .mapTo(Long.class)
+                .map((row, context) -> new Conversation.With(row.getLong(1), name))
                 .findOne());
-  }
-
-  /**
-   * Returns the direct messages at these indexes that the account may see, newest first, at most
-   * {@code max}.
-   */
-  public static List<PersonalEvent.Direct> directs(
-      Handle handle, List<Long> indexes, long account, int max) {
-    return handle
-        .createQuery(
-            "SELECT "
-                + DM_COLUMNS
-                + " FROM chat_dm WHERE log_index IN (<indexes>) AND type = 'dm'"
-                + " AND (low = :me OR high = :me) ORDER BY log_index DESC LIMIT :max")
-        .bindList("indexes", indexes)
-        .bind("max", max)
-        .bind("me", account)
-        .map((row, context) -> direct(row))
-        .list();
-  }
-
-  /** Returns private events of an account after an index, in order, at most {@code max}. */
-  static Page<Event> after(Handle handle, long account, long after, int max) {
-    List<Event> own = new ArrayList<>(directsAfter(handle, account, after, max + 1));
-    own.addAll(markersAfter(handle, account, after, max + 1));
-    own.addAll(noticesAfter(handle, account, after, max + 1));
-    own.sort(Comparator.comparingLong(Event::index));
-    return Page.of(own, max);
-  }
-
-  private static List<Event> directsAfter(Handle handle, long account, long after, int max) {
-    return handle
-        .createQuery(
-            "WITH pair(low, high) AS ("
-                + " SELECT low, high FROM chat_dm_pair WHERE low = :me AND last_index > :after"
-                + " UNION SELECT low, high FROM chat_dm_pair"
-                + " WHERE high = :me AND last_index > :after)"
-                + " SELECT "
-                + DM_COLUMNS
-                // CROSS JOIN makes SQLite read the tables in this order.
-                + " FROM pair CROSS JOIN chat_dm"
-                + " WHERE chat_dm.low = pair.low AND chat_dm.high = pair.high"
-                + " AND log_index > :after ORDER BY log_index LIMIT :max")
-        .bind("me", account)
-        .bind("after", after)
-        .bind("max", max)
-        .<Event>map((row, context) -> direct(row))
-        .list();
-  }
-
-  private static List<Event> markersAfter(Handle handle, long account, long after, int max) {
-    return handle
-        .createQuery(
-            "SELECT changed_index, conversation, marker, (SELECT name FROM chat_account"
-                + " WHERE chat_account.id = CASE WHEN conversation LIKE 'dm %'"
-                + " THEN CAST(substr(conversation, 4) AS BIGINT) END)"
-                + " FROM chat_read_marker WHERE account = :me AND changed_index > :after"
-                + " ORDER BY changed_index LIMIT :max")
-        .bind("me", account)
-        .bind("after", after)
-        .bind("max", max)
-        .<Event>map(
-            (row, context) ->
-                new PersonalEvent.MarkerMoved(
-                    row.getLong(1), account, conversation(row), row.getLong(3)))
-        .list();
-  }
-
-  /**
-   * Returns notices of private rooms that have appeared or disappeared for this account, 0 for
-   * guests.
-   */
-  private static List<Event> noticesAfter(Handle handle, long account, long after, int max) {
-    return handle
-        .createQuery(
-            "SELECT log_index, type, author, name, at FROM chat_room_notice n"
-                + " WHERE log_index > :after AND (account = :me AND :me <> 0"
-                + " OR account = CASE WHEN EXISTS (SELECT 1 FROM chat_room_member m"
-                + " WHERE m.room = n.room AND m.account = :me) THEN -1 ELSE 0 END)"
-                + " ORDER BY log_index LIMIT :max")
-        .bind("me", account)
-        .bind("after", after)
-        .bind("max", max)
-        .<Event>map(
-            (row, context) ->
-                new PersonalEvent.Addressed(
-                    new ChatEvent(
-                        row.getLong(1),
-                        ChatEvent.Type.ofWireName(row.getString(2)),
-                        "room " + row.getLong(1),
-                        row.getString(3),
-                        row.getString(4),
-                        Optional.empty(),
-                        row.getLong(5)),
-                    Set.of(account),
-                    false))
-        .list();
-  }
-
-  private static Conversation conversation(ResultSet row) throws SQLException {
-    String key = row.getString(2);
-    Optional<String> room = Conversation.roomOf(key);
-    return room.isPresent()
-        ? new Conversation.InRoom(room.get())
-        : new Conversation.With(Conversation.partnerOf(key), row.getString(4));
-  }
-
-  private static PersonalEvent.Direct direct(ResultSet row) throws SQLException {
-    return new PersonalEvent.Direct(
-        row.getLong(1),
-        PersonalEvent.Direct.Type.ofWireName(row.getString(2)),
-        row.getString(3),
-        new PersonalEvent.Parties(
-            row.getLong(4), row.getString(8), row.getLong(5), row.getString(9)),
-        Optional.ofNullable(row.getString(6)),
-        row.getLong(7),
-        StoredDetails.read(row, 10));
   }
 }

@@ -1,5 +1,6 @@
 package dchat.chat.history;
 
+import dchat.chat.Conversations;
 import dchat.chat.command.Role;
 import java.util.List;
 
@@ -7,34 +8,10 @@ import java.util.List;
 public final class DeletedRooms {
   private static final int MAX_ROOMS = 500;
 
-  private static final String IS_MEMBER =
-      "EXISTS (SELECT 1 FROM chat_room_member m WHERE m.room = x.room AND m.account = :me)";
-
-  private static final String WAS_PUBLIC =
-      "EXISTS (SELECT 1 FROM chat_room_notice n WHERE n.room = x.room AND n.account = 0)";
-
-  private static final String DELETED =
-      "SELECT room, name, deleted_at, CASE WHEN private = 0 OR "
-          + IS_MEMBER
-          + " THEN 0 ELSE 1 END FROM chat_deleted_room x WHERE ";
-
-  /** For members, only their own rooms. */
-  private static final String OWN =
-      "coalesce((SELECT owner FROM chat_room_setting s WHERE s.room = x.room), (SELECT account"
-          + " FROM chat_event WHERE log_index = x.room AND type = 'room_add')) = :me"
-          + " AND (private = 0 OR "
-          + IS_MEMBER
-          + ")";
-
   /** Rooms that have become private look deleted to others, and owners of the chat can undo it. */
-  private static final String HIDDEN =
-      " UNION ALL SELECT room, name, (SELECT max(at) FROM chat_room_notice n WHERE n.room = x.room"
-          + " AND n.account = 0), 1 FROM chat_hidden x WHERE for_members = 1 AND last_index = "
-          + Long.MAX_VALUE
-          + " AND "
-          + WAS_PUBLIC
-          + " AND NOT "
-          + IS_MEMBER;
+  private static final String HIDDEN = "c.private_from > 0 AND NOT " + Visibility.KNOWN;
+
+  private static final String DELETED = "c.state = 'deleted' AND " + Visibility.KNOWN;
 
   private final ReadOnlyJdbi reading;
 
@@ -58,15 +35,26 @@ public final class DeletedRooms {
   public List<Room> of(long me, Role role) {
     String rooms =
         switch (role) {
-          case MEMBER, BOT -> DELETED + OWN;
-          case MODERATOR -> DELETED + "(private = 0 OR " + IS_MEMBER + ")";
-          case OWNER ->
-              DELETED + "(private = 0 OR " + IS_MEMBER + " OR " + WAS_PUBLIC + ")" + HIDDEN;
+          case MEMBER, BOT -> DELETED + " AND " + Conversations.OWNER + " = :me";
+          case MODERATOR -> DELETED;
+          case OWNER -> DELETED + " OR " + HIDDEN;
         };
     return reading.withHandle(
         handle ->
             handle
-                .createQuery(rooms + " ORDER BY deleted_at DESC, room DESC LIMIT " + MAX_ROOMS)
+                .createQuery(
+                    // Others don't learn the name that a room has got while it was private.
+                    "SELECT id, coalesce(CASE WHEN "
+                        + HIDDEN
+                        + " THEN "
+                        + Conversations.formerName("c.id", "c.private_from")
+                        + " END, name), CASE WHEN state = 'deleted' THEN deleted_at ELSE (SELECT at"
+                        + " FROM chat_room_notice WHERE log_index = c.private_from) END, CASE WHEN "
+                        + Visibility.KNOWN
+                        + " THEN 0 ELSE 1 END FROM chat_conversation c WHERE id >= 0 AND ("
+                        + rooms
+                        + ") ORDER BY 3 DESC, id DESC LIMIT "
+                        + MAX_ROOMS)
                 .bind("me", me)
                 .map(
                     (row, context) ->

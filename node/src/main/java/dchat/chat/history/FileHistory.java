@@ -13,12 +13,11 @@ import java.util.OptionalLong;
  */
 public final class FileHistory {
   private static final String IS_VISIBLE =
-      "(message = 0 AND account = :me OR message = -2 OR message > 0 AND (EXISTS (SELECT 1 FROM"
+      "(message = 0 AND account = :me OR message = -2 OR message > 0 AND EXISTS (SELECT 1 FROM"
           + " chat_event WHERE chat_event.log_index = f.message AND type = 'chat' AND text IS NOT"
-          + " NULL"
-          + Visibility.toMe()
-          + ") OR EXISTS (SELECT 1 FROM chat_dm d WHERE d.log_index = f.message"
-          + " AND type = 'dm' AND (low = :me OR high = :me))))";
+          + " NULL AND "
+          + Visibility.READABLE
+          + "))";
 
   private final ReadOnlyJdbi reading;
 

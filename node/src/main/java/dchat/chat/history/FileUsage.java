@@ -1,5 +1,6 @@
 package dchat.chat.history;
 
+import dchat.chat.Conversations;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 
@@ -13,8 +14,10 @@ public final class FileUsage {
    */
   private static final String FILES =
       "WITH used AS (SELECT f.log_index, f.id, f.name, f.size, f.at, f.account,"
-          + " (SELECT room FROM chat_event WHERE chat_event.log_index = f.message"
-          + Visibility.toMe()
+          + " (SELECT "
+          + Conversations.ROOM_NOW
+          + " FROM chat_event WHERE chat_event.log_index = f.message AND "
+          + Visibility.READABLE
           + ") AS room FROM chat_file f WHERE message >= 0) ";
 
   /** Only the files of webhooks have no account. */

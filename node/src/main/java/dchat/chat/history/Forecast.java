@@ -15,16 +15,13 @@ import org.jdbi.v3.core.Handle;
  */
 public final class Forecast {
   private static final String IN_ROOM =
-      "SELECT author FROM chat_event WHERE room = :room AND log_index > :created"
+      "SELECT author FROM chat_event WHERE conversation = :room"
           + " AND type = 'chat' AND text IS NOT NULL AND at < :before";
 
   private static final String BY_POLICY =
-      "SELECT author FROM chat_event e JOIN chat_room r ON r.name = e.room"
-          + " AND e.log_index > r.created_index LEFT JOIN chat_room_setting s"
-          + " ON s.room = r.created_index WHERE type = 'chat' AND text IS NOT NULL"
-          + " AND at < :before AND s.retention IS NULL UNION ALL"
-          + " SELECT (SELECT name FROM chat_account WHERE id = sender) FROM chat_dm"
-          + " WHERE type = 'dm' AND at < :before";
+      "SELECT author FROM chat_event e JOIN chat_conversation c ON c.id = e.conversation WHERE"
+          + " c.state <> 'deleted' AND c.retention IS NULL AND type = 'chat' AND text IS NOT NULL"
+          + " AND at < :before";
 
   private final ReadOnlyJdbi reading;
 
@@ -148,8 +145,7 @@ public final class Forecast {
   }
 
   private static Messages messages(Handle handle, Room room, long before) {
-    return messages(
-        handle, IN_ROOM, before, Map.of("room", room.name(), "created", room.createdIndex()));
+    return messages(handle, IN_ROOM, before, Map.of("room", room.createdIndex()));
   }
 
   private static Messages messages(
@@ -164,7 +160,9 @@ public final class Forecast {
 
   private static Messages deletedRooms(Handle handle, long before) {
     return handle
-        .createQuery("SELECT count(*) FROM chat_deleted_room WHERE deleted_at < :before")
+        .createQuery(
+            "SELECT count(*) FROM chat_conversation WHERE state = 'deleted' AND deleted_at <"
+                + " :before")
         .bind("before", before)
         .map((row, context) -> new Messages(row.getLong(1), 0))
         .one();
@@ -188,8 +186,8 @@ public final class Forecast {
   public record Access(long members, long others, boolean wasPublic) {}
 
   private static final String WOULD_STAY =
-      " OR id = :me OR id = :owner OR id IN (SELECT account FROM chat_event WHERE room = :room"
-          + " AND log_index > :created AND type = 'chat' AND text IS NOT NULL)";
+      " OR id = :me OR id = :owner OR id IN (SELECT account FROM chat_event WHERE conversation ="
+          + " :created AND type = 'chat' AND text IS NOT NULL)";
 
   /**
    * Returns who has access to a private room, or who would keep it if this public room became
@@ -202,18 +200,14 @@ public final class Forecast {
         handle ->
             handle
                 .createQuery(
-                    "SELECT coalesce(sum(CASE WHEN stays THEN 1 ELSE 0 END), 0), count(*),"
-                        + " EXISTS (SELECT 1 FROM chat_room_notice"
-                        + " WHERE room = :created AND account = 0)"
-                        + " FROM (SELECT id IN (SELECT account FROM chat_room_member"
-                        + " WHERE room = :created)"
+                    "SELECT coalesce(sum(CASE WHEN stays THEN 1 ELSE 0 END), 0), count(*), EXISTS"
+                        + " (SELECT 1 FROM chat_conversation WHERE id = :created AND private_from >"
+                        + " 0) FROM (SELECT id IN (SELECT account FROM chat_membership WHERE"
+                        + " conversation = :created AND admitted = 1)"
                         + (room.isPrivate() ? "" : WOULD_STAY)
                         + " AS stays FROM chat_account WHERE deleted_at IS NULL) AS accounts")
                 .bind("created", room.createdIndex())
-                .bindMap(
-                    room.isPrivate()
-                        ? Map.of()
-                        : Map.of("me", me, "owner", ownerOf(room), "room", room.name()))
+                .bindMap(room.isPrivate() ? Map.of() : Map.of("me", me, "owner", ownerOf(room)))
                 .map(
                     (row, context) ->
                         new Access(

@@ -73,16 +73,15 @@ public final class ImportHistory {
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
   }
 
-  /** Returns whether anybody has written in a room. */
-  public boolean hasMessages(String room) {
+  /** Returns whether anybody has written in {@code general}. */
+  public boolean generalHasMessages() {
     return queries
         .reading()
         .withHandle(
             handle ->
                 handle
                     .createQuery(
-                        "SELECT 1 FROM chat_event WHERE room = :room AND type = 'chat' LIMIT 1")
-                    .bind("room", room)
+                        "SELECT 1 FROM chat_event WHERE conversation = 0 AND type = 'chat' LIMIT 1")
                     .mapTo(Integer.class)
                     .findOne()
                     .isPresent());

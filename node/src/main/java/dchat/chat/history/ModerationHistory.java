@@ -10,16 +10,11 @@ import java.sql.SQLException;
 public final class ModerationHistory {
   private static final int MAX_ROWS = 500;
 
-  /** Restricts rows with a column {@code room} to rooms that {@code :me} may know about. */
-  static final String ROOM_IS_VISIBLE =
-      " NOT EXISTS (SELECT 1 FROM chat_hidden h WHERE h.room = x.room AND h.first_index = h.room"
-          + " AND h.room > 0 AND NOT EXISTS (SELECT 1 FROM chat_room_member m"
-          + " WHERE m.room = h.room AND m.account = :me))";
-
   /** Restricts rows of {@code chat_audit x} to entries that {@code :me} may see. */
   static final String ENTRY_IS_VISIBLE =
-      " (room IS NULL OR EXISTS (SELECT 1 FROM chat_room_member m"
-          + " WHERE m.room = x.room AND m.account = :me))";
+      " (room IS NULL OR EXISTS (SELECT 1 FROM chat_conversation c WHERE c.id = x.room AND "
+          + Visibility.AM_ADMITTED
+          + "))";
 
   private final ReadOnlyJdbi reading;
 

@@ -34,15 +34,15 @@ final class NewestLines {
    */
   List<ChatEvent> in(List<Room> rooms, long reader) {
     var newest = new PriorityQueue<Long>();
-    Map<String, Long> lastEvents = lastEvents();
+    Map<Long, Long> lastEvents = lastEvents();
     Comparator<Room> byLastEvent =
-        Comparator.comparingLong(room -> lastEvents.getOrDefault(room.name(), 0L));
+        Comparator.comparingLong(room -> lastEvents.getOrDefault(room.createdIndex(), 0L));
     for (Room room : rooms.stream().sorted(byLastEvent.reversed()).toList()) {
       long after = Math.max(room.createdIndex(), newest.size() < max ? 0 : newest.element());
-      if (lastEvents.getOrDefault(room.name(), 0L) <= after) {
+      if (lastEvents.getOrDefault(room.createdIndex(), 0L) <= after) {
         continue;
       }
-      newest.addAll(messages(room.name(), after));
+      newest.addAll(messages(room.createdIndex(), after));
       while (newest.size() > max) {
         newest.remove();
       }
@@ -50,20 +50,21 @@ final class NewestLines {
     return newest.isEmpty() ? List.of() : read(List.copyOf(newest), reader);
   }
 
-  private Map<String, Long> lastEvents() {
-    Map<String, Long> last = new HashMap<>();
+  private Map<Long, Long> lastEvents() {
+    Map<Long, Long> last = new HashMap<>();
     handle
         .createQuery(
-            "SELECT name, (SELECT max(log_index) FROM chat_event WHERE room = name) FROM chat_room")
-        .map((row, context) -> Map.entry(row.getString(1), row.getLong(2)))
+            "SELECT id, (SELECT max(log_index) FROM chat_event WHERE conversation = c.id) FROM"
+                + " chat_conversation c WHERE id >= 0")
+        .map((row, context) -> Map.entry(row.getLong(1), row.getLong(2)))
         .forEach(room -> last.put(room.getKey(), room.getValue()));
     return last;
   }
 
-  private List<Long> messages(String room, long after) {
+  private List<Long> messages(long room, long after) {
     return handle
         .createQuery(
-            "SELECT log_index FROM chat_event WHERE room = :room AND type = 'chat'"
+            "SELECT log_index FROM chat_event WHERE conversation = :room AND type = 'chat'"
                 + " AND log_index > :after ORDER BY log_index DESC LIMIT :max")
         .bind("room", room)
         .bind("after", after)
@@ -76,10 +77,9 @@ final class NewestLines {
     return PublicHistory.readPage(
             handle
                 .createQuery(
-                    "SELECT "
-                        + PublicHistory.EVENT_COLUMNS
-                        + " FROM chat_event WHERE log_index IN (<messages>)"
-                        + Visibility.toMe()
+                    EventRows.MESSAGES
+                        + " WHERE log_index IN (<messages>) AND "
+                        + Visibility.READABLE
                         + " ORDER BY log_index DESC LIMIT :max")
                 .bindList("messages", messages)
                 .bind("me", reader),

@@ -1,5 +1,7 @@
 package dchat.chat.history;
 
+import dchat.chat.Conversations;
+import dchat.chat.command.Conversation;
 import dchat.chat.history.ModerationHistory.AuditEntry;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -77,6 +79,9 @@ public final class PersonHistory {
   public record Extent(long messages, long directMessages, long guestMessages, long reported) {}
 
   public Extent extentOf(Person person) {
+    String own =
+        "SELECT count(*) FROM chat_event WHERE type = 'chat' AND text IS NOT NULL AND account ="
+            + " :account AND ";
     String guests =
         "(SELECT count(*) FROM chat_event WHERE type = 'chat' AND text IS NOT NULL"
             + " AND account IS NULL AND lower(author) = lower(:name))";
@@ -86,9 +91,11 @@ public final class PersonHistory {
                 .createQuery(
                     "SELECT CASE WHEN :account = 0 THEN "
                         + guests
-                        + " ELSE (SELECT count(*) FROM chat_event WHERE type = 'chat'"
-                        + " AND text IS NOT NULL AND account = :account) END,"
-                        + " (SELECT count(*) FROM chat_dm WHERE sender = :account AND type = 'dm'),"
+                        + " ELSE ("
+                        + own
+                        + "coalesce(conversation, 0) >= 0) END, ("
+                        + own
+                        + "conversation < 0),"
                         + " CASE WHEN :account = 0 THEN 0 ELSE "
                         + guests
                         + " END, (SELECT count(*) FROM chat_reported WHERE account = :account"
@@ -106,28 +113,41 @@ public final class PersonHistory {
 
   /** Returns a part of a person's messages in log order. */
   public Page<Written> writtenBy(Person person, OptionalLong reader, long after, int limit) {
-    String directs =
-        " UNION ALL SELECT log_index, at, '@' || (SELECT name FROM chat_account"
-            + " WHERE chat_account.id = recipient), text FROM chat_dm"
-            + " WHERE sender = :account AND type = 'dm' AND log_index > :after";
     return reading.withHandle(
         handle ->
             PublicHistory.readPage(
                 bind(
                         handle.createQuery(
-                            "SELECT log_index, at, room, text FROM chat_event WHERE"
+                            "SELECT log_index, at, "
+                                + Conversations.ROOM_THEN
+                                + ", "
+                                + Conversations.participantsOf("chat_event.conversation")
+                                + ", text FROM chat_event WHERE"
                                 + BY_PERSON
                                 + " AND type = 'chat' AND text IS NOT NULL"
                                 + " AND log_index > :after"
-                                + (reader.isPresent() ? Visibility.toMe() : directs)
+                                + visible(reader.isEmpty())
                                 + " ORDER BY log_index LIMIT :max"),
                         person,
                         reader)
                     .bind("after", after),
                 limit,
                 row ->
-                    new Written(row.getLong(1), row.getLong(2), row.getString(3), row.getString(4)),
+                    new Written(
+                        row.getLong(1),
+                        row.getLong(2),
+                        name(Conversations.read(row, 3, person.account())),
+                        row.getString(5)),
                 written -> written.text().length()));
+  }
+
+  private static String name(Conversation where) {
+    return where.room().orElseGet(() -> "@" + where.name());
+  }
+
+  /** Restricts rows of {@code chat_event} to those that the reader gets. */
+  private static String visible(boolean complete) {
+    return complete ? "" : " AND " + Visibility.READABLE_IN_ROOMS;
   }
 
   /** A reaction to a message, whose index it names. */
@@ -143,7 +163,7 @@ public final class PersonHistory {
     String visible =
         reader.isPresent()
             ? " AND EXISTS (SELECT 1 FROM chat_event WHERE log_index = message"
-                + Visibility.toMe()
+                + visible(false)
                 + ")"
             : "";
     return Page.of(
@@ -207,9 +227,8 @@ public final class PersonHistory {
         return "SELECT message AS \"message\", at AS \"replacedAt\", replaced AS \"text\""
             + " FROM chat_edit WHERE message IN (SELECT log_index FROM chat_event WHERE"
             + BY_PERSON
-            + (complete
-                ? " UNION ALL SELECT log_index FROM chat_dm WHERE sender = :account)"
-                : Visibility.toMe() + ")")
+            + visible(complete)
+            + ")"
             + " ORDER BY message, log_index";
       }
     },
@@ -226,10 +245,12 @@ public final class PersonHistory {
     TOPICS("topics", true) {
       @Override
       String query(boolean complete) {
-        return "SELECT at AS \"at\", room AS \"room\", text AS \"topic\" FROM chat_event"
+        return "SELECT at AS \"at\", "
+            + Conversations.ROOM_THEN
+            + " AS \"room\", text AS \"topic\" FROM chat_event"
             + " WHERE type = 'room_topic' AND"
             + BY_PERSON
-            + (complete ? "" : Visibility.toMe())
+            + visible(complete)
             + " ORDER BY log_index";
       }
     },
@@ -238,20 +259,20 @@ public final class PersonHistory {
       @Override
       String query(boolean complete) {
         String owns =
-            "(s.owner = :account OR s.owner IS NULL AND e.log_index IS NOT NULL AND"
+            "(c.owner = :account OR c.owner IS NULL AND e.log_index IS NOT NULL AND"
                 + BY_PERSON
                 + ")";
-        return "SELECT r.name AS \"room\", CASE WHEN "
+        return "SELECT c.name AS \"room\", CASE WHEN "
             + owns
-            + " THEN 'owner' ELSE 'member' END AS \"as\" FROM chat_room r"
-            + " LEFT JOIN chat_room_setting s ON s.room = r.created_index"
-            + " LEFT JOIN chat_event e ON e.log_index = r.created_index AND e.type = 'room_add'"
-            + " WHERE ("
+            + " THEN 'owner' ELSE 'member' END AS \"as\" FROM chat_conversation c"
+            + " LEFT JOIN chat_event e ON e.log_index = c.id AND e.type = 'room_add' WHERE "
+            + Conversations.IS_ROOM
+            + " AND ("
             + owns
-            + " OR EXISTS (SELECT 1 FROM chat_room_member m WHERE m.room = r.created_index"
-            + " AND m.account = :account))"
-            + (complete ? "" : Visibility.ofRoomToMe())
-            + " ORDER BY r.name";
+            + " OR EXISTS (SELECT 1 FROM chat_membership m WHERE m.conversation = c.id AND"
+            + " m.account = :account AND m.admitted = 1))"
+            + (complete ? "" : " AND " + Visibility.KNOWN)
+            + " ORDER BY c.name";
       }
     },
     /** Open reports that the person has sent. */
@@ -284,10 +305,18 @@ public final class PersonHistory {
     READ_MARKERS("readMarkers", false) {
       @Override
       String query(boolean complete) {
-        return "SELECT CASE WHEN conversation LIKE 'room %' THEN substr(conversation, 6)"
-            + " ELSE '@' || coalesce((SELECT name FROM chat_account"
-            + " WHERE 'dm ' || id = conversation), '') END AS \"in\", marker AS \"index\""
-            + " FROM chat_read_marker WHERE account = :account ORDER BY conversation";
+        String others =
+            "(SELECT string_agg(a.name, ',' ORDER BY lower(a.name)) FROM chat_membership p JOIN"
+                + " chat_account a ON a.id = p.account WHERE p.conversation = c.id AND a.id <>"
+                + " :account)";
+        return "SELECT CASE WHEN c.id < 0 THEN '@' || coalesce("
+            + others
+            + ", :name) ELSE coalesce("
+            + Conversations.formerName("c.id", "m.marker_index")
+            + ", c.name) END AS \"in\", marker AS \"index\" FROM chat_membership m JOIN"
+            + " chat_conversation c ON c.id = m.conversation WHERE account = :account AND"
+            + " marker_index > 0 UNION ALL SELECT room, marker FROM chat_detached_marker WHERE"
+            + " account = :account ORDER BY 1";
       }
     },
     /** Devices that get notifications while the chat is closed there, without their addresses. */

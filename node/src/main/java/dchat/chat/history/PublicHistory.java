@@ -23,12 +23,6 @@ import org.jdbi.v3.core.statement.Query;
  * any thread. If the database is away, they throw a {@code ChatStorageException}.
  */
 public final class PublicHistory {
-  public static final String EVENT_COLUMNS =
-      "log_index, type, id, author, room, "
-          + StoredDetails.text("chat_event", "message_edit")
-          + ", at, (SELECT deleted_at IS NULL FROM chat_account WHERE chat_account.id = account), "
-          + StoredDetails.columns("chat_event", "m.author");
-
   /** A page ends when it has this many characters, however few events that are. */
   static final int MAX_PAGE_WEIGHT = 256 * 1024;
 
@@ -59,15 +53,15 @@ public final class PublicHistory {
   }
 
   /** Returns when the author has last posted in a room, if that wasn't long ago. */
-  public Optional<Long> lastPostMillis(String room, String author) {
+  public Optional<Long> lastPostMillis(Room room, String author) {
     return reading.withHandle(
         handle ->
             handle
                 .createQuery(
-                    "SELECT max(at) FROM (SELECT author, at FROM chat_event WHERE room = :room"
-                        + " AND type = 'chat' ORDER BY log_index DESC LIMIT 500) AS newest"
+                    "SELECT max(at) FROM (SELECT author, at FROM chat_event WHERE conversation ="
+                        + " :room AND type = 'chat' ORDER BY log_index DESC LIMIT 500) AS newest"
                         + " WHERE author = :author")
-                .bind("room", room)
+                .bind("room", room.createdIndex())
                 .bind("author", author)
                 .mapTo(Long.class)
                 .findOne());
@@ -89,9 +83,9 @@ public final class PublicHistory {
    *
    * @param after exclusive lower bound
    * @param upTo inclusive upper bound: what was applied at the time of the request
-   * @param room the only room to read; empty for all
+   * @param room the id of the only room to read; empty for all
    */
-  public record Range(long after, long upTo, Optional<String> room) {
+  public record Range(long after, long upTo, Optional<Long> room) {
 
     /** Selects all public events after {@code after} that {@code now} includes, in log order. */
     public static Range of(ChatView now, long after) {
@@ -104,13 +98,13 @@ public final class PublicHistory {
      * @return empty if there is no such room
      */
     public static Optional<Range> ofRoom(ChatView now, String room, long after) {
-      return Optional.ofNullable(now.rooms().get(room))
+      return now.room(room)
           .map(
               found ->
                   new Range(
                       Math.max(after, found.createdIndex()),
                       now.appliedIndex(),
-                      Optional.of(room)));
+                      Optional.of(found.createdIndex())));
     }
 
     /** Returns the rest after {@code page}, which must not be empty or the last one. */
@@ -133,11 +127,10 @@ public final class PublicHistory {
                 : readPage(
                     handle
                         .createQuery(
-                            "SELECT "
-                                + EVENT_COLUMNS
-                                + " FROM chat_event WHERE log_index > :after AND log_index <= :upTo"
-                                + " AND room = :room"
-                                + Visibility.toMe()
+                            EventRows.EVENTS
+                                + " WHERE log_index > :after AND log_index <= :upTo AND"
+                                + " conversation = :room AND "
+                                + Visibility.READABLE
                                 + " ORDER BY log_index LIMIT :max")
                         .bind("me", 0)
                         .bind("after", range.after())
@@ -155,12 +148,12 @@ public final class PublicHistory {
     return reading.inTransaction(
         handle -> {
           long reader = account.orElse(0);
-          Page<ChatEvent> publicEvents =
+          Page<ChatEvent> stored =
               new VisibleEvents(handle, reader)
                   .asNews()
                   .between(after, appliedIndex(handle), maxEvents);
-          Page<Event> own = ConversationHistory.after(handle, reader, after, maxEvents);
-          return merged(publicEvents, own, maxEvents);
+          Page<Event> own = PersonalEvents.after(handle, reader, after, maxEvents);
+          return merged(stored, own, maxEvents);
         });
   }
 
@@ -168,9 +161,9 @@ public final class PublicHistory {
    * Merges both lists in log order. If a list was cut off at its limit, ends there, because the
    * following events are unknown.
    */
-  private static List<Event> merged(Page<ChatEvent> publicEvents, Page<Event> own, int maxEvents) {
-    long end = Math.min(end(publicEvents), end(own));
-    return Stream.concat(publicEvents.items().stream(), own.items().stream())
+  private static List<Event> merged(Page<ChatEvent> stored, Page<Event> own, int maxEvents) {
+    long end = Math.min(end(stored), end(own));
+    return Stream.concat(stored.items().stream(), own.items().stream())
         .filter(event -> event.index() <= end)
         .sorted(Comparator.comparingLong(Event::index))
         .limit(maxEvents)
@@ -186,7 +179,7 @@ public final class PublicHistory {
    *
    * @param cursor the last applied index; a reader that continues after it misses and repeats
    *     nothing
-   * @param rooms every room, in order of creation
+   * @param rooms every room that isn't archived, in order of creation
    * @param lines the most recent messages, in log order
    */
   public record Snapshot(long cursor, List<Room> rooms, List<ChatEvent> lines) {}
@@ -212,8 +205,9 @@ public final class PublicHistory {
   private static List<Room> rooms(Handle handle, long account) {
     return handle
         .createQuery(
-            "SELECT name, created_index, created_at, topic FROM chat_room r WHERE name <> ''"
-                + Visibility.ofRoomToMe())
+            "SELECT name, id, created_at, topic FROM chat_conversation c WHERE id >= 0 AND state ="
+                + " 'active' AND "
+                + Visibility.KNOWN)
         .bind("me", account)
         .map(
             (row, context) ->
@@ -235,10 +229,10 @@ public final class PublicHistory {
   /**
    * Reads at most {@code maxEvents} events.
    *
-   * @param query selects {@link #EVENT_COLUMNS} and limits itself to {@code :max} rows
+   * @param query selects {@link EventRows} and limits itself to {@code :max} rows
    */
   static Page<ChatEvent> readPage(Query query, int maxEvents) {
-    return readPage(query, maxEvents, PublicHistory::event, ChatEvent::weight);
+    return readPage(query, maxEvents, EventRows::read, ChatEvent::weight);
   }
 
   /** Reads an item from the present row. */
@@ -271,26 +265,5 @@ public final class PublicHistory {
                 return new Page<>(items, false);
               }
             });
-  }
-
-  public static ChatEvent event(ResultSet row) throws SQLException {
-    return new ChatEvent(
-        row.getLong(1),
-        ChatEvent.Type.ofWireName(row.getString(2)),
-        row.getString(3),
-        row.getString(4),
-        row.getString(5),
-        Optional.ofNullable(row.getString(6)),
-        row.getLong(7),
-        standing(row),
-        StoredDetails.read(row, 9));
-  }
-
-  private static ChatEvent.Standing standing(ResultSet row) throws SQLException {
-    boolean exists = row.getBoolean(8);
-    if (row.wasNull()) {
-      return ChatEvent.Standing.GUEST;
-    }
-    return exists ? ChatEvent.Standing.MEMBER : ChatEvent.Standing.GONE;
   }
 }

@@ -1,8 +1,10 @@
 package dchat.chat.history;
 
+import dchat.chat.ChatEvent;
+import dchat.chat.Conversations;
+import dchat.chat.command.Conversation;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 
 /**
@@ -92,11 +94,16 @@ public final class PushHistory {
    * A message that may concern somebody.
    *
    * @param author an account; 0 for a guest or a program
-   * @param recipient the account to which a direct message was sent
+   * @param participants of a direct conversation; none in a room
    * @param room empty for a direct message
    */
   public record Posted(
-      long index, long atMillis, long author, OptionalLong recipient, String room, String text) {}
+      long index,
+      long atMillis,
+      long author,
+      List<Conversation.With> participants,
+      String room,
+      String text) {}
 
   /** Returns the messages in a part of the log, except imported ones. */
   public List<Posted> posted(long after, long upTo) {
@@ -104,12 +111,14 @@ public final class PushHistory {
         handle ->
             handle
                 .createQuery(
-                    "SELECT log_index, at, coalesce(account, 0), 0, room, text FROM chat_event"
+                    "SELECT log_index, at, coalesce(account, 0), "
+                        + Conversations.participantsOf("chat_event.conversation")
+                        + ", coalesce("
+                        + Conversations.ROOM_NOW
+                        + ", ''), text FROM chat_event"
                         + " WHERE log_index > :after AND log_index <= :upTo AND type = 'chat'"
                         + " AND text IS NOT NULL AND NOT "
-                        + Visibility.isImported("chat_event.log_index")
-                        + " UNION ALL SELECT log_index, at, sender, recipient, '', '' FROM chat_dm"
-                        + " WHERE log_index > :after AND log_index <= :upTo AND type = 'dm'"
+                        + EventRows.IS_IMPORTED
                         + " ORDER BY 1")
                 .bind("after", after)
                 .bind("upTo", upTo)
@@ -119,9 +128,9 @@ public final class PushHistory {
                             row.getLong(1),
                             row.getLong(2),
                             row.getLong(3),
-                            row.getLong(4) == 0
-                                ? OptionalLong.empty()
-                                : OptionalLong.of(row.getLong(4)),
+                            Optional.ofNullable(row.getString(4))
+                                .map(Conversations::participants)
+                                .orElse(List.of()),
                             row.getString(5),
                             row.getString(6)))
                 .list());
@@ -133,12 +142,9 @@ public final class PushHistory {
         handle ->
             handle
                 .createQuery(
-                    "SELECT coalesce(min(log_index) - 1, (SELECT log_index FROM chat_applied))"
-                        + " FROM (SELECT * FROM (SELECT log_index, at FROM chat_event"
-                        + " WHERE log_index > :after ORDER BY log_index DESC LIMIT :max) AS rooms"
-                        + " UNION ALL SELECT * FROM (SELECT log_index, at FROM chat_dm"
-                        + " WHERE log_index > :after ORDER BY log_index DESC LIMIT :max) AS direct)"
-                        + " AS newest WHERE at >= :millis")
+                    "SELECT coalesce(min(log_index) - 1, (SELECT log_index FROM chat_applied)) FROM"
+                        + " (SELECT log_index, at FROM chat_event WHERE log_index > :after ORDER BY"
+                        + " log_index DESC LIMIT :max) AS newest WHERE at >= :millis")
                 .bind("after", after)
                 .bind("millis", millis)
                 .bind("max", MAX_LOOKED_BACK)
@@ -146,22 +152,20 @@ public final class PushHistory {
                 .one());
   }
 
-  /**
-   * Returns how far an account has read.
-   *
-   * @param conversation its stored key
-   */
-  public long readUpTo(long account, String conversation) {
+  /** Returns a message, unless the account may not read it or has done so. */
+  public Optional<ChatEvent> unread(long account, long message) {
     return reading.withHandle(
         handle ->
             handle
                 .createQuery(
-                    "SELECT marker FROM chat_read_marker WHERE account = :account"
-                        + " AND conversation = :conversation")
-                .bind("account", account)
-                .bind("conversation", conversation)
-                .mapTo(Long.class)
-                .findOne()
-                .orElse(0L));
+                    EventRows.MESSAGES
+                        + " WHERE log_index = :message AND type = 'chat' AND text IS NOT NULL AND "
+                        + Visibility.READABLE
+                        + " AND NOT EXISTS (SELECT 1 FROM chat_membership m WHERE m.conversation ="
+                        + " chat_event.conversation AND m.account = :me AND m.marker >= :message)")
+                .bind("me", account)
+                .bind("message", message)
+                .map((row, context) -> EventRows.read(row))
+                .findOne());
   }
 }

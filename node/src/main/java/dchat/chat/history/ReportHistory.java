@@ -43,11 +43,10 @@ public final class ReportHistory {
         handle ->
             handle
                 .createQuery(
-                    "SELECT x.id, x.at, x.name, x.room, CASE WHEN"
-                        + ModerationHistory.ROOM_IS_VISIBLE
-                        + " THEN coalesce((SELECT name FROM chat_room WHERE created_index ="
-                        + " x.room), (SELECT name FROM chat_deleted_room d WHERE d.room = x.room),"
-                        + " '') ELSE '' END, x.message_id, coalesce(r.author, e.author, ''),"
+                    "SELECT x.id, x.at, x.name, x.room, coalesce((SELECT name FROM"
+                        + " chat_conversation c WHERE c.id = x.room AND "
+                        + Visibility.KNOWN
+                        + "), ''), x.message_id, coalesce(r.author, e.author, ''),"
                         + " coalesce(r.text, e.text, ''), x.reason FROM chat_report x"
                         // Reports from earlier versions contain no message.
                         + " LEFT JOIN chat_reported r ON r.report = x.id"

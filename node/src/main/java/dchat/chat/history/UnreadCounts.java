@@ -1,9 +1,14 @@
 package dchat.chat.history;
 
+import dchat.chat.Conversations;
 import dchat.chat.Room;
+import dchat.chat.command.Conversation;
 import dchat.chat.history.ConversationHistory.DirectUnread;
 import dchat.chat.history.ConversationHistory.RoomUnread;
 import dchat.chat.history.ConversationHistory.Unread;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
 
@@ -15,90 +20,67 @@ final class UnreadCounts {
    */
   private static final int MAX_LOOKED_AT = 200;
 
-  private static final String MARKER =
-      "coalesce((SELECT marker FROM chat_read_marker WHERE account = :me AND conversation = %s),"
-          + " 0)";
-
-  private static final String ROOM_MARKER = MARKER.formatted("'room ' || r.name");
-
-  /** Counts only messages since the room was created and the reader registered. */
-  private static final String IN_ROOM =
+  /** Counts only messages since the reader has registered, and has last been shut out. */
+  private static final String COUNT =
       "(SELECT count(*) FROM (SELECT 1 FROM (SELECT account, log_index FROM chat_event"
-          + " WHERE room = r.name AND type = 'chat' AND text IS NOT NULL"
+          + " WHERE conversation = c.id AND type = 'chat' AND text IS NOT NULL"
           // Combine the lower bounds into one, so that the database can use the index.
-          + " AND log_index > (SELECT max(bound) FROM (SELECT r.created_index AS bound"
-          + " UNION ALL SELECT :me UNION ALL SELECT "
-          + ROOM_MARKER
-          + " UNION ALL SELECT last_index FROM chat_hidden h WHERE h.name = r.name"
-          + " AND h.room = r.created_index AND NOT "
-          + Visibility.AM_MEMBER
-          + ") AS bounds) ORDER BY log_index DESC LIMIT :newest) AS posted"
+          + " AND log_index > (SELECT max(bound) FROM (SELECT :me AS bound UNION ALL SELECT"
+          + " m.marker UNION ALL SELECT "
+          + Visibility.MISSED_UNTIL
+          + ") AS bounds) ORDER BY log_index DESC LIMIT :newest) AS chat_event"
           + " WHERE account IS DISTINCT FROM :me AND NOT "
-          + Visibility.isImported("posted.log_index")
+          + EventRows.IS_IMPORTED
           + " LIMIT :most) AS unread)";
 
-  private static final String PARTNER_MARKER = MARKER.formatted("'dm ' || partner");
-
-  private static final String DIRECT =
-      "(SELECT count(*) FROM (SELECT 1 FROM (SELECT sender FROM chat_dm d WHERE d.low = pair.low"
-          + " AND d.high = pair.high AND d.type = 'dm' AND d.log_index > "
-          + PARTNER_MARKER
-          + " ORDER BY log_index DESC LIMIT :newest) AS sent"
-          + " WHERE sender <> :me LIMIT :most) AS unread)";
+  private static final String LISTED =
+      "SELECT c.id, c.name, c.created_at, c.topic, c.last_index, coalesce(m.marker, 0), "
+          + COUNT
+          + ", "
+          + Conversations.participantsOf("c.id")
+          + ", c.id < 0 AND NOT EXISTS (SELECT 1 FROM chat_membership p JOIN chat_account a ON a.id"
+          + " = p.account WHERE p.conversation = c.id AND a.id <> :me AND a.deleted_at IS NULL)"
+          + " FROM chat_conversation c LEFT JOIN chat_membership m ON m.conversation = c.id AND"
+          + " m.account = :me WHERE c.state = 'active' AND (c.id >= 0 OR c.last_index > 0) AND "
+          + Visibility.ALL_KNOWN
+          + " ORDER BY c.last_index DESC, c.id";
 
   private UnreadCounts() {}
 
   static Unread of(Handle handle, long account) {
-    return new Unread(
-        PublicHistory.appliedIndex(handle), rooms(handle, account), directs(handle, account));
-  }
-
-  private static List<RoomUnread> rooms(Handle handle, long account) {
-    return handle
-        .createQuery(
-            "SELECT name, created_index, created_at, topic, "
-                + IN_ROOM
-                + ", "
-                + ROOM_MARKER
-                + " FROM chat_room r WHERE name <> ''"
-                + Visibility.ofRoomToMe()
-                + " ORDER BY created_index")
+    long cursor = PublicHistory.appliedIndex(handle);
+    List<RoomUnread> rooms = new ArrayList<>();
+    List<DirectUnread> directs = new ArrayList<>();
+    handle
+        .createQuery(LISTED)
         .bind("me", account)
         .bind("newest", MAX_LOOKED_AT)
         .bind("most", ConversationHistory.MAX_UNREAD)
         .map(
             (row, context) ->
-                new RoomUnread(
-                    new Room(row.getString(1), row.getLong(2), row.getLong(3), row.getString(4)),
-                    row.getInt(5),
-                    row.getLong(6)))
+                row.getLong(1) >= 0 ? rooms.add(room(row)) : directs.add(direct(row, account)))
         .list();
+    return new Unread(cursor, rooms, directs);
   }
 
-  private static List<DirectUnread> directs(Handle handle, long account) {
-    return handle
-        .createQuery(
-            "WITH pair(partner, low, high, last_index) AS ("
-                + " SELECT high, low, high, last_index FROM chat_dm_pair WHERE low = :me"
-                + " UNION ALL SELECT low, low, high, last_index FROM chat_dm_pair"
-                + " WHERE high = :me AND low <> :me)"
-                + " SELECT partner, a.name, a.deleted_at IS NOT NULL, last_index, "
-                + DIRECT
-                + ", "
-                + PARTNER_MARKER
-                + " FROM pair JOIN chat_account a ON a.id = partner ORDER BY last_index DESC")
-        .bind("me", account)
-        .bind("newest", MAX_LOOKED_AT)
-        .bind("most", ConversationHistory.MAX_UNREAD)
-        .map(
-            (row, context) ->
-                new DirectUnread(
-                    row.getLong(1),
-                    row.getString(2),
-                    row.getBoolean(3),
-                    row.getLong(4),
-                    row.getInt(5),
-                    row.getLong(6)))
-        .list();
+  private static RoomUnread room(ResultSet row) throws SQLException {
+    return new RoomUnread(
+        new Room(row.getString(2), row.getLong(1), row.getLong(3), row.getString(4)),
+        row.getInt(7),
+        row.getLong(6));
+  }
+
+  private static DirectUnread direct(ResultSet row, long account) throws SQLException {
+    List<Conversation.With> all = Conversations.participants(row.getString(8));
+    Conversation with = Conversation.among(all, account);
+    String ownName =
+        all.stream().filter(one -> one.partner() == account).findAny().orElseThrow().name();
+    return new DirectUnread(
+        with,
+        with.participants(ownName),
+        all.size() > 1 && row.getBoolean(9),
+        row.getLong(5),
+        row.getInt(7),
+        row.getLong(6));
   }
 }

@@ -15,18 +15,14 @@ final class VisibleEvents {
   private static final long FIRST_STRETCH = 2_000;
 
   private static final String NEXT =
-      """
-      WITH RECURSIVE named(name) AS (
-        SELECT min(room) FROM chat_event
-        UNION ALL SELECT (SELECT min(room) FROM chat_event WHERE room > named.name) FROM named
-          WHERE named.name IS NOT NULL)
-      SELECT min((SELECT min(e.log_index) FROM chat_event e WHERE e.room = named.name
-        AND e.log_index > coalesce((SELECT max(h.last_index) FROM chat_hidden h
-          WHERE h.name = named.name AND :after BETWEEN h.first_index - 1 AND h.last_index
-          AND NOT (h.for_members = 1 AND EXISTS (SELECT 1 FROM chat_room_member m
-            WHERE m.room = h.room AND m.account = :me))), :after)))
-        FROM named WHERE named.name IS NOT NULL
-      """;
+      "SELECT min(next) FROM (SELECT (SELECT min(log_index) FROM chat_event WHERE conversation ="
+          + " c.id AND log_index > "
+          + Visibility.READABLE_AFTER
+          + ") AS next FROM chat_conversation c WHERE (c.state <> 'deleted' OR c.kind = 'public')"
+          + " AND "
+          + Visibility.ALL_KNOWN
+          + " UNION ALL SELECT min(log_index) FROM chat_event WHERE conversation IS NULL AND"
+          + " log_index > :after) AS conversations";
 
   private final Handle handle;
   private final long reader;
@@ -36,7 +32,7 @@ final class VisibleEvents {
    * @param reader an account; 0 for a guest
    */
   VisibleEvents(Handle handle, long reader) {
-    this(handle, reader, Visibility.toMe());
+    this(handle, reader, Visibility.READABLE);
   }
 
   private VisibleEvents(Handle handle, long reader, String condition) {
@@ -47,8 +43,7 @@ final class VisibleEvents {
 
   /** Leaves out imported messages, which are no news. */
   VisibleEvents asNews() {
-    return new VisibleEvents(
-        handle, reader, condition + " AND NOT " + Visibility.isImported("chat_event.log_index"));
+    return new VisibleEvents(handle, reader, condition + " AND NOT " + EventRows.IS_IMPORTED);
   }
 
   /** Returns the first events after an index, up to another one. */
@@ -81,9 +76,8 @@ final class VisibleEvents {
     return PublicHistory.readPage(
         handle
             .createQuery(
-                "SELECT "
-                    + PublicHistory.EVENT_COLUMNS
-                    + " FROM chat_event WHERE log_index > :after AND log_index <= :upTo"
+                EventRows.EVENTS
+                    + " WHERE log_index > :after AND log_index <= :upTo AND "
                     + condition
                     + " ORDER BY log_index LIMIT :max")
             .bind("me", reader)
@@ -93,8 +87,8 @@ final class VisibleEvents {
   }
 
   /**
-   * Returns the index of the next event that may be visible. Looks into each room, because an index
-   * by room exists.
+   * Returns the index of the next event that may be visible. Looks into each conversation, because
+   * the events have an index by conversation.
    */
   private Optional<Long> next(long after) {
     return handle

@@ -1,11 +1,17 @@
 package dchat.chat.search;
 
+import dchat.chat.Conversations;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.RequestIds;
 import dchat.chat.history.PublicHistory;
 import dchat.chat.history.ReadOnlyJdbi;
 import dchat.chat.search.SearchWords.Line;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -83,11 +89,12 @@ final class Indexing {
   }
 
   /**
-   * Corrects the room of earlier messages, because a deleted room can return under another name.
+   * Corrects the room of earlier messages, because a room can be renamed or return under another
+   * name.
    *
    * @param upTo the last message that is indexed
    */
-  private void indexAgain(String room, long upTo) {
+  private void indexAgain(long room, long upTo) {
     for (List<Line> lines = earlier(room, 0, upTo);
         !lines.isEmpty();
         lines = earlier(room, lines.getLast().index(), upTo)) {
@@ -95,28 +102,25 @@ final class Indexing {
       index.useTransaction(
           handle -> {
             long first = some.getFirst().index();
-            var known = new HashSet<>(words.inRoom(handle, room, first, some.getLast().index()));
+            var known =
+                new HashSet<>(
+                    words.inRoom(
+                        handle,
+                        some.getFirst().room().orElseThrow(),
+                        first,
+                        some.getLast().index()));
             put(handle, some.stream().filter(line -> !known.contains(line.index())).toList());
           });
     }
   }
 
-  private List<Line> earlier(String room, long after, long upTo) {
+  private List<Line> earlier(long room, long after, long upTo) {
     return chat.withHandle(
         handle ->
-            handle
-                .createQuery(
-                    "SELECT log_index, text FROM chat_event WHERE room = :room AND type = 'chat'"
-                        + " AND text IS NOT NULL AND log_index > :after AND log_index <= :upTo"
-                        + " ORDER BY log_index LIMIT :max")
-                .bind("room", room)
-                .bind("after", after)
-                .bind("upTo", upTo)
-                .bind("max", PART)
-                .map(
-                    (row, context) ->
-                        new Line(row.getLong(1), Optional.of(room), 0, 0, row.getString(2)))
-                .list());
+            lines(
+                handle,
+                "conversation = %d AND log_index > %d AND log_index <= %d"
+                    .formatted(room, after, upTo)));
   }
 
   private Part part(long after) {
@@ -131,10 +135,10 @@ final class Indexing {
   /**
    * @param lines new and edited messages
    * @param gone deleted messages
-   * @param returned rooms that have appeared and contain earlier messages
+   * @param returned rooms that have appeared or were renamed, and contain earlier messages
    */
   private record Part(
-      long after, long upTo, List<Line> lines, Set<Long> gone, List<String> returned) {
+      long after, long upTo, List<Line> lines, Set<Long> gone, List<Long> returned) {
     boolean isFull() {
       return upTo - after == PART;
     }
@@ -153,15 +157,15 @@ final class Indexing {
     return new Part(after, upTo, lines, changed, returned(handle, after, upTo));
   }
 
-  private static List<String> returned(Handle handle, long after, long upTo) {
+  private static List<Long> returned(Handle handle, long after, long upTo) {
     return handle
         .createQuery(
-            "SELECT DISTINCT room FROM chat_event e WHERE type = 'room_add' AND log_index > :after"
-                + " AND log_index <= :upTo AND EXISTS (SELECT 1 FROM chat_event m"
-                + " WHERE m.room = e.room AND m.log_index <= :after AND m.type = 'chat')")
+            "SELECT conversation FROM chat_event WHERE type = 'room_add' AND log_index > :after AND"
+                + " log_index <= :upTo AND conversation <= :after UNION SELECT conversation FROM"
+                + " chat_former_name WHERE until_index > :after AND until_index <= :upTo")
         .bind("after", after)
         .bind("upTo", upTo)
-        .mapTo(String.class)
+        .mapTo(Long.class)
         .list();
   }
 
@@ -169,25 +173,38 @@ final class Indexing {
     return String.join(", ", numbers.stream().map(String::valueOf).toList());
   }
 
+  /** Returns the first messages that meet a condition, at most a part. */
   private static List<Line> lines(Handle handle, String condition) {
     return handle
         .createQuery(
-            "SELECT log_index, room, 0, 0, text FROM chat_event"
-                + " WHERE type = 'chat' AND text IS NOT NULL AND "
+            "SELECT log_index, "
+                + Conversations.ROOM_NOW
+                + ", "
+                + Conversations.participantsOf("chat_event.conversation")
+                + ", text FROM chat_event WHERE type = 'chat' AND text IS NOT NULL AND "
                 + condition
-                + " UNION ALL SELECT log_index, NULL, low, high, text FROM chat_dm"
-                + " WHERE type = 'dm' AND "
-                + condition
-                + " ORDER BY log_index")
-        .map(
-            (row, context) ->
-                new Line(
-                    row.getLong(1),
-                    Optional.ofNullable(row.getString(2)),
-                    row.getLong(3),
-                    row.getLong(4),
-                    row.getString(5)))
+                + " ORDER BY log_index LIMIT "
+                + PART)
+        .map((row, context) -> line(row))
         .list();
+  }
+
+  private static Line line(ResultSet row) throws SQLException {
+    String participants = row.getString(3);
+    return participants == null
+        ? new Line(
+            row.getLong(1),
+            Optional.of(Objects.toString(row.getString(2), "")),
+            List.of(),
+            row.getString(4))
+        : new Line(
+            row.getLong(1),
+            Optional.empty(),
+            Conversations.participants(participants).stream()
+                .map(Conversation.With::partner)
+                .sorted()
+                .toList(),
+            row.getString(4));
   }
 
   /** Returns earlier messages that were edited or deleted in a part of the log. */
@@ -197,16 +214,13 @@ final class Indexing {
             .createQuery(
                 """
                 SELECT r.message FROM chat_reference r
-                  LEFT JOIN chat_event e ON e.log_index = r.log_index
-                  LEFT JOIN chat_dm d ON d.log_index = r.log_index
+                  JOIN chat_event e ON e.log_index = r.log_index AND e.type = 'message_edit'
                   WHERE r.log_index > :after AND r.log_index <= :upTo AND r.message <= :after
-                  AND (e.type = 'message_edit' OR d.type = 'dm_edit')
                 UNION SELECT log_index FROM chat_accepted WHERE id IN (
-                  SELECT text FROM chat_event
-                    WHERE log_index > :after AND log_index <= :upTo AND type = 'message_delete'
-                  UNION ALL SELECT 'dm ' || sender || ' ' || text FROM chat_dm
-                    WHERE log_index > :after AND log_index <= :upTo AND type = 'dm_delete')
-                """)
+                  SELECT CASE WHEN conversation < 0 THEN %s ELSE text END FROM chat_event
+                    WHERE log_index > :after AND log_index <= :upTo AND type = 'message_delete')
+                """
+                    .formatted(RequestIds.directInSql("account", "text")))
             .bind("after", after)
             .bind("upTo", upTo)
             .mapTo(Long.class)
@@ -262,9 +276,7 @@ final class Indexing {
     return handle
         .createQuery(
             "SELECT log_index FROM chat_event WHERE log_index BETWEEN :first AND :last"
-                + " AND type = 'chat' AND text IS NOT NULL"
-                + " UNION ALL SELECT log_index FROM chat_dm"
-                + " WHERE log_index BETWEEN :first AND :last AND type = 'dm'")
+                + " AND type = 'chat' AND text IS NOT NULL")
         .bind("first", first)
         .bind("last", last)
         .mapTo(Long.class)

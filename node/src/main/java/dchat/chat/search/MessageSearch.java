@@ -1,17 +1,16 @@
 package dchat.chat.search;
 
 import dchat.chat.ChatEvent;
+import dchat.chat.Conversations;
 import dchat.chat.Event;
-import dchat.chat.PersonalEvent;
-import dchat.chat.history.ConversationHistory;
+import dchat.chat.command.Conversation;
+import dchat.chat.history.EventRows;
 import dchat.chat.history.Page;
-import dchat.chat.history.PublicHistory;
 import dchat.chat.history.ReadOnlyJdbi;
 import dchat.chat.history.Visibility;
 import dchat.chat.search.SearchIndex.Question;
 import dchat.chat.search.SearchWords.Scope;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -71,7 +70,7 @@ final class MessageSearch {
       List<Long> candidates = candidates(question.text(), wanted, scope.get(), before, max);
       if (!candidates.isEmpty()) {
         chat.inTransaction(handle -> readable(handle, candidates, question.account())).stream()
-            .filter(event -> wanted.matches(text(event)))
+            .filter(event -> wanted.matches(event.text().orElseThrow()))
             .forEach(found::add);
       }
       if (candidates.size() < max) {
@@ -89,43 +88,37 @@ final class MessageSearch {
         handle ->
             handle
                 .createQuery(
-                    "SELECT at FROM (SELECT log_index, at FROM chat_event WHERE type = 'chat'"
-                        + " AND log_index > :index ORDER BY log_index LIMIT 1) AS shared"
-                        + " UNION ALL SELECT at FROM (SELECT log_index, at FROM chat_dm"
-                        + " WHERE type = 'dm' AND log_index > :index ORDER BY log_index LIMIT 1)"
-                        + " AS direct ORDER BY at LIMIT 1")
+                    "SELECT at FROM chat_event WHERE type = 'chat' AND log_index > :index ORDER BY"
+                        + " log_index LIMIT 1")
                 .bind("index", index)
                 .mapTo(Long.class)
                 .findOne());
   }
 
-  private static String text(Event event) {
-    return switch (event) {
-      case ChatEvent message -> message.text().orElse("");
-      case PersonalEvent.Direct message -> message.text().orElse("");
-      default -> "";
-    };
-  }
-
   /** Returns where to search, or empty if the reader can't see the room. */
   private static Optional<Scope> scope(Handle handle, Question question) {
     if (question.room().isPresent()) {
-      return handle
-          .createQuery(
-              "SELECT created_index FROM chat_room r WHERE name = :room" + Visibility.ofRoomToMe())
-          .bind("me", question.account().orElse(0))
-          .bind("room", question.room().get())
-          .mapTo(Long.class)
-          .findOne()
-          .map(created -> new Scope(question.account(), question.room(), List.of(), created));
+      return Visibility.find(
+              handle, new Conversation.InRoom(question.room().get()), question.account().orElse(0))
+          .map(
+              id -> {
+                String name =
+                    handle
+                        .select("SELECT name FROM chat_conversation WHERE id = ?", id)
+                        .mapTo(String.class)
+                        .one();
+                return new Scope(question.account(), Optional.of(name), List.of(), id);
+              });
     }
     List<String> hidden =
         handle
             .createQuery(
-                "SELECT DISTINCT name FROM chat_hidden WHERE name NOT IN"
-                    + " (SELECT name FROM chat_room r WHERE name <> ''"
-                    + Visibility.ofRoomToMe()
-                    + ") LIMIT :max")
+                "SELECT name FROM chat_conversation WHERE id >= 0 EXCEPT SELECT name FROM"
+                    + " chat_conversation c WHERE "
+                    + Conversations.IS_ROOM
+                    + " AND "
+                    + Visibility.KNOWN
+                    + " LIMIT :max")
             .bind("me", question.account().orElse(0))
             .bind("max", MAX_HIDDEN_ROOMS)
             .mapTo(String.class)
@@ -151,26 +144,18 @@ final class MessageSearch {
   }
 
   /** Returns the messages that the reader may see, newest first. */
-  private static List<Event> readable(Handle handle, List<Long> candidates, OptionalLong account) {
-    List<Event> readable =
-        new ArrayList<>(
-            handle
-                .createQuery(
-                    "SELECT "
-                        + PublicHistory.EVENT_COLUMNS
-                        + " FROM chat_event WHERE log_index IN (<candidates>)"
-                        + " AND text IS NOT NULL AND log_index >"
-                        + " (SELECT created_index FROM chat_room WHERE name = room)"
-                        + Visibility.toMe())
-                .bind("me", account.orElse(0))
-                .bindList("candidates", candidates)
-                .map((row, context) -> PublicHistory.event(row))
-                .list());
-    if (account.isPresent()) {
-      readable.addAll(
-          ConversationHistory.directs(handle, candidates, account.getAsLong(), candidates.size()));
-    }
-    readable.sort(Comparator.comparingLong(Event::index).reversed());
-    return readable;
+  private static List<ChatEvent> readable(
+      Handle handle, List<Long> candidates, OptionalLong account) {
+    return handle
+        .createQuery(
+            EventRows.MESSAGES
+                + " WHERE log_index IN (<candidates>) AND text IS NOT NULL AND conversation IS NOT"
+                + " NULL AND "
+                + Visibility.READABLE
+                + " ORDER BY log_index DESC")
+        .bind("me", account.orElse(0))
+        .bindList("candidates", candidates)
+        .map((row, context) -> EventRows.read(row))
+        .list();
   }
 }

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.argument.Argument;
 import org.jdbi.v3.core.statement.StatementContext;
@@ -49,9 +50,9 @@ final class PostgresWords implements SearchWords {
                 + " terms = excluded.terms")
         .bind("indexes", array("bigint", lines, Line::index))
         .bind("rooms", array("text", lines, line -> line.room().orElse(null)))
-        .bind("lows", array("bigint", lines, line -> line.room().isEmpty() ? line.low() : null))
-        .bind("highs", array("bigint", lines, line -> line.room().isEmpty() ? line.high() : null))
-        .bind("terms", array("text", lines, line -> vector(line.text())))
+        .bind("lows", array("bigint", lines, line -> inPair(line, List::getFirst)))
+        .bind("highs", array("bigint", lines, line -> inPair(line, List::getLast)))
+        .bind("terms", array("text", lines, PostgresWords::vector))
         .execute();
   }
 
@@ -61,8 +62,20 @@ final class PostgresWords implements SearchWords {
         statement.setArray(position, statement.getConnection().createArrayOf(type, values));
   }
 
-  private static String vector(String text) {
-    return Words.terms(text).stream()
+  /**
+   * Groups have 0 instead, because the columns have room for only two. Their terms name everybody.
+   */
+  private static Long inPair(Line line, Function<List<Long>, Long> which) {
+    if (line.room().isPresent()) {
+      return null;
+    }
+    return line.participants().size() > 2 ? 0L : which.apply(line.participants());
+  }
+
+  private static String vector(Line line) {
+    return Stream.concat(
+            Words.terms(line.text()).stream(),
+            line.participants().stream().map(SearchWords::person))
         .distinct()
         .map(PostgresWords::quoted)
         .collect(Collectors.joining(" "));
@@ -130,7 +143,8 @@ final class PostgresWords implements SearchWords {
                 "SELECT log_index FROM search_message WHERE terms @@ CAST(:query AS tsquery)"
                     + (scope.room().isPresent()
                         ? " AND room = :room"
-                        : " AND (low IS NULL OR low = :me OR high = :me)"
+                        : " AND (low IS NULL OR low = :me OR high = :me OR low = 0 AND terms @@"
+                              + " CAST(:person AS tsquery))"
                             + (scope.hidden().isEmpty()
                                 ? ""
                                 : " AND (room IS NULL OR room NOT IN (<hidden>))"))
@@ -144,7 +158,8 @@ final class PostgresWords implements SearchWords {
     if (scope.room().isPresent()) {
       statement.bind("room", scope.room().get());
     } else {
-      statement.bind("me", scope.reader().orElse(-1));
+      long me = scope.reader().orElse(-1);
+      statement.bind("me", me).bind("person", quoted(SearchWords.person(me)));
       if (!scope.hidden().isEmpty()) {
         statement.bindList("hidden", scope.hidden());
       }

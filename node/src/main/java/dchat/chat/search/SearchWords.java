@@ -12,9 +12,10 @@ sealed interface SearchWords permits SqliteWords, PostgresWords {
   /**
    * A message to index.
    *
-   * @param room empty for a direct message between the accounts {@code low} and {@code high}
+   * @param room empty for a direct message
+   * @param participants the accounts in a direct conversation, in ascending order
    */
-  record Line(long index, Optional<String> room, long low, long high, String text) {}
+  record Line(long index, Optional<String> room, List<Long> participants, String text) {}
 
   /**
    * The messages to search.
@@ -25,6 +26,11 @@ sealed interface SearchWords permits SqliteWords, PostgresWords {
    * @param after only messages with a higher log index
    */
   record Scope(OptionalLong reader, Optional<String> room, List<String> hidden, long after) {}
+
+  /** Returns the term for a participant of a direct conversation. No word is equal to it. */
+  static String person(long account) {
+    return "=" + account;
+  }
 
   /** Called in a transaction that adds many messages. */
   void expectMany(Handle handle);

@@ -40,8 +40,7 @@ final class SqliteWords implements SearchWords {
       terms.add(ROOMS);
       terms.add(room(line.room().get()));
     } else {
-      terms.add(person(line.low()));
-      terms.add(person(line.high()));
+      line.participants().forEach(account -> terms.add(SearchWords.person(account)));
     }
     return terms;
   }
@@ -52,10 +51,6 @@ final class SqliteWords implements SearchWords {
         + name.chars()
             .mapToObj(c -> Character.isUpperCase(c) ? "=" + (char) c : "" + (char) c)
             .collect(Collectors.joining());
-  }
-
-  private static String person(long account) {
-    return "=" + account;
   }
 
   @Override
@@ -120,7 +115,7 @@ final class SqliteWords implements SearchWords {
                         ? "("
                             + quoted(ROOMS)
                             + " OR "
-                            + quoted(person(scope.reader().getAsLong()))
+                            + quoted(SearchWords.person(scope.reader().getAsLong()))
                             + ")"
                         : quoted(ROOMS)));
     String query = String.join(" AND ", conditions);

@@ -50,6 +50,12 @@ public final class Rejections {
       case ROOM_EXISTS ->
           Problem.ofField(
               ProblemType.ROOM_EXISTS, "room", "The room " + about + " already exists.");
+      case ROOM_ARCHIVED ->
+          Problem.ofField(
+              ProblemType.ROOM_ARCHIVED,
+              "room",
+              "This room is archived, so it can only be read. Its owner or a moderator can"
+                  + " unarchive it.");
       case ROOM_PROTECTED ->
           Problem.ofField(
               ProblemType.ROOM_PROTECTED, "room", "The room " + about + " can't be deleted.");

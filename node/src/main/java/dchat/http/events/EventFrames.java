@@ -24,7 +24,7 @@ public final class EventFrames {
 
   public static ByteString event(Event event) {
     return switch (event) {
-      case ChatEvent shared -> publicEvent(shared);
+      case ChatEvent shared -> inConversation(shared);
       case PersonalEvent personal ->
           frame(
               Optional.of(personal.index()),
@@ -46,10 +46,10 @@ public final class EventFrames {
     return frame(Optional.of(cursor), "end", Json.bytes(Json.object().put("cursor", cursor)));
   }
 
-  private static ByteString publicEvent(ChatEvent event) {
+  private static ByteString inConversation(ChatEvent event) {
     return frame(
         Optional.of(event.index()),
-        event.type().wireName(),
+        event.wireType(),
         Json.write(json -> Json.writeEvent(json, event)));
   }
 
@@ -116,6 +116,9 @@ public final class EventFrames {
     var body = Json.object();
     typing.room().ifPresent(room -> body.put("room", room));
     body.put("user", typing.user());
+    if (!typing.participants().isEmpty()) {
+      body.putPOJO("participants", typing.participants());
+    }
     return frame(Optional.empty(), "typing", Json.bytes(body));
   }
 

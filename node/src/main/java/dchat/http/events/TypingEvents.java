@@ -45,7 +45,7 @@ public final class TypingEvents {
       return;
     }
     ByteString frame = EventFrames.typing(typing);
-    Optional<Room> room = typing.room().map(name -> chat.get().rooms().get(name));
+    Optional<Room> room = typing.room().flatMap(chat.get()::room);
     for (Reader reader : readers) {
       boolean sees =
           typing.room().isPresent()

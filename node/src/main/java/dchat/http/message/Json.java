@@ -15,11 +15,12 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.POJONode;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dchat.chat.ChatEvent;
 import dchat.chat.MessageDetails;
 import dchat.chat.PersonalEvent;
 import dchat.chat.Room;
-import dchat.chat.command.Conversation;
 import dchat.chat.command.SharedFile;
 import dchat.chat.history.ConversationHistory;
 import dchat.chat.history.ConversationHistory.DirectUnread;
@@ -38,14 +39,15 @@ import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
 /**
- * Reads and writes the API's JSON. Answers are trees. Events, rooms and unread counts are written
- * without a tree, because the event stream sends many of them. {@link ObjectNode#putPOJO} adds them
- * to an answer.
+ * Reads and writes the API's JSON. Answers are records or trees. Events, rooms and unread counts
+ * are written without a tree, because the event stream sends many of them. {@link
+ * ObjectNode#putPOJO} adds them to an answer.
  */
 public final class Json {
   /** No automatic separators, because the callers write their own. */
   private static final ObjectMapper MAPPER =
       JsonMapper.builder(new JsonFactoryBuilder().rootValueSeparator("").build())
+          .addModule(new Jdk8Module())
           .addModule(
               new SimpleModule()
                   .addSerializer(ChatEvent.class, serializer(Json::writeEvent))
@@ -150,13 +152,22 @@ public final class Json {
   public static void writeEvent(JsonGenerator json, ChatEvent event) throws IOException {
     json.writeStartObject();
     json.writeNumberField("index", event.index());
-    json.writeStringField("type", event.type().wireName());
-    json.writeStringField("user", event.user());
+    json.writeStringField("type", event.wireType());
+    if (event.isDirect()) {
+      json.writeStringField("from", event.user());
+      json.writeStringField("to", event.where().name());
+      writeNames(json, "participants", event.where().participants(event.user()));
+    } else {
+      json.writeStringField("user", event.user());
+    }
     switch (event.type()) {
       case CHAT -> {
         json.writeStringField("text", event.text().orElse(""));
         if (event.text().isEmpty()) {
           json.writeBooleanField("deleted", true);
+        }
+        if (event.isDirect()) {
+          json.writeStringField("id", event.id());
         }
         writeDetails(json, event.details());
       }
@@ -166,7 +177,13 @@ public final class Json {
           writeReaction(json, event.changedMessage(), event.text());
       case ROOM_TOPIC -> json.writeStringField("topic", event.text().orElse(""));
       case MESSAGE_DELETE -> json.writeStringField("message", event.text().orElse(""));
-      case ROOM_ADD, ROOM_DELETE, ROOM_CHANGE -> {}
+      case ROOM_CHANGE -> writeFields(json, event.text().orElse("{}"));
+      case ROOM_ADD, ROOM_DELETE -> {}
+    }
+    if (event.isDirect()) {
+      json.writeStringField("at", time(event.atMillis()));
+      json.writeEndObject();
+      return;
     }
     json.writeStringField("room", event.room());
     json.writeStringField("id", event.id());
@@ -177,6 +194,25 @@ public final class Json {
       case GONE -> json.writeBooleanField("gone", true);
     }
     json.writeEndObject();
+  }
+
+  /** Writes the fields of a JSON object. */
+  private static void writeFields(JsonGenerator json, String object) throws IOException {
+    for (Map.Entry<String, JsonNode> field : MAPPER.readTree(object).properties()) {
+      json.writeObjectField(field.getKey(), field.getValue());
+    }
+  }
+
+  /** Omits an empty list. */
+  private static void writeNames(JsonGenerator json, String field, List<String> names)
+      throws IOException {
+    if (!names.isEmpty()) {
+      json.writeArrayFieldStart(field);
+      for (String name : names) {
+        json.writeString(name);
+      }
+      json.writeEndArray();
+    }
   }
 
   /** Omits empty fields. */
@@ -203,11 +239,7 @@ public final class Json {
     if (!details.reactions().isEmpty()) {
       json.writeObjectFieldStart("reactions");
       for (Map.Entry<String, List<String>> reaction : details.reactions().entrySet()) {
-        json.writeArrayFieldStart(reaction.getKey());
-        for (String name : reaction.getValue()) {
-          json.writeString(name);
-        }
-        json.writeEndArray();
+        writeNames(json, reaction.getKey(), reaction.getValue());
       }
       json.writeEndObject();
     }
@@ -261,27 +293,9 @@ public final class Json {
     json.writeNumberField("index", event.index());
     json.writeStringField("type", typeOf(event));
     switch (event) {
-      case PersonalEvent.Direct dm -> {
-        json.writeStringField("from", dm.parties().fromName());
-        json.writeStringField("to", dm.parties().toName());
-        switch (dm.type()) {
-          case MESSAGE -> {
-            json.writeStringField("text", dm.text().orElse(""));
-            json.writeStringField("id", dm.id());
-            writeDetails(json, dm.details());
-          }
-          case DELETE -> json.writeStringField("message", dm.changedMessage());
-          case EDIT -> writeEdit(json, dm.changedMessage(), dm.text());
-          case CHANGE -> writeChange(json, dm.changedMessage(), dm.text());
-          case REACTION_ADD, REACTION_DELETE -> writeReaction(json, dm.changedMessage(), dm.text());
-        }
-        json.writeStringField("at", time(dm.atMillis()));
-      }
       case PersonalEvent.MarkerMoved moved -> {
-        switch (moved.conversation()) {
-          case Conversation.InRoom(String room) -> json.writeStringField("room", room);
-          case Conversation.With(long partner, String name) -> json.writeStringField("user", name);
-        }
+        json.writeStringField(
+            moved.conversation().room().isPresent() ? "room" : "user", moved.conversation().name());
         json.writeNumberField("marker", moved.marker());
       }
       case PersonalEvent.RoleChanged changed ->
@@ -293,13 +307,12 @@ public final class Json {
 
   public static String typeOf(PersonalEvent event) {
     return switch (event) {
-      case PersonalEvent.Direct dm -> dm.type().wireName();
       case PersonalEvent.MarkerMoved moved -> "read";
       case PersonalEvent.RoleChanged changed -> "role";
       case PersonalEvent.SessionsChanged changed -> "session";
       case PersonalEvent.PeopleChanged changed -> "people";
       case PersonalEvent.AccessChanged changed -> "access";
-      case PersonalEvent.Addressed addressed -> addressed.event().type().wireName();
+      case PersonalEvent.Addressed addressed -> addressed.event().wireType();
       case PersonalEvent.RoomHidden hidden -> throw neverSent(hidden);
       case PersonalEvent.HistoryChanged changed -> throw neverSent(changed);
       case PersonalEvent.Audited audited -> throw neverSent(audited);
@@ -334,7 +347,8 @@ public final class Json {
 
   private static void writeDirect(JsonGenerator json, DirectUnread direct) throws IOException {
     json.writeStartObject();
-    json.writeStringField("user", direct.name());
+    json.writeStringField("user", direct.with().name());
+    writeNames(json, "participants", direct.participants());
     if (direct.gone()) {
       json.writeBooleanField("gone", true);
     }
@@ -363,6 +377,10 @@ public final class Json {
     if (room.isPrivate()) {
       json.writeBooleanField("private", true);
     }
+    if (room.isArchived()) {
+      json.writeBooleanField("archived", true);
+    }
+    writeNames(json, "formerNames", room.formerNames());
     if (room.settings().slowModeSeconds() > 0) {
       json.writeNumberField("slowMode", room.settings().slowModeSeconds());
     }
@@ -378,6 +396,10 @@ public final class Json {
       writeCount(json, listed.unread().getAsInt());
     }
     json.writeEndObject();
+  }
+
+  public static HttpResponse response(Record body) {
+    return response(new POJONode(body));
   }
 
   public static HttpResponse response(JsonNode body) {

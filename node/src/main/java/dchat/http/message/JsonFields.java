@@ -2,10 +2,14 @@ package dchat.http.message;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.Conversation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The fields of a JSON body, parsed strictly. Error messages never quote a value. */
 public final class JsonFields {
@@ -88,6 +92,24 @@ public final class JsonFields {
 
   /** An optional list of ids. */
   public List<String> ids(String field, int max) {
+    return strings(field, max, value -> Valid.id(field, value));
+  }
+
+  /**
+   * An optional list of conversations, such as {@code #ops}. That of a group may be longer than an
+   * id.
+   */
+  public List<String> conversations(String field, int max) {
+    return strings(
+        field,
+        max,
+        value ->
+            Stream.of(value.split(",", Conversation.MAX_PARTICIPANTS))
+                .map(part -> Valid.id(field, part))
+                .collect(Collectors.joining(",")));
+  }
+
+  private List<String> strings(String field, int max, UnaryOperator<String> valid) {
     if (!has(field)) {
       return List.of();
     }
@@ -95,7 +117,7 @@ public final class JsonFields {
     List<String> ids = new ArrayList<>();
     for (JsonNode value : values) {
       if (value.isTextual()) {
-        ids.add(Valid.id(field, value.asText()));
+        ids.add(valid.apply(value.asText()));
       }
     }
     if (!values.isArray() || ids.size() < values.size() || ids.size() > max) {
@@ -135,6 +157,10 @@ public final class JsonFields {
       throw wrongType(field, "true or false");
     }
     return value.asBoolean();
+  }
+
+  public Optional<Boolean> optionalFlag(String field) {
+    return has(field) ? Optional.of(flag(field)) : Optional.empty();
   }
 
   public boolean requiredFlag(String field) {

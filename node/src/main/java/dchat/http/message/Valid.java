@@ -1,11 +1,15 @@
 package dchat.http.message;
 
 import dchat.chat.command.ChatSyntax;
+import dchat.chat.command.Conversation;
 import dchat.service.Subnet;
 import java.net.InetAddress;
 import java.text.Normalizer;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -29,6 +33,26 @@ public final class Valid {
           field, field + " must be 1 to 32 characters of A-Z a-z 0-9 _ . -.");
     }
     return value;
+  }
+
+  /**
+   * The names in a direct conversation, separated by commas. Spaces around them and repetitions
+   * don't matter.
+   *
+   * @param own counts as one of them, whether it is given or not
+   */
+  public static List<String> participants(String field, String value, String own) {
+    Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+    for (String name : value.split(",", -1)) {
+      names.add(name(field, value.contains(",") ? name.strip() : name));
+    }
+    if (names.size() + (names.contains(own) ? 0 : 1) > Conversation.MAX_PARTICIPANTS) {
+      throw ProblemType.TOO_MANY_PARTICIPANTS.exception(
+          field,
+          "At most %d people can have direct messages, including you. Create a private room instead."
+              .formatted(Conversation.MAX_PARTICIPANTS));
+    }
+    return List.copyOf(names);
   }
 
   /** The name of a guest. */

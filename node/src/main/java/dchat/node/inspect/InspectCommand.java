@@ -2,6 +2,7 @@ package dchat.node.inspect;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dchat.chat.Conversations;
 import dchat.chat.command.LogCommand;
 import dchat.node.config.StartException;
 import dchat.raft.cluster.Member;
@@ -110,14 +111,22 @@ public final class InspectCommand implements Callable<Integer> {
                       + " FROM chat_account ORDER BY id");
           case rooms ->
               chat(
-                  "SELECT name, topic, created_at AS created, (SELECT count(*) FROM chat_event"
-                      + " WHERE room = name AND type = 'chat' AND log_index > created_index)"
-                      + " AS messages FROM chat_room ORDER BY created_index");
+                  "SELECT name, topic, created_at AS created, "
+                      + (hasConversations()
+                          ? "(SELECT count(*) FROM chat_event WHERE conversation = c.id AND type ="
+                                + " 'chat') AS messages FROM chat_conversation c WHERE "
+                              + Conversations.IS_ROOM
+                              + " ORDER BY id"
+                          : "(SELECT count(*) FROM chat_event WHERE room = name AND type = 'chat'"
+                                + " AND log_index > created_index) AS messages FROM chat_room ORDER"
+                                + " BY created_index"));
           case messages ->
               chat(
-                  "SELECT * FROM (SELECT log_index AS \"index\", at, room, author AS user,"
-                      + " ifnull(text, '(deleted)') AS text FROM chat_event WHERE type = 'chat'"
-                      + " ORDER BY log_index DESC LIMIT ?) ORDER BY 1",
+                  "SELECT * FROM (SELECT log_index AS \"index\", at, "
+                      + (hasConversations() ? Conversations.ROOM_NOW + " AS room" : "room")
+                      + ", author AS user, ifnull(text, '(deleted)') AS text FROM chat_event WHERE"
+                      + " type = 'chat' AND room IS NOT NULL ORDER BY log_index DESC LIMIT ?) ORDER"
+                      + " BY 1",
                   limit);
           case log -> log();
           case members -> members();
@@ -130,6 +139,13 @@ public final class InspectCommand implements Callable<Integer> {
     }
     out.flush();
     return ExitCode.OK;
+  }
+
+  /** The folder of 0.3.0 or earlier has none until a node has opened it. */
+  private boolean hasConversations() {
+    try (ReadOnlyDatabase chat = ReadOnlyDatabase.open(data, "chat.db")) {
+      return chat.hasTable("chat_conversation");
+    }
   }
 
   private List<Map<String, Object>> chat(String query, Object... values) {

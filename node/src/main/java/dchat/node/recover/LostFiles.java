@@ -52,7 +52,7 @@ final class LostFiles {
   /** Returns the log indexes of the missing messages that have files. */
   private static long[] withFiles(ReadOnlyDatabase chat, MissingMessages missing) {
     // Folders of earlier versions have no table for files.
-    if (!hasTable(chat, "chat_file")) {
+    if (!chat.hasTable("chat_file")) {
       return new long[0];
     }
     return Stream.iterate(
@@ -63,10 +63,6 @@ final class LostFiles {
         .mapToLong(row -> (Long) row.get("message"))
         .filter(missing::contains)
         .toArray();
-  }
-
-  private static boolean hasTable(ReadOnlyDatabase chat, String name) {
-    return !chat.rows("SELECT 1 FROM sqlite_master WHERE name = ?", name).isEmpty();
   }
 
   /** Returns a name that every file system and locale takes, with the same extension. */
@@ -92,7 +88,7 @@ final class LostFiles {
         out.write(content);
       }
     }
-    return !hasTable(chat, "chat_file_checksum")
+    return !chat.hasTable("chat_file_checksum")
         || chat
             .rows("SELECT number, checksum FROM chat_file_checksum WHERE file = ?", file)
             .stream()

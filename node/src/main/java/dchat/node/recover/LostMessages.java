@@ -27,31 +27,47 @@ public final class LostMessages {
   /** The ids of a page fit into one request. */
   static final int PAGE = 400;
 
-  /** CROSS JOIN makes SQLite follow the log's order, so that it needn't sort for each page. */
-  private static final String IN_ROOMS =
-      "SELECT e.log_index, e.id, e.author AS user, e.account IS NOT NULL AS member, e.room, e.text,"
-          + " e.at, EXISTS (SELECT 1 FROM chat_hidden h WHERE h.name = e.room"
-          + " AND h.room = r.created_index AND h.for_members = 1"
-          + " AND e.log_index BETWEEN h.first_index AND h.last_index) AS private,"
-          + " (SELECT group_concat(a.name) FROM chat_room_member m JOIN chat_account a"
-          + " ON a.id = m.account WHERE m.room = r.created_index) AS readers,"
-          + " (SELECT q.id FROM chat_reference f JOIN chat_event q ON q.log_index = f.message"
-          + " WHERE f.log_index = e.log_index) AS reply_to"
-          + " FROM chat_event e CROSS JOIN chat_room r ON r.name = e.room AND e.log_index >"
-          + " r.created_index WHERE e.type = 'chat' AND e.text IS NOT NULL";
+  private static final String REPLY_TO =
+      " (SELECT q.id FROM chat_reference f JOIN %s q ON q.log_index = f.message WHERE f.log_index ="
+          + " e.log_index) AS reply_to";
 
-  private static final String DIRECT =
-      "SELECT d.log_index, d.id, s.name AS user, 1 AS member, t.name AS \"to\", d.text, d.at,"
-          + " (SELECT q.id FROM chat_reference f JOIN chat_dm q ON q.log_index = f.message"
-          + " WHERE f.log_index = d.log_index) AS reply_to"
-          + " FROM chat_dm d CROSS JOIN chat_account s ON s.id = d.sender CROSS JOIN chat_account t"
-          + " ON t.id = d.recipient WHERE d.type = 'dm' AND d.text <> ''";
+  /** CROSS JOIN makes SQLite follow the log's order, so that it needn't sort for each page. */
+  private static final String MESSAGES =
+      "SELECT e.log_index, e.id, e.author AS user, e.account IS NOT NULL AS member, e.text, e.at,"
+          + " CASE WHEN c.id >= 0 THEN c.name END AS room, CASE WHEN c.id < 0 THEN coalesce((SELECT"
+          + " group_concat(a.name ORDER BY lower(a.name)) FROM chat_membership m JOIN chat_account"
+          + " a ON a.id = m.account WHERE m.conversation = c.id AND a.id <> e.account), e.author)"
+          + " END AS recipient, c.kind = 'private' OR e.log_index BETWEEN c.private_from AND"
+          + " c.private_until AS private, (SELECT group_concat(a.name) FROM chat_membership m JOIN"
+          + " chat_account a ON a.id = m.account WHERE m.conversation = c.id AND m.admitted = 1) AS"
+          + " readers,"
+          + REPLY_TO.formatted("chat_event")
+          + " FROM chat_event e CROSS JOIN chat_conversation c ON c.id = e.conversation"
+          + " WHERE c.state <> 'deleted' AND e.type = 'chat' AND e.text IS NOT NULL";
+
+  /** The same in a folder of 0.3.0 or earlier, which isn't migrated because it is only read. */
+  private static final List<String> OLDER_MESSAGES =
+      List.of(
+          "SELECT e.log_index, e.id, e.author AS user, e.account IS NOT NULL AS member, e.room,"
+              + " e.text, e.at, NULL AS recipient, EXISTS (SELECT 1 FROM chat_hidden h WHERE h.name"
+              + " = e.room AND h.room = r.created_index AND h.for_members = 1 AND e.log_index"
+              + " BETWEEN h.first_index AND h.last_index) AS private, (SELECT group_concat(a.name)"
+              + " FROM chat_room_member m JOIN chat_account a ON a.id = m.account WHERE m.room ="
+              + " r.created_index) AS readers,"
+              + REPLY_TO.formatted("chat_event")
+              + " FROM chat_event e CROSS JOIN chat_room r ON r.name = e.room AND e.log_index >"
+              + " r.created_index WHERE e.type = 'chat' AND e.text IS NOT NULL",
+          "SELECT e.log_index, e.id, s.name AS user, 1 AS member, t.name AS recipient, e.text,"
+              + " e.at,"
+              + REPLY_TO.formatted("chat_dm")
+              + " FROM chat_dm e CROSS JOIN chat_account s ON s.id = e.sender CROSS JOIN"
+              + " chat_account t ON t.id = e.recipient WHERE e.type = 'dm' AND e.text <> ''");
 
   private LostMessages() {}
 
   /**
    * @param index its log index in this folder
-   * @param where the room, or {@code @} and the recipient's name
+   * @param where the room, or {@code @} and the recipients' names
    * @param fields what the server needs to post it
    */
   record Message(
@@ -94,15 +110,17 @@ public final class LostMessages {
 
   /** Returns the first page of the messages whose log index meets a condition. */
   private static List<Message> where(ReadOnlyDatabase chat, String condition) {
-    String page = " AND %1$s.log_index %2$s ORDER BY %1$s.log_index LIMIT " + PAGE;
-    return Stream.concat(
-            chat.rows(IN_ROOMS + page.formatted("e", condition)).stream()
-                .map(row -> message(row, "room")),
-            chat.rows(DIRECT + page.formatted("d", condition)).stream()
-                .map(row -> message(row, "to")))
+    String page = " AND e.log_index " + condition + " ORDER BY e.log_index LIMIT " + PAGE;
+    return queries(chat)
+        .flatMap(query -> chat.rows(query + page).stream())
+        .map(LostMessages::message)
         .sorted(Comparator.comparingLong(Message::index))
         .limit(PAGE)
         .toList();
+  }
+
+  private static Stream<String> queries(ReadOnlyDatabase chat) {
+    return chat.hasTable("chat_conversation") ? Stream.of(MESSAGES) : OLDER_MESSAGES.stream();
   }
 
   /** Counts the messages in {@code folder} that the chat in {@code present} never accepted. */
@@ -112,16 +130,16 @@ public final class LostMessages {
       // The database counts, because a node has no memory to spare for all messages.
       String count =
           """
-          SELECT (SELECT count(*) FROM (%s) lost WHERE NOT EXISTS
-                   (SELECT 1 FROM present.chat_accepted a WHERE a.id = lost.id))
-               + (SELECT count(*) FROM (%s) lost WHERE NOT EXISTS
-                   (SELECT 1 FROM present.chat_account s JOIN present.chat_accepted a
-                     ON a.id = %s
-                     WHERE lower(s.name) = lower(lost.user) AND s.deleted_at IS NULL)) AS lacking
+          SELECT count(*) AS lacking FROM (%s) lost WHERE NOT EXISTS
+            (SELECT 1 FROM present.chat_accepted WHERE id = CASE WHEN recipient IS NULL THEN lost.id
+              ELSE (SELECT %s FROM present.chat_account s
+                WHERE lower(s.name) = lower(lost.user) AND s.deleted_at IS NULL) END)
           """;
       String directId = RequestIds.directInSql("s.id", "lost.id");
-      return (Long)
-          chat.rows(count.formatted(IN_ROOMS, DIRECT, directId)).getFirst().get("lacking");
+      return queries(chat)
+          .mapToLong(
+              query -> (Long) chat.rows(count.formatted(query, directId)).getFirst().get("lacking"))
+          .sum();
     }
   }
 
@@ -134,16 +152,17 @@ public final class LostMessages {
     }
   }
 
-  private static Message message(Map<String, Object> row, String receiver) {
+  private static Message message(Map<String, Object> row) {
+    boolean isDirect = row.get("recipient") != null;
     ObjectNode fields = JSON.createObjectNode();
     String user = (String) row.get("user");
-    String where = (String) row.get(receiver);
+    String where = (String) row.get(isDirect ? "recipient" : "room");
     String text = (String) row.get("text");
     long at = (Long) row.get("at");
     fields.put("user", user);
     fields.put("member", isTrue(row.get("member")));
     fields.put("private", isTrue(row.get("private")));
-    fields.put(receiver, where);
+    fields.put(isDirect ? "to" : "room", where);
     fields.put("text", text);
     fields.put("at", at);
     if (row.get("reply_to") instanceof String answered) {
@@ -152,7 +171,7 @@ public final class LostMessages {
     if (isTrue(row.get("private")) && row.get("readers") instanceof String readers) {
       Stream.of(readers.split(",")).forEach(fields.putArray("readers")::add);
     }
-    String shownReceiver = receiver.equals("to") ? "@" + where : "#" + where;
+    String shownReceiver = isDirect ? "@" + where : "#" + where;
     return new Message(
         (Long) row.get("log_index"), (String) row.get("id"), user, shownReceiver, text, at, fields);
   }

@@ -95,6 +95,9 @@ class CommandCodecTest {
   private static final Origin ADMINISTRATOR = Origin.administrator("2001:db8::1");
   private static final Conversation ROOM = new Conversation.InRoom("general");
   private static final Conversation DIRECT = new Conversation.With(23, "bob");
+  private static final Conversation.Group GROUP =
+      new Conversation.Group(
+          List.of(new Conversation.With(23, "bob"), new Conversation.With(24, "carl")));
   private static final Optional<String> KEY = Optional.of("k1");
   private static final Register REGISTER =
       new Register("r1", "ann", "$argon2id$v=19$m=1,t=2$c2$aA");
@@ -310,6 +313,20 @@ class CommandCodecTest {
         new ModerationCommand.ReportHashes(
             70_000, "node1", "26", true, Map.of("chat_room", "00ff")),
         new ModerationCommand.ChecksumFiles(),
+        new MemberCommand.SendToGroup("d1", ANN, GROUP, "hi", Optional.of("d0")),
+        new MemberCommand.DeleteInGroup(ANN, GROUP, "d1"),
+        new EditMessage(ANN, GROUP, "d1", "no"),
+        new MoveMarker(ANN, GROUP, 255),
+        new MemberCommand.MoveMarkers(List.of(new MoveMarker(ANN, GROUP, 255))),
+        new ChangeRoom(
+            MEMBER,
+            "ops",
+            Optional.empty(),
+            OptionalInt.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("sre"),
+            Optional.of(false)),
         new RecordPush(255, List.of("https://push.example.org/a1")));
   }
 

@@ -125,7 +125,7 @@ class EventStreamTest {
   }
 
   private static Typing typing() {
-    return new Typing("ann", Optional.of(Room.GENERAL), OptionalLong.empty());
+    return new Typing("ann", Optional.of(Room.GENERAL), OptionalLong.empty(), List.of());
   }
 
   private static EventStream stream(

@@ -143,8 +143,9 @@ class RecoverCommandTest {
         new Statements(DriverManager.getConnection("jdbc:sqlite:" + data.resolve("chat.db")))) {
       sql.update(
           "WITH RECURSIVE n (i) AS (SELECT 1 UNION SELECT i + 1 FROM n WHERE i < ?)"
-              + " INSERT INTO chat_event (log_index, type, id, author, room, text, at)"
-              + " SELECT 1000 + i, 'chat', 'n' || i, 'una', 'ops', 'text', 1 FROM n",
+              + " INSERT INTO chat_event (log_index, type, id, author, conversation, text, at)"
+              + " SELECT 1000 + i, 'chat', 'n' || i, 'una', id, 'text', 1"
+              + " FROM n, chat_conversation WHERE name = 'ops'",
           2 * LostMessages.PAGE - 5);
     }
     String known = "true,".repeat(LostMessages.PAGE - 1);

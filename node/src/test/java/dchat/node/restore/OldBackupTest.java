@@ -27,7 +27,7 @@ class OldBackupTest {
   /** A restore empties or changes these. */
   private static final String CHANGED =
       "'chat_session', 'chat_invitation', 'chat_reset', 'chat_hook_call', 'chat_push',"
-          + " 'chat_account', 'chat_room'";
+          + " 'chat_account', 'chat_conversation'";
 
   @TempDir Path folder;
 
@@ -58,7 +58,7 @@ class OldBackupTest {
               + " AND name LIKE 'chat_%' AND name NOT IN ("
               + CHANGED
               + ") UNION VALUES ('SELECT id, name FROM chat_account'),"
-              + " ('SELECT name, created_index FROM chat_room')";
+              + " ('SELECT id, kind, state, name, topic, owner FROM chat_conversation')";
       for (var table : expected.rows(tables)) {
         String query = (String) table.get("query");
         assertThat(actual.rows(query))

@@ -21,6 +21,7 @@ import dchat.http.message.Valid;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Directives;
@@ -85,7 +86,12 @@ public final class RecoveryEndpoint extends Endpoint {
                       fields.flag("member"),
                       fields.optionalName("room"),
                       fields.flag("private"),
-                      fields.optionalName("to"),
+                      fields
+                          .optional("to")
+                          .map(
+                              to ->
+                                  String.join(
+                                      ",", Valid.participants("to", to, fields.name("user")))),
                       fields.text("text", maxLength),
                       fields.number("at"),
                       fields.id("replyTo"),
@@ -158,7 +164,10 @@ public final class RecoveryEndpoint extends Endpoint {
           case UNKNOWN_ROOM -> unknownRoom(where, message);
           case UNKNOWN_ACCOUNT ->
               unknownAccount(
-                  services.accounts().named(message.user()).isEmpty() ? message.user() : where);
+                  Stream.concat(Stream.of(message.user()), message.recipients().stream())
+                      .filter(name -> services.accounts().named(name).isEmpty())
+                      .findFirst()
+                      .orElse(where));
           default -> Rejections.of(reason, where);
         };
     return problem.response();

@@ -2,183 +2,288 @@ package dchat.http.endpoint.conversation;
 
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.patch;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
+import dchat.chat.ChatEvent;
 import dchat.chat.command.ChatCommand;
-import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
-import dchat.chat.command.MemberCommand.PostFiles;
+import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
+import dchat.chat.history.ConversationHistory;
+import dchat.chat.history.ConversationHistory.PageRequest;
+import dchat.chat.history.Page;
 import dchat.http.api.Context;
+import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
+import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
+import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
 
-/** What members do with messages. It is the same in rooms and in direct messages. */
-final class ConversationEndpoints extends Endpoint {
+/**
+ * The messages of a conversation. The same routes are below the path of rooms and of direct
+ * messages.
+ */
+public final class ConversationEndpoints extends Endpoint {
 
-  /** Finds the conversation that a valid name in the path stands for. */
-  interface Finder {
-    CompletionStage<Conversation> find(Caller member, String name);
+  /** What the name in a path stands for. */
+  private enum Kind {
+    ROOM("/v1/rooms/{room}"),
+    DIRECT("/v1/dms/{user}");
+
+    private final String path;
+
+    Kind(String path) {
+      this.path = path;
+    }
   }
 
-  /** A request about the message {@code id} in the conversation {@code name}. */
-  private record MessageCall(Request request, Caller member, String name, String id) {
+  /** A request about the message {@code id}. */
+  private record MessageCall(Request request, Caller member, Conversation where, String id) {
     SessionRef session() {
       return member.session();
     }
   }
 
-  private final String path;
-  private final String kind;
-  private final Finder conversations;
+  /** The body of a new message. */
+  private record NewMessage(String text, Optional<String> replyTo, List<String> files) {
+    static NewMessage of(Request request, int maxLength) {
+      JsonFields fields = await(request.fields("text", "replyTo", "files"));
+      List<String> files = fields.ids("files", MemberCommand.PostFiles.MAX_FILES);
+      String text =
+          files.isEmpty() ? fields.text("text", maxLength) : fields.optionalText("text", maxLength);
+      return new NewMessage(text, fields.id("replyTo"), files);
+    }
+  }
 
-  /**
-   * @param path of one conversation, with its name as a parameter
-   * @param kind what the name is called in error messages
-   */
-  ConversationEndpoints(Context context, String path, String kind, Finder conversations) {
+  private final ConversationHistory history;
+  private final TypingNotices typing;
+
+  public ConversationEndpoints(Context context) {
     super(context);
-    this.path = path;
-    this.kind = kind;
-    this.conversations = conversations;
+    history = new ConversationHistory(services.history());
+    typing = new TypingNotices(services);
   }
 
   @Override
   public Route routes() {
+    return concat(routes(Kind.ROOM), routes(Kind.DIRECT));
+  }
+
+  private Route routes(Kind kind) {
     return concat(
         api.resource(
-            path + "/read-marker",
-            name -> put(() -> api.member((request, member) -> markRead(request, member, name)))),
+            kind.path + "/messages",
+            name ->
+                get(
+                    () ->
+                        forReaders(kind, (request, reader) -> page(request, reader, kind, name)))),
         api.resource(
-            path + "/messages/{id}",
+            kind.path + "/messages/{id}",
             (name, id) ->
                 concat(
-                    put(() -> about(name, id, this::post)),
-                    patch(() -> about(name, id, this::edit)),
-                    delete(() -> about(name, id, this::remove)))),
+                    put(() -> about(kind, name, id, this::send)),
+                    patch(() -> about(kind, name, id, this::edit)),
+                    delete(() -> about(kind, name, id, this::remove)))),
         api.resource(
-            path + "/messages/{id}/pin",
+            kind.path + "/read-marker",
+            name ->
+                put(() -> asMember((request, member) -> markRead(request, member, kind, name)))),
+        api.resource(
+            kind.path + "/typing",
+            name ->
+                put(
+                    () ->
+                        forReaders(kind, (request, reader) -> type(request, reader, kind, name)))),
+        api.resource(
+            kind.path + "/messages/{id}/versions",
+            (name, id) -> get(() -> about(kind, name, id, this::versions))),
+        api.resource(
+            kind.path + "/messages/{id}/pin",
             (name, id) ->
                 concat(
-                    put(() -> about(name, id, call -> pin(call, true))),
-                    delete(() -> about(name, id, call -> pin(call, false))))),
+                    put(() -> about(kind, name, id, call -> pin(call, true))),
+                    delete(() -> about(kind, name, id, call -> pin(call, false))))),
         api.resource(
-            path + "/messages/{id}/reactions/{emoji}",
+            kind.path + "/messages/{id}/reactions/{emoji}",
             (name, id, emoji) ->
                 concat(
-                    put(() -> about(name, id, call -> react(call, emoji, true))),
-                    delete(() -> about(name, id, call -> react(call, emoji, false))))));
+                    put(() -> about(kind, name, id, call -> react(call, emoji, true))),
+                    delete(() -> about(kind, name, id, call -> react(call, emoji, false))))));
   }
 
-  /** For members. Checks the name and the id in the path before the handler runs. */
+  /** Guests have no direct messages. */
+  private Route forReaders(Kind kind, BiFunction<Request, Optional<Caller>, HttpResponse> handler) {
+    return switch (kind) {
+      case ROOM -> asReader(handler);
+      case DIRECT -> asMember((request, member) -> handler.apply(request, Optional.of(member)));
+    };
+  }
+
+  /** For members. Checks the id and the name in the path before the handler runs. */
   private Route about(
-      String name, String id, Function<MessageCall, CompletionStage<HttpResponse>> handler) {
-    return api.member(
-        (request, member) ->
-            handler.apply(
-                new MessageCall(request, member, Valid.name(kind, name), Valid.id("id", id))));
+      Kind kind, String name, String id, Function<MessageCall, HttpResponse> handler) {
+    return asMember(
+        (request, member) -> {
+          Valid.id("id", id);
+          return handler.apply(
+              new MessageCall(request, member, find(kind, name, Optional.of(member)), id));
+        });
   }
 
-  private CompletionStage<HttpResponse> markRead(Request request, Caller member, String name) {
-    Valid.name(kind, name);
-    return request
-        .fields("index")
-        .thenApply(fields -> fields.number("index"))
-        .thenCompose(
-            index ->
-                conversations
-                    .find(member, name)
-                    .thenApply(
-                        where -> new MemberCommand.MoveMarker(member.session(), where, index)))
-        .thenCompose(command -> proposals.submit(request, command, name, Responses::ok));
+  /**
+   * The state machine and the queries look for a room themselves, because it may change meanwhile.
+   */
+  private Conversation find(Kind kind, String name, Optional<Caller> reader) {
+    return switch (kind) {
+      case ROOM -> new Conversation.InRoom(Valid.name("room", name));
+      case DIRECT -> direct(name, reader.orElseThrow());
+    };
   }
 
-  private CompletionStage<HttpResponse> post(MessageCall call) {
-    return call.request()
-        .fields("text", "replyTo", "files")
-        .thenCompose(fields -> submit(call, message(call, fields), Responses::createdOrReplayed));
-  }
-
-  /** Checks the fields, and returns the command for each kind of conversation. */
-  private Function<Conversation, LogCommand> message(MessageCall call, JsonFields fields) {
-    List<String> files = fields.ids("files", PostFiles.MAX_FILES);
-    int maxLength = settings.maxTextLength();
-    String text =
-        files.isEmpty() ? fields.text("text", maxLength) : fields.optionalText("text", maxLength);
-    Optional<String> replyTo = fields.id("replyTo");
-    if (!files.isEmpty()) {
-      return where -> new PostFiles(call.session(), call.id(), where, files, text, replyTo);
+  /** A partner's account may be deleted, because its messages remain. */
+  private Conversation direct(String names, Caller member) {
+    List<Conversation.With> partners = new ArrayList<>();
+    for (String name : Valid.participants("user", names, member.name())) {
+      partners.add(
+          await(
+              lookups.inDatabase(
+                  () -> history.partner(member.id(), name), Reason.UNKNOWN_ACCOUNT, name)));
     }
-    return where ->
-        switch (where) {
-          case Conversation.InRoom(String room) ->
-              new MemberCommand.AsMember(
-                  call.session(),
-                  new ChatCommand.Chat(call.id(), call.member().name(), text, room, replyTo));
-          case Conversation.With(long partner, String name) ->
-              new MemberCommand.SendDirect(call.id(), call.session(), partner, text, replyTo);
-        };
+    return Conversation.among(partners, member.id());
   }
 
-  private CompletionStage<HttpResponse> edit(MessageCall call) {
-    return call.request()
-        .fields("text")
-        .thenApply(fields -> fields.text("text", settings.maxTextLength()))
-        .thenCompose(
-            text ->
-                submit(
-                    call,
-                    where ->
-                        new MemberCommand.EditMessage(call.session(), where, call.id(), text)));
+  private HttpResponse page(Request request, Optional<Caller> reader, Kind kind, String name) {
+    QueryParameters parameters = Pages.parameters(request);
+    PageRequest wanted = Pages.requested(parameters);
+    await(consistency.await(request, parameters));
+    Conversation where = find(kind, name, reader);
+    OptionalLong account = Caller.idOf(reader);
+    Page<ChatEvent> page =
+        await(
+            lookups.inDatabase(
+                () -> history.page(account, where, wanted), lookups.unknownRoom(name, account)));
+    return Json.response(Pages.answer(wanted, page));
   }
 
-  private CompletionStage<HttpResponse> remove(MessageCall call) {
+  /** Returns earlier texts only to the author and, in a room, to moderators. */
+  private HttpResponse versions(MessageCall call) {
+    call.request().parameters();
+    long me = call.member().id();
+    ConversationHistory.Edited message =
+        await(
+            lookups.inDatabase(
+                () -> history.message(me, call.where(), call.id()),
+                Reason.UNKNOWN_MESSAGE,
+                call.id()));
+    if (!message.author().equals(OptionalLong.of(me))
+        && !services.moderation().role(me).includes(Role.MODERATOR)) {
+      throw Rejections.of(Reason.NOT_YOURS, call.id()).asException();
+    }
+    return await(Pages.versions(history, message, blocking));
+  }
+
+  private HttpResponse markRead(Request request, Caller member, Kind kind, String name) {
+    Conversation where = find(kind, name, Optional.of(member));
+    long index = await(request.fields("index")).number("index");
+    return await(
+        proposals.submit(
+            request,
+            new MemberCommand.MoveMarker(member.session(), where, index),
+            name,
+            Responses::ok));
+  }
+
+  /** Any node accepts a notice that someone is typing. Nothing is stored, and it may get lost. */
+  private HttpResponse type(Request request, Optional<Caller> reader, Kind kind, String name) {
+    request.parameters();
+    Conversation where = find(kind, name, reader);
+    if (kind == Kind.ROOM) {
+      Optional<String> guest = await(request.optionalFields("user")).optional("user");
+      typing.inRoom(request, await(lookups.room(name, Caller.idOf(reader))), reader, guest);
+    } else {
+      await(request.optionalFields());
+      typing.direct(request, where, reader.orElseThrow());
+    }
+    return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
+  }
+
+  private HttpResponse send(MessageCall call) {
+    NewMessage message = NewMessage.of(call.request(), settings.maxTextLength());
+    LogCommand command;
+    if (!message.files().isEmpty()) {
+      command =
+          new MemberCommand.PostFiles(
+              call.session(),
+              call.id(),
+              call.where(),
+              message.files(),
+              message.text(),
+              message.replyTo());
+    } else if (call.where() instanceof Conversation.InRoom(String room)) {
+      command =
+          new MemberCommand.AsMember(
+              call.session(),
+              new ChatCommand.Chat(
+                  call.id(), call.member().name(), message.text(), room, message.replyTo()));
+    } else {
+      command =
+          MemberCommand.DirectMessage.of(
+              call.id(), call.session(), call.where(), message.text(), message.replyTo());
+    }
+    return await(
+        proposals.submit(
+            call.request(), command, call.where().name(), Responses::createdOrReplayed));
+  }
+
+  private HttpResponse edit(MessageCall call) {
+    String text = await(call.request().fields("text")).text("text", settings.maxTextLength());
+    return submit(
+        call, new MemberCommand.EditMessage(call.session(), call.where(), call.id(), text));
+  }
+
+  private HttpResponse remove(MessageCall call) {
     return submit(
         call,
-        where ->
-            switch (where) {
-              case Conversation.InRoom(String room) ->
-                  new MemberCommand.DeleteMessage(call.session(), room, call.id());
-              case Conversation.With(long partner, String name) ->
-                  new MemberCommand.DeleteDirect(call.session(), partner, call.id());
-            });
+        switch (call.where()) {
+          case Conversation.InRoom room ->
+              new MemberCommand.DeleteMessage(call.session(), room.name(), call.id());
+          case Conversation.With one ->
+              new MemberCommand.DeleteDirect(call.session(), one.partner(), call.id());
+          case Conversation.Group group ->
+              new MemberCommand.DeleteInGroup(call.session(), group, call.id());
+        });
   }
 
-  private CompletionStage<HttpResponse> pin(MessageCall call, boolean pinned) {
-    return submit(call, where -> new MemberCommand.Pin(call.session(), where, call.id(), pinned));
+  private HttpResponse pin(MessageCall call, boolean pinned) {
+    return submit(call, new MemberCommand.Pin(call.session(), call.where(), call.id(), pinned));
   }
 
-  private CompletionStage<HttpResponse> react(MessageCall call, String emoji, boolean added) {
-    String reaction = Valid.emoji("emoji", emoji);
+  private HttpResponse react(MessageCall call, String emoji, boolean added) {
     return submit(
-        call, where -> new MemberCommand.React(call.session(), where, call.id(), reaction, added));
+        call,
+        new MemberCommand.React(
+            call.session(), call.where(), call.id(), Valid.emoji("emoji", emoji), added));
   }
 
-  private CompletionStage<HttpResponse> submit(
-      MessageCall call, Function<Conversation, LogCommand> command) {
-    return submit(call, command, Responses::ok);
-  }
-
-  private CompletionStage<HttpResponse> submit(
-      MessageCall call,
-      Function<Conversation, LogCommand> command,
-      Function<ChatResult.Accepted, HttpResponse> accepted) {
-    return conversations
-        .find(call.member(), call.name())
-        .thenCompose(
-            where -> proposals.submit(call.request(), command.apply(where), call.name(), accepted));
+  private HttpResponse submit(MessageCall call, LogCommand command) {
+    return await(proposals.submit(call.request(), command, call.where().name(), Responses::ok));
   }
 }

@@ -87,7 +87,7 @@ public final class MessagesEndpoint extends Endpoint {
     ChatView chat = services.chat().get();
     return room.isEmpty()
         ? Optional.of(Range.of(chat, after))
-        : Optional.ofNullable(chat.rooms().get(room.get()))
+        : chat.room(room.get())
             .filter(found -> found.isVisibleTo(reader))
             .flatMap(found -> Range.ofRoom(chat, found.name(), after));
   }

@@ -1,6 +1,6 @@
 package dchat.http.endpoint.conversation;
 
-import dchat.chat.Event;
+import dchat.chat.ChatEvent;
 import dchat.chat.history.ConversationHistory;
 import dchat.chat.history.ConversationHistory.PageRequest;
 import dchat.chat.history.ConversationHistory.PageRequest.Direction;
@@ -61,24 +61,25 @@ final class Pages {
   }
 
   /**
-   * Returns a page. For older messages, clients send {@code prev} as {@code before}; for newer
-   * ones, including future ones, they send {@code next} as {@code after}. {@code more} shows
-   * whether there are more messages now in the requested direction.
+   * A page. For older messages, clients send {@code prev} as {@code before}; for newer ones,
+   * including future ones, they send {@code next} as {@code after}. {@code more} shows whether
+   * there are more messages now in the requested direction.
    */
-  static HttpResponse response(PageRequest request, Page<? extends Event> page) {
-    List<? extends Event> messages = page.items();
+  record Answer(List<ChatEvent> messages, boolean more, Optional<String> prev, String next) {}
+
+  static Answer answer(PageRequest request, Page<ChatEvent> page) {
+    List<ChatEvent> messages = page.items();
     boolean empty = messages.isEmpty();
     boolean older = request.direction() == Direction.AFTER || page.more();
     long newest =
         !empty
             ? messages.getLast().index()
             : request.index() == Long.MAX_VALUE ? 0 : request.index();
-    return Json.response(
-        Json.object()
-            .putPOJO("messages", messages)
-            .put("more", page.more())
-            .put("prev", older && !empty ? cursor(messages.getFirst().index()) : null)
-            .put("next", cursor(newest)));
+    return new Answer(
+        messages,
+        page.more(),
+        older && !empty ? Optional.of(cursor(messages.getFirst().index())) : Optional.empty(),
+        cursor(newest));
   }
 
   /** Returns all texts that a message has had, the oldest first. */

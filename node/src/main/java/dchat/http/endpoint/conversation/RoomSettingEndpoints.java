@@ -6,11 +6,12 @@ import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dchat.chat.Account;
 import dchat.chat.Room;
 import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
@@ -31,13 +32,26 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionStage;
+import java.util.Set;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** Settings and members of rooms, and deleted rooms. */
 public final class RoomSettingEndpoints extends Endpoint {
   private static final int MAX_SLOW_MODE_SECONDS = 3_600;
+
+  private record Members(List<String> members) {}
+
+  private record DeletedList(List<Deleted> rooms) {}
+
+  /**
+   * @param isPrivate whether restoring it makes a private room public
+   */
+  private record Deleted(
+      long id,
+      String name,
+      String deletedAt,
+      @JsonProperty("private") @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isPrivate) {}
 
   private final DeletedRooms deletedRooms;
 
@@ -50,62 +64,65 @@ public final class RoomSettingEndpoints extends Endpoint {
   @Override
   public Route routes() {
     return concat(
-        api.resource("/v1/deleted-rooms", () -> get(() -> api.authority(this::deleted))),
+        api.resource("/v1/deleted-rooms", () -> get(() -> asAuthority(this::deleted))),
         api.resource(
             "/v1/rooms/{room}/restore",
-            room -> post(() -> api.authority((request, by) -> restore(request, by, room)))),
+            room -> post(() -> asAuthority((request, by) -> restore(request, by, room)))),
         api.resource(
             "/v1/rooms/{room}/members",
-            room -> get(() -> api.member((request, member) -> members(request, member, room)))),
+            room -> get(() -> asMember((request, member) -> members(request, member, room)))),
         api.resource(
             "/v1/rooms/{room}/members/{name}",
             (room, name) ->
                 concat(
-                    put(() -> api.authority((request, by) -> add(request, by, room, name))),
-                    delete(
-                        () -> api.authority((request, by) -> remove(request, by, room, name))))));
+                    put(() -> asAuthority((request, by) -> add(request, by, room, name))),
+                    delete(() -> asAuthority((request, by) -> remove(request, by, room, name))))));
   }
 
   /** {@code PATCH /v1/rooms/{room}}. */
-  CompletionStage<HttpResponse> change(Request request, Authority by, String name) {
+  HttpResponse change(Request request, Authority by, String name) {
     String room = Valid.name("room", name);
-    return request
-        .fields("private", "slowMode", "retention", "owner")
-        .thenCompose(
-            fields -> {
-              Optional<Boolean> hidden =
-                  fields.has("private") ? Optional.of(fields.flag("private")) : Optional.empty();
-              OptionalInt slowMode = slowMode(fields);
-              Optional<String> retention =
-                  fields.optional("retention").map(RoomSettingEndpoints::retention);
-              return lookups
-                  .account(fields.optional("owner"))
-                  .thenCompose(
-                      owner ->
-                          proposals.submit(
-                              request,
-                              new ModerationCommand.ChangeRoom(
-                                  by.origin(),
-                                  room,
-                                  hidden,
-                                  slowMode,
-                                  retention,
-                                  owner.map(Account::id)),
-                              Responses::ok,
-                              reason -> rejection(reason, room, hidden.orElse(false)).response()));
-            });
+    JsonFields fields =
+        await(request.fields("private", "slowMode", "retention", "owner", "name", "archived"));
+    if (fields.has("private") && (fields.has("name") || fields.has("archived"))) {
+      throw JsonFields.wrongType("private", "sent in another request than name and archived");
+    }
+    var command =
+        new ModerationCommand.ChangeRoom(
+            by.origin(),
+            room,
+            fields.optionalFlag("private"),
+            slowMode(fields),
+            fields.optional("retention").map(RoomSettingEndpoints::retention),
+            fields.optional("owner").map(owner -> await(lookups.account(owner)).id()),
+            fields.optionalName("name"),
+            fields.optionalFlag("archived"));
+    return await(
+        proposals.submit(
+            request, command, Responses::ok, reason -> rejection(reason, command).response()));
   }
 
-  private static Problem rejection(Reason reason, String room, boolean hides) {
-    if (reason == Reason.UNKNOWN_ACCOUNT) {
-      return Problem.ofField(
-          ProblemType.UNKNOWN_ACCOUNT,
-          "owner",
-          "The new owner must have an account and be able to see the room.");
-    }
-    return reason == Reason.ROOM_PROTECTED
-        ? Problem.ofField(ProblemType.ROOM_PROTECTED, "private", protection(room, hides))
-        : Rejections.of(reason, room);
+  private static Problem rejection(Reason reason, ModerationCommand.ChangeRoom command) {
+    return switch (reason) {
+      case UNKNOWN_ACCOUNT ->
+          Problem.ofField(
+              ProblemType.UNKNOWN_ACCOUNT,
+              "owner",
+              "The new owner must have an account and be able to see the room.");
+      case ROOM_EXISTS, NAME_TAKEN, NAME_RESERVED ->
+          Rejections.of(reason, command.name().orElseThrow()).about("name");
+      case ROOM_PROTECTED ->
+          command.renamesOrArchives()
+              ? Problem.ofField(
+                  ProblemType.ROOM_PROTECTED,
+                  "room",
+                  "The room general can't be renamed or archived.")
+              : Problem.ofField(
+                  ProblemType.ROOM_PROTECTED,
+                  "private",
+                  protection(command.room(), command.hidden().orElse(false)));
+      default -> Rejections.of(reason, command.room());
+    };
   }
 
   private static String protection(String room, boolean hides) {
@@ -142,101 +159,71 @@ public final class RoomSettingEndpoints extends Endpoint {
     }
   }
 
-  private CompletionStage<HttpResponse> members(Request request, Caller member, String name) {
+  private HttpResponse members(Request request, Caller member, String name) {
     request.parameters();
-    return lookups.room(name, OptionalLong.of(member.id())).thenApply(this::members);
-  }
-
-  private HttpResponse members(Room room) {
-    ObjectNode body = Json.object();
-    ArrayNode names = body.putArray("members");
-    room.settings().members().stream()
-        .flatMap(accounts -> accounts.stream())
-        .flatMap(account -> services.accounts().withId(account).stream())
-        .map(Account::name)
-        .sorted(String.CASE_INSENSITIVE_ORDER)
-        .forEach(names::add);
-    return Json.response(body);
+    Room room = await(lookups.room(name, OptionalLong.of(member.id())));
+    return Json.response(
+        new Members(
+            room.settings().members().orElse(Set.of()).stream()
+                .flatMap(account -> services.accounts().withId(account).stream())
+                .map(Account::name)
+                .sorted(String.CASE_INSENSITIVE_ORDER)
+                .toList()));
   }
 
   /**
    * Finds the account whose membership in a room has to change. Public rooms have no members, so
    * the change would do nothing there.
    */
-  private CompletionStage<Account> memberOf(String name, String account) {
+  private long memberOf(String name, String account) {
     String room = Valid.name("room", name);
-    return consensus
-        .find(() -> services.room(room).filter(Room::isPrivate), Runnable::run)
-        .thenCompose(
-            found -> {
-              if (found.isEmpty() && services.room(room).isPresent()) {
-                throw ProblemType.ROOM_PUBLIC.exception("room", "Everybody can read " + room + ".");
-              }
-              return lookups.account(account);
-            });
+    Optional<Room> found =
+        await(consensus.find(() -> services.room(room).filter(Room::isPrivate), Runnable::run));
+    if (found.isEmpty() && services.room(room).isPresent()) {
+      throw ProblemType.ROOM_PUBLIC.exception("room", "Everybody can read " + room + ".");
+    }
+    return await(lookups.account(account)).id();
   }
 
-  private CompletionStage<HttpResponse> add(
-      Request request, Authority by, String room, String name) {
-    return memberOf(room, name)
-        .thenCompose(
-            account ->
-                proposals.submit(
-                    request,
-                    new ModerationCommand.AddToRoom(by.origin(), room, account.id()),
-                    Responses::ok,
-                    reason ->
-                        (reason == Reason.BANNED
-                                ? Problem.of(
-                                    ProblemType.BANNED, name + " is banned. Lift the ban first.")
-                                : Rejections.of(reason, room))
-                            .response()));
+  private HttpResponse add(Request request, Authority by, String room, String name) {
+    var command = new ModerationCommand.AddToRoom(by.origin(), room, memberOf(room, name));
+    Problem banned = Problem.of(ProblemType.BANNED, name + " is banned. Lift the ban first.");
+    return await(
+        proposals.submit(
+            request,
+            command,
+            Responses::ok,
+            reason -> (reason == Reason.BANNED ? banned : Rejections.of(reason, room)).response()));
   }
 
-  private CompletionStage<HttpResponse> remove(
-      Request request, Authority by, String room, String name) {
-    return memberOf(room, name)
-        .thenCompose(
-            account ->
-                proposals.submit(
-                    request,
-                    new ModerationCommand.RemoveFromRoom(by.origin(), room, account.id()),
-                    room,
-                    Responses::ok));
+  private HttpResponse remove(Request request, Authority by, String room, String name) {
+    var command = new ModerationCommand.RemoveFromRoom(by.origin(), room, memberOf(room, name));
+    return await(proposals.submit(request, command, room, Responses::ok));
   }
 
-  private CompletionStage<HttpResponse> deleted(Request request, Authority by) {
+  private HttpResponse deleted(Request request, Authority by) {
     request.parameters();
     Role role = by.role(services.moderation());
-    return answerFromDatabase(() -> json(deletedRooms.of(by.id(), role)));
+    return Json.response(
+        new DeletedList(
+            query(() -> deletedRooms.of(by.id(), role)).stream()
+                .map(
+                    room ->
+                        new Deleted(
+                            room.id(),
+                            room.name(),
+                            Json.time(room.deletedAtMillis()),
+                            room.isPrivate()))
+                .toList()));
   }
 
-  private static ObjectNode json(List<DeletedRooms.Room> rooms) {
-    ObjectNode body = Json.object();
-    ArrayNode list = body.putArray("rooms");
-    for (DeletedRooms.Room room : rooms) {
-      ObjectNode one = list.addObject().put("id", room.id()).put("name", room.name());
-      one.put("deletedAt", Json.time(room.deletedAtMillis()));
-      if (room.isPrivate()) {
-        one.put("private", true);
-      }
-    }
-    return body;
-  }
-
-  private CompletionStage<HttpResponse> restore(Request request, Authority by, String name) {
+  private HttpResponse restore(Request request, Authority by, String name) {
     String room = Valid.name("room", name);
-    return request
-        .optionalFields("id")
-        .thenCompose(
-            fields ->
-                proposals.submit(
-                    request,
-                    fields.has("id")
-                        ? new ModerationCommand.RestoreRoomAs(
-                            by.origin(), fields.number("id"), room)
-                        : new ModerationCommand.RestoreRoom(by.origin(), room),
-                    room,
-                    Responses::ok));
+    JsonFields fields = await(request.optionalFields("id"));
+    LogCommand command =
+        fields.has("id")
+            ? new ModerationCommand.RestoreRoomAs(by.origin(), fields.number("id"), room)
+            : new ModerationCommand.RestoreRoom(by.origin(), room);
+    return await(proposals.submit(request, command, room, Responses::ok));
   }
 }

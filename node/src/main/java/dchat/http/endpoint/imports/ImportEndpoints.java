@@ -174,7 +174,7 @@ public final class ImportEndpoints extends Endpoint {
             rooms.keySet().stream().noneMatch(name::equalsIgnoreCase)
                 && !ChatSyntax.isDotSegment(name);
     if (isFree.test(wanted)
-        || !isPrivate && wanted.equals(Room.GENERAL) && !history.hasMessages(wanted)) {
+        || !isPrivate && wanted.equals(Room.GENERAL) && !history.generalHasMessages()) {
       return wanted;
     }
     return Stream.concat(

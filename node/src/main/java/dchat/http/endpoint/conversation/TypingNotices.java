@@ -1,0 +1,98 @@
+package dchat.http.endpoint.conversation;
+
+import dchat.chat.Account;
+import dchat.chat.Room;
+import dchat.chat.command.ChatCommand;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.MemberCommand;
+import dchat.http.api.Rejections;
+import dchat.http.api.Request;
+import dchat.http.message.JsonFields;
+import dchat.http.message.Valid;
+import dchat.presence.Typing;
+import dchat.service.Caller;
+import dchat.service.RateLimiter;
+import dchat.service.Services;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Tells others that someone is typing, unless that person couldn't send the message. */
+final class TypingNotices {
+
+  /** Far more than people need. There is a limit because each notice goes to many readers. */
+  private static final RateLimiter.Rate NOTICES = new RateLimiter.Rate(10, Duration.ofSeconds(1));
+
+  private final RateLimiter limiter = new RateLimiter(NOTICES, System::nanoTime);
+  private final Services services;
+
+  TypingNotices(Services services) {
+    this.services = services;
+  }
+
+  /**
+   * @param guest the name that a guest has given
+   */
+  void inRoom(Request request, Room room, Optional<Caller> reader, Optional<String> guest) {
+    String user = reader.map(Caller::name).orElseGet(() -> guest(guest));
+    var message = new ChatCommand.Chat(Request.newId(), user, "...", room.name());
+    LogCommand command =
+        reader
+            .<LogCommand>map(member -> new MemberCommand.AsMember(member.session(), message))
+            .orElse(message);
+    if (!room.isArchived() && mayPublish(request, command)) {
+      services
+          .presence()
+          .publish(new Typing(user, Optional.of(room.name()), OptionalLong.empty(), List.of()));
+    }
+  }
+
+  private String guest(Optional<String> name) {
+    if (!services.policy().guestsMayWrite()) {
+      throw Rejections.of(ChatResult.Reason.SIGN_IN_REQUIRED, "").asException();
+    }
+    String user = Valid.ownName("user", name.orElseThrow(() -> JsonFields.missing("user")));
+    if (services.accounts().named(user).isPresent()) {
+      throw Rejections.of(ChatResult.Reason.NAME_REGISTERED, user).asException();
+    }
+    return user;
+  }
+
+  void direct(Request request, Conversation where, Caller member) {
+    List<Conversation.With> partners =
+        where.partners().stream()
+            .map(
+                given ->
+                    new Conversation.With(
+                        given.partner(),
+                        services
+                            .accounts()
+                            .withId(given.partner())
+                            .map(Account::name)
+                            .orElse(given.name())))
+            .toList();
+    List<String> participants =
+        Conversation.among(partners, member.id()).participants(member.name());
+    if (mayPublish(
+        request,
+        MemberCommand.DirectMessage.of(
+            Request.newId(), member.session(), where, "...", Optional.empty()))) {
+      for (Conversation.With to : partners) {
+        services
+            .presence()
+            .publish(
+                new Typing(
+                    member.name(), Optional.empty(), OptionalLong.of(to.partner()), participants));
+      }
+    }
+  }
+
+  /** Nobody sees that someone is typing who is muted or banned. */
+  private boolean mayPublish(Request request, LogCommand message) {
+    return services.restriction(message).isEmpty()
+        && limiter.tryTake(request.addressName()).isEmpty();
+  }
+}
