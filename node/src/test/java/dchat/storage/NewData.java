@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -40,17 +41,29 @@ public final class NewData {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return DataFolder.open(
-        folder,
-        OWNER,
-        database -> {
-          Template original = copied.get(database.file().getFileName());
-          if (original == null) {
-            database.prepare(OWNER);
-          } else {
-            database.assumePrepared(original.schemaVersion());
-          }
-        });
+    DataFolder data =
+        DataFolder.open(
+            folder,
+            OWNER,
+            database -> {
+              Template original = copied.get(database.file().getFileName());
+              if (original == null) {
+                database.prepare(OWNER);
+              } else {
+                database.assumePrepared(original.schemaVersion());
+              }
+            });
+    removeLog(data.search());
+    return data;
+  }
+
+  /** Checking the owner leaves an empty write-ahead log, until a writer comes and goes. */
+  private static void removeLog(Database database) {
+    try (Statements sql = new Statements(SeparateConnection.to(database))) {
+      sql.exists("SELECT 1 FROM sqlite_master");
+    } catch (SQLException e) {
+      throw new AssertionError(e);
+    }
   }
 
   private static Map<Path, Template> createTemplates() {
