@@ -11,6 +11,10 @@
   <artifactId>dchat-tui-client</artifactId>
   <name>DChat terminal client</name>
 
+  <properties>
+    <tests.at-once>4</tests.at-once>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>com.googlecode.lanterna</groupId>

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -156,6 +157,7 @@ class HookCopiesTest {
   }
 
   /** Each URL gets the states in order, at any speed. It may miss any but the last. */
+  @Tag("thorough")
   @Test
   void a_sender_that_posts_to_all_urls_ends_in_its_last_state() {
     for (int seed = 0; seed < 3 * SEEDS; seed++) {
@@ -204,6 +206,7 @@ class HookCopiesTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   void a_sender_with_keys_posts_every_state_once_whenever_and_wherever_copies_arrive() {
     for (int seed = 0; seed < SEEDS; seed++) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the size.
  */
 @Timeout(600)
+@Tag("thorough")
 class ManyRoomsTest {
   private static final int ROOMS = Integer.getInteger("dchat.many.rooms", 20);
   private static final int MESSAGES = Integer.getInteger("dchat.many.messages", 2_000);

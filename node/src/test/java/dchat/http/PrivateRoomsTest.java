@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,8 +58,16 @@ class PrivateRoomsTest extends HttpTest {
           "/v1/deleted-rooms",
           "/v1/policy");
 
+  @Tag("thorough")
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @ValueSource(longs = {2, 3})
+  @ResourceLock("dchat.audit")
+  void the_same_holds_for_other_members(long seed) throws Exception {
+    nobody_learns_of_a_room_they_do_not_belong_to(seed);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = 1)
   @ResourceLock("dchat.audit")
   void nobody_learns_of_a_room_they_do_not_belong_to(long seed) throws Exception {
     start();

@@ -21,12 +21,14 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A leader keeps sending to a peer that restarts, so its first messages arrive when the peer's
  * actor system listens but the RaftActor doesn't exist yet.
  */
+@Tag("thorough")
 class EarlyPeerTest {
   /** Pekko's default is a minute, and later messages would be lost only after that. */
   private static final Duration ADVERTISEMENT_INTERVAL = Duration.ofMillis(20);

@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.BehaviorTestKit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes fetch parts of files from each other. Messages are delivered in the sender's thread. */
+@Tag("thorough")
 class PartExchangeTest {
   private static final byte[] RIGHT = {1, 2, 3};
   private static final byte[] WRONG = {1, 2, 4};

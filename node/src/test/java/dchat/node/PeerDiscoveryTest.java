@@ -38,10 +38,12 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.remote.RemoteScope;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Uses real actor systems that connect over loopback, as nodes do. */
+@Tag("thorough")
 class PeerDiscoveryTest {
   private static final Duration INTERVAL = Duration.ofMillis(50);
 

@@ -26,10 +26,13 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three presence systems in one process. Node a leads. Reports are exchanged without a network. */
+@Tag("thorough")
+@Order(1)
 class PresenceSystemTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
@@ -61,7 +64,6 @@ class PresenceSystemTest {
     await(() -> nodes.stream().allMatch(node -> node.presence().connected().isEmpty()));
   }
 
-  @Tag("thorough")
   @Test
   void a_typing_notice_reaches_the_readers_of_all_nodes_once() {
     List<String> read = new CopyOnWriteArrayList<>();
@@ -79,7 +81,6 @@ class PresenceSystemTest {
     assertThat(read.stream().filter("alast"::equals)).hasSize(1);
   }
 
-  @Tag("thorough")
   @Test
   void a_system_that_fails_is_replaced_and_joins_the_others_again() {
     nodes.get(0).presence().enter(1);
@@ -94,7 +95,6 @@ class PresenceSystemTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void a_node_that_stops_is_seen_leaving_and_then_down() {
     Node last = nodes.get(2);
@@ -107,7 +107,6 @@ class PresenceSystemTest {
     assertThat(nodes.getFirst().presence().connected()).isEmpty();
   }
 
-  @Tag("thorough")
   @Test
   void a_port_in_use_is_logged_once() throws IOException {
     var attempts = new AtomicInteger();

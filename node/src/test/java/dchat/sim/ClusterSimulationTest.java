@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("simulation")
 class ClusterSimulationTest {
   /** {@link MoreSeedsTest} continues after these. */
-  static final long DEFAULT_RUNS = 20;
+  static final long DEFAULT_RUNS = 15;
 
   @Test
   void every_seed_is_safe_and_recovers() {
@@ -39,6 +39,7 @@ class ClusterSimulationTest {
         simulatedNanos.getSum() / real);
   }
 
+  @Tag("thorough")
   @Test
   void the_same_seed_gives_the_same_trace() {
     try (SimulatedSystem world = SimulatedSystem.start()) {

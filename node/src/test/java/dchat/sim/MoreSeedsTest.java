@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 @Tag("simulation")
 @Tag("thorough")
 class MoreSeedsTest {
-  private static final long RUNS = 530;
+  private static final long RUNS = 535;
 
   @Test
   void every_seed_is_safe_and_recovers() {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.aggregator.ArgumentsAccessor;
@@ -123,6 +124,7 @@ class SlackReaderTest {
   }
 
   /** A conversion in quadratic time would take hours. */
+  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"*a _b <http://x ", "[a](http://", "<a", ":a", "a\n", "a ", "`a\n", " "})
   void a_long_text_is_converted_to_its_end(String piece) {

@@ -98,6 +98,7 @@ class DataFolderTest {
     }
   }
 
+  @Tag("thorough")
   @Test
   void the_write_ahead_log_shrinks_after_a_long_snapshot() throws Exception {
     try (DataFolder data = DataFolder.open(temp, NODE0)) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ class SetAsideTest {
     assertThat(AdminToken.keptIn(folder).text()).isEqualTo(token);
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4})
   void the_next_start_finishes_what_a_crash_has_interrupted(int moved, @TempDir Path live)

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine.ExitCode;
 
 /** Recovers the folder of a node that was started alone. */
+@Tag("thorough")
 class RecoverCommandTest {
   private static final String PLAN = "a".repeat(SharedFile.PART_BYTES) + "the end";
 
@@ -66,7 +67,6 @@ class RecoverCommandTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void the_node_can_join_first_and_the_rest_follows_later(@TempDir Path other) throws Exception {
     try (var chat = new SingleNode(other)) {
@@ -224,7 +224,6 @@ class RecoverCommandTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void a_node_logs_how_many_messages_the_chat_lacks(@TempDir Path other) throws Exception {
     try (var chat = new SingleNode(other);

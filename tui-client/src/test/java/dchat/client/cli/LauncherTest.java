@@ -20,6 +20,7 @@ import java.util.jar.Manifest;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,7 @@ class LauncherTest {
     assertThat(dchat("chat")).isEqualTo("dchat.jar chat\n");
   }
 
+  @Tag("thorough")
   @Test
   void the_java_runtime_of_a_release_has_all_modules_that_the_client_uses() throws Exception {
     List<String> included =

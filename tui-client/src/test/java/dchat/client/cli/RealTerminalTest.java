@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * terminal and cluster and mostly waits for them.
  */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag("thorough")
 class RealTerminalTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -73,7 +74,6 @@ class RealTerminalTest {
     assertThat(state.resolve("dchat").resolve("name")).hasContent("ann");
   }
 
-  @Tag("thorough")
   @Test
   void wide_and_joined_characters_keep_the_columns() {
     String text =
@@ -87,7 +87,6 @@ class RealTerminalTest {
     terminal.awaitText("\u4f60\u597d \ud83d\ude00");
   }
 
-  @Tag("thorough")
   @Test
   void a_paste_of_two_lines_waits_for_enter_and_is_one_message() {
     terminal.paste("one\ntwo\n").awaitPattern("ann> one *\n +two");
@@ -103,7 +102,6 @@ class RealTerminalTest {
     assertThat(terminal.screen()).contains("1:#general").contains("LIVE");
   }
 
-  @Tag("thorough")
   @Test
   void the_client_survives_any_terminal_size() {
     terminal.type("hello").press("Enter").awaitPattern("you +hello");
@@ -113,7 +111,6 @@ class RealTerminalTest {
     terminal.resize(120, 40).awaitText("ACTIVE").awaitText("ROOMS").awaitPattern("you +hello");
   }
 
-  @Tag("thorough")
   @Test
   void keys_that_terminals_encode_differently_work() {
     terminal.type("/create ops").press("Enter");
@@ -124,13 +121,11 @@ class RealTerminalTest {
     terminal.awaitPattern("ann> *\n +xb");
   }
 
-  @Tag("thorough")
   @Test
   void keys_that_stop_suspend_or_kill_do_nothing() {
     terminal.press("C-s", "C-z", "C-\\", "C-q", "C-v").type("alive").awaitText("ann> alive");
   }
 
-  @Tag("thorough")
   @Test
   void pending_messages_survive_kill_9_and_are_posted_once_after_the_next_start()
       throws IOException {
@@ -150,7 +145,6 @@ class RealTerminalTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void a_message_that_can_not_be_drawn_costs_nothing_that_was_typed() {
     cluster.commit("r1", ChatEvent.Type.ROOM_ADD, "bob", "ops", "");
@@ -163,7 +157,6 @@ class RealTerminalTest {
     assertThat(state.resolve("dchat/outbox/ann.1.json")).content().contains("half a sentence");
   }
 
-  @Tag("thorough")
   @Test
   void quitting_saves_pending_messages_and_reports_them() {
     cluster.holdElection();
@@ -173,7 +166,6 @@ class RealTerminalTest {
         .contains("1 line isn't committed yet; stored, and sent when you return as ann");
   }
 
-  @Tag("thorough")
   @Test
   void sigterm_restores_the_terminal() {
     assertThat(terminal.isOnAlternateScreen()).isTrue();
@@ -184,7 +176,6 @@ class RealTerminalTest {
     assertThat(terminal.screen()).containsPattern("[^-]echo ").containsPattern("[^-]icanon");
   }
 
-  @Tag("thorough")
   @Test
   void the_wheel_scrolls_and_a_click_leaves_the_mouse_to_the_terminal_until_the_next_key() {
     for (int i = 1; i <= 40; i++) {

@@ -11,10 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the client as on Windows: under that name, and without {@code sh}. */
+@Tag("thorough")
 class WindowsConsoleTest {
   @TempDir private Path state;
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.command.SharedFile;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FileNameTest {
@@ -22,6 +23,7 @@ class FileNameTest {
     assertThat(FileName.valid("x".repeat(5_000) + ".tar.gz")).hasSize(200).endsWith("x.gz");
   }
 
+  @Tag("thorough")
   @Test
   void every_name_gives_a_valid_one_and_one_line() {
     var random = new Random(5);

@@ -34,6 +34,7 @@ import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,6 +144,7 @@ class BackupCommandTest {
     assertThat(half).hasContent("half of it");
   }
 
+  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void an_interrupted_backup_leaves_nothing_behind(boolean killed) throws Exception {

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 /** Random events in random order never cause an exception or lose or duplicate a message. */
 class UpdatePropertyTest {
   private static final int RUNS = 300;
-  private static final int QUICK_RUNS = 40;
+  private static final int QUICK_RUNS = 20;
   private static final int STEPS = 250;
   private static final int PAGE = 3;
   private static final URI NODE = URI.create("http://127.0.0.1:9000");
