@@ -39,6 +39,8 @@ class TlsTest {
   @BeforeAll
   static void start() throws Exception {
     encrypted = new TlsServer(folder);
+    // A JVM's first handshake loads so many classes that it may exceed the client's timeout.
+    reasons("127.0.0.1", Optional.of(encrypted.certificate()));
   }
 
   @AfterAll
