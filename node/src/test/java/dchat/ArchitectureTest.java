@@ -3,9 +3,12 @@ package dchat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
@@ -13,6 +16,7 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dchat.raft.RaftActor;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Holds the layers of the code, which docs/develop/architecture.md describes. */
 @AnalyzeClasses(packages = "dchat", importOptions = ImportOption.DoNotIncludeTests.class)
@@ -46,10 +50,8 @@ class ArchitectureTest {
           "dchat.http.message",
           "dchat.service",
           "dchat.presence",
-          "dchat.chat.files",
           "dchat.verification",
           "dchat.chat.search",
-          "dchat.chat.history",
           "dchat.chat",
           "dchat.chat.command",
           "dchat.raft",
@@ -60,14 +62,29 @@ class ArchitectureTest {
           "dchat.tls",
           "dchat.slack");
 
+  /** The state machine and its features are one layer, because they share each transaction. */
+  private static final List<String> CHAT =
+      List.of(
+          "dchat.chat",
+          "dchat.chat.account",
+          "dchat.chat.conversation",
+          "dchat.chat.event",
+          "dchat.chat.file",
+          "dchat.chat.imports",
+          "dchat.chat.message",
+          "dchat.chat.moderation",
+          "dchat.chat.push",
+          "dchat.chat.retention",
+          "dchat.chat.snapshot",
+          "dchat.chat.webhook");
+
   @ArchTest
   static void each_package_uses_only_those_below_it(JavaClasses classes) {
     for (int i = 1; i < LAYERS.size(); i++) {
       noClasses()
-          .that()
-          .resideInAPackage(LAYERS.get(i))
+          .that(inLayers(LAYERS.subList(i, i + 1)))
           .should()
-          .dependOnClassesThat(resideInAnyPackage(LAYERS.subList(0, i).toArray(String[]::new)))
+          .dependOnClassesThat(inLayers(LAYERS.subList(0, i)))
           .check(classes);
     }
   }
@@ -195,6 +212,12 @@ class ArchitectureTest {
       noClasses().should().dependOnClassesThat(resideInAPackage("dchat.client.."));
 
   @ArchTest
-  static final ArchRule every_class_is_in_a_layer =
-      classes().should().resideInAnyPackage(LAYERS.toArray(String[]::new));
+  static final ArchRule every_class_is_in_a_layer = classes().should(be(inLayers(LAYERS)));
+
+  private static DescribedPredicate<JavaClass> inLayers(List<String> layers) {
+    return resideInAnyPackage(
+        layers.stream()
+            .flatMap(layer -> layer.equals("dchat.chat") ? CHAT.stream() : Stream.of(layer))
+            .toArray(String[]::new));
+  }
 }

@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import dchat.chat.account.Account;
 import dchat.chat.command.Role;
 import java.util.Optional;
 
@@ -9,18 +10,18 @@ import java.util.Optional;
  * @param account empty for an administrator with the admin token
  * @param address the client's address
  */
-record Actor(Optional<Account> account, Role role, String address) {
+public record Actor(Optional<Account> account, Role role, String address) {
 
   /** Returns the name for the audit log. No account can have the administrator's name. */
-  String name() {
+  public String name() {
     return account.map(Account::name).orElse(role == Role.OWNER ? "administrator" : "unknown");
   }
 
-  Permissions.Person person() {
+  public Permissions.Person person() {
     return new Permissions.Person(name(), account);
   }
 
-  boolean is(long id) {
+  public boolean is(long id) {
     return account.filter(a -> a.id() == id).isPresent();
   }
 }

@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import dchat.chat.event.Event;
 import java.util.List;
 
 /** Receives changes right after they are stored, in order. Must neither block nor throw. */

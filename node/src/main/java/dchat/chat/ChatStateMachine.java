@@ -1,9 +1,17 @@
 package dchat.chat;
 
+import dchat.chat.account.Accounts;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
+import dchat.chat.file.PartRecovery;
+import dchat.chat.retention.LogTime;
+import dchat.chat.snapshot.BackupFile;
+import dchat.chat.snapshot.ChatSnapshotReader;
+import dchat.chat.snapshot.RestoredAccess;
+import dchat.chat.snapshot.SnapshotRows;
+import dchat.chat.snapshot.SnapshotTables;
 import dchat.raft.StateMachine;
 import dchat.raft.log.LogEntry;
 import java.sql.SQLException;

@@ -1,6 +1,18 @@
 package dchat.chat;
 
+import dchat.chat.account.AccountTables;
 import dchat.chat.command.SessionRef;
+import dchat.chat.conversation.DeletedRoomTables;
+import dchat.chat.conversation.DirectTables;
+import dchat.chat.conversation.MembershipTables;
+import dchat.chat.conversation.RoomTables;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.file.FileTables;
+import dchat.chat.message.MessageTables;
+import dchat.chat.moderation.ModerationTables;
+import dchat.chat.retention.LogTime;
+import dchat.chat.snapshot.SnapshotTables;
+import dchat.chat.webhook.HookTables;
 import dchat.storage.Statements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -16,7 +28,7 @@ import javax.sql.DataSource;
  * <p>Rows that most commands add are collected and inserted together. Every statement inserts them
  * first, so no rule can tell where a batch began.
  */
-final class ChatTables implements AutoCloseable {
+public final class ChatTables implements AutoCloseable {
 
   /** The collected rows include the id of a command that was already accepted. */
   static final class RepeatedException extends SQLException {
@@ -158,7 +170,7 @@ final class ChatTables implements AutoCloseable {
     }
   }
 
-  void insert(ChatEvent event, long conversation, Optional<SessionRef> session)
+  public void insert(ChatEvent event, long conversation, Optional<SessionRef> session)
       throws SQLException {
     events.add(
         event.index(),
@@ -173,7 +185,7 @@ final class ChatTables implements AutoCloseable {
   }
 
   /** Marks a new message. */
-  void mark(long message, String name) throws SQLException {
+  public void mark(long message, String name) throws SQLException {
     marks.add(name, message, message);
   }
 
@@ -185,46 +197,46 @@ final class ChatTables implements AutoCloseable {
   }
 
   /** The tables of accounts. */
-  AccountTables accounts() {
+  public AccountTables accounts() {
     return new AccountTables(sql);
   }
 
-  MessageTables messages() {
+  public MessageTables messages() {
     return new MessageTables(sql);
   }
 
-  MembershipTables memberships() {
+  public MembershipTables memberships() {
     return new MembershipTables(sql);
   }
 
-  DirectTables directs() {
+  public DirectTables directs() {
     return new DirectTables(sql);
   }
 
-  DeletedRoomTables deletedRooms() {
+  public DeletedRoomTables deletedRooms() {
     return new DeletedRoomTables(sql);
   }
 
   /** The tables of files. */
-  FileTables files() {
+  public FileTables files() {
     return new FileTables(sql);
   }
 
   /** The tables of rooms. */
-  RoomTables rooms() {
+  public RoomTables rooms() {
     return new RoomTables(sql);
   }
 
-  HookTables hooks() {
+  public HookTables hooks() {
     return new HookTables(sql);
   }
 
   /** The tables of policy, roles, restrictions and codes. */
-  ModerationTables moderation() {
+  public ModerationTables moderation() {
     return new ModerationTables(sql);
   }
 
-  Statements sql() {
+  public Statements sql() {
     return sql;
   }
 

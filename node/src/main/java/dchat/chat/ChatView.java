@@ -1,5 +1,8 @@
 package dchat.chat;
 
+import dchat.chat.conversation.Room;
+import dchat.chat.moderation.Moderation;
+import dchat.chat.retention.CountedTime;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

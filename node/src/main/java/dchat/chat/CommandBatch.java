@@ -1,6 +1,7 @@
 package dchat.chat;
 
-import dchat.chat.MessageTables.Message;
+import dchat.chat.account.Account;
+import dchat.chat.account.Accounts;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
@@ -12,6 +13,17 @@ import dchat.chat.command.Policy;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.Sha256;
+import dchat.chat.conversation.Place;
+import dchat.chat.conversation.Room;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.Event;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.message.MessageTables.Message;
+import dchat.chat.moderation.AuditLog;
+import dchat.chat.moderation.Moderation;
+import dchat.chat.retention.CountedTime;
+import dchat.chat.retention.LogTime;
+import dchat.chat.retention.Retention;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.sql.SQLException;
@@ -29,7 +41,7 @@ import java.util.stream.Stream;
  * memory with the changes so far, and the events. If the transaction fails, this object must be
  * dropped, too.
  */
-final class CommandBatch {
+public final class CommandBatch {
   private static final int DIGEST_BYTES = 16;
 
   private final ChatTables tables;
@@ -57,49 +69,49 @@ final class CommandBatch {
     retention = new Retention(tables.sql(), this::followsPresentRules);
   }
 
-  ChatTables tables() {
+  public ChatTables tables() {
     return tables;
   }
 
-  Retention retention() {
+  public Retention retention() {
     return retention;
   }
 
-  Accounts.Draft accounts() {
+  public Accounts.Draft accounts() {
     return accounts;
   }
 
-  Optional<Account> account(long id) {
+  public Optional<Account> account(long id) {
     return accounts.withId(id);
   }
 
-  Permissions permissions() {
+  public Permissions permissions() {
     return permissions;
   }
 
-  Moderation moderation() {
+  public Moderation moderation() {
     return permissions.moderation();
   }
 
-  Policy policy() {
+  public Policy policy() {
     return moderation().policy();
   }
 
-  void change(Moderation moderation) {
+  public void change(Moderation moderation) {
     permissions.change(moderation);
   }
 
-  Optional<CountedTime> countedTime() {
+  public Optional<CountedTime> countedTime() {
     return countedTime;
   }
 
-  void change(CountedTime time) throws SQLException {
+  public void change(CountedTime time) throws SQLException {
     new LogTime(tables.sql()).save(time);
     countedTime = Optional.of(time);
   }
 
   /** Returns the time up to which anything may be erased because it has expired. */
-  long countedAtMillis(Moment now) {
+  public long countedAtMillis(Moment now) {
     return Math.min(
         now.atMillis(), countedTime.map(CountedTime::countedAtMillis).orElse(Long.MAX_VALUE));
   }
@@ -115,19 +127,19 @@ final class CommandBatch {
   }
 
   /** Returns whether the present rules apply, see {@link LogCommand#PRESENT_RULES}. */
-  boolean followsPresentRules() {
+  public boolean followsPresentRules() {
     return highestFormat >= LogCommand.PRESENT_RULES;
   }
 
   /** Returns whether the rules of 0.4.0 apply, see {@link LogCommand#VERIFIED_REPLICAS}. */
-  boolean hasVerifiedReplicas() {
+  public boolean hasVerifiedReplicas() {
     return highestFormat >= LogCommand.VERIFIED_REPLICAS;
   }
 
   // --- repeated commands
 
   /** The effect of a command that is neither repeated nor rejected. */
-  interface Effect {
+  public interface Effect {
     void take() throws SQLException;
   }
 
@@ -136,7 +148,8 @@ final class CommandBatch {
    *
    * @param content distinguishes the command from a different one with the same id
    */
-  ChatResult once(String id, String content, Optional<Reason> obstacle, long index, Effect effect)
+  public ChatResult once(
+      String id, String content, Optional<Reason> obstacle, long index, Effect effect)
       throws SQLException {
     byte[] digest = digest(content);
     if (obstacle.isEmpty() && tables.remember(id, index, digest)) {
@@ -167,20 +180,20 @@ final class CommandBatch {
   }
 
   /** Records a request of which only the id matters, unless that has happened before. */
-  void remember(String id, long index) throws SQLException {
+  public void remember(String id, long index) throws SQLException {
     if (accepted(id).isEmpty()) {
       tables.remember(id, index, digest(""));
     }
   }
 
   /** Returns the index at which the command with this id was accepted, if it was. */
-  OptionalLong accepted(String id) throws SQLException {
+  public OptionalLong accepted(String id) throws SQLException {
     Optional<ChatTables.AcceptedCommand> found = tables.findAccepted(id);
     return found.isPresent() ? OptionalLong.of(found.get().index()) : OptionalLong.empty();
   }
 
   /** Returns the outcome of an accepted command for its repetition. */
-  Optional<ChatResult> repeated(String id, String content) throws SQLException {
+  public Optional<ChatResult> repeated(String id, String content) throws SQLException {
     return repeated(id, digest(content));
   }
 
@@ -206,7 +219,8 @@ final class CommandBatch {
   }
 
   /** Stores an event, and passes it to the readers of its conversation. */
-  void addEvent(ChatEvent event, Place place, Optional<SessionRef> session) throws SQLException {
+  public void addEvent(ChatEvent event, Place place, Optional<SessionRef> session)
+      throws SQLException {
     tables.insert(event, place.id(), session);
     if (event.isDirect()) {
       tables.directs().setLastEvent(place, event.index());
@@ -219,12 +233,12 @@ final class CommandBatch {
   }
 
   /** The same for an event that names its room. */
-  void addEvent(ChatEvent event, Optional<SessionRef> session) throws SQLException {
+  public void addEvent(ChatEvent event, Optional<SessionRef> session) throws SQLException {
     addEvent(event, Place.of(rooms.get(event.room())), session);
   }
 
   /** Records a change of a room by a moderation command. */
-  void addEvent(ChatEvent event, Actor actor) throws SQLException {
+  public void addEvent(ChatEvent event, Actor actor) throws SQLException {
     addEvent(
         event,
         followsPresentRules()
@@ -232,22 +246,22 @@ final class CommandBatch {
             : Optional.empty());
   }
 
-  void audit(Actor actor, AuditLog.Act act, Moment now) throws SQLException {
+  public void audit(Actor actor, AuditLog.Act act, Moment now) throws SQLException {
     long account = actor.account().map(Account::id).orElse(0L);
     audit(new AuditLog.Author(account, actor.name(), actor.address()), act, now);
   }
 
-  void audit(AuditLog.Author author, AuditLog.Act act, Moment now) throws SQLException {
+  public void audit(AuditLog.Author author, AuditLog.Act act, Moment now) throws SQLException {
     events.add(new AuditLog(tables.sql()).record(author, act, now));
   }
 
   /** Records that any earlier event may have been erased, or can be read again. */
-  void historyChanged(Moment now) {
+  public void historyChanged(Moment now) {
     events.add(new PersonalEvent.HistoryChanged(now.index(), now.index() - 1));
   }
 
   /** Records an event that only some accounts may see. */
-  void tell(PersonalEvent event) {
+  public void tell(PersonalEvent event) {
     events.add(event);
   }
 
@@ -259,42 +273,42 @@ final class CommandBatch {
   }
 
   /** Returns the rooms in an order that is the same on all replicas. */
-  List<Room> roomsByAge() {
+  public List<Room> roomsByAge() {
     return rooms.values().stream().sorted(Room.BY_AGE).toList();
   }
 
   /** Returns whether a room has this name now. */
-  boolean hasRoom(String name) {
+  public boolean hasRoom(String name) {
     return rooms.containsKey(name);
   }
 
   /** Finds a room by its present or a former name. */
-  Optional<Room> room(String name) {
+  public Optional<Room> room(String name) {
     return Room.find(rooms, name);
   }
 
   /** Returns the room if {@code actor} may know that it exists. */
-  Optional<Room> visibleRoom(Actor actor, String name) {
+  public Optional<Room> visibleRoom(Actor actor, String name) {
     return room(name).filter(room -> room.isVisibleTo(actor.person().id()));
   }
 
   /** Returns the room that was created at this index, unless it is deleted. */
-  Optional<Room> roomMadeAt(long index) {
+  public Optional<Room> roomMadeAt(long index) {
     return rooms.values().stream().filter(room -> room.createdIndex() == index).findAny();
   }
 
-  void change(Room room) {
+  public void change(Room room) {
     changeableRooms().put(room.name(), room);
   }
 
   /** Reads all rooms again, after a change that concerns several. */
-  void reloadRooms() throws SQLException {
+  public void reloadRooms() throws SQLException {
     rooms = tables.rooms().load();
     roomsAreCopied = false;
   }
 
   /** Removes a deleted room. */
-  void forget(Room room) {
+  public void forget(Room room) {
     changeableRooms().remove(room.name());
   }
 
@@ -309,7 +323,7 @@ final class CommandBatch {
   // --- conversations and messages
 
   /** Finds the conversation that an account names like this. */
-  Optional<Place> place(Conversation where, long account) throws SQLException {
+  public Optional<Place> place(Conversation where, long account) throws SQLException {
     return where instanceof Conversation.InRoom(String name)
         ? room(name).map(Place::of)
         : tables.directs().find(where, account);
@@ -339,7 +353,7 @@ final class CommandBatch {
   }
 
   /** The same in a room. */
-  Optional<Message> message(String id, Room room) throws SQLException {
+  public Optional<Message> message(String id, Room room) throws SQLException {
     return message(id, Place.of(room), 0);
   }
 
@@ -347,7 +361,7 @@ final class CommandBatch {
    * Same as {@link #message}, but without deleted messages and those that only former members may
    * read, because an event about one of them would quote it.
    */
-  Optional<Message> readableMessage(String id, Optional<Place> place, long account)
+  public Optional<Message> readableMessage(String id, Optional<Place> place, long account)
       throws SQLException {
     Optional<Message> found =
         place.isPresent() ? message(id, place.get(), account) : Optional.empty();

@@ -1,5 +1,7 @@
 package dchat.chat;
 
+import dchat.chat.account.Account;
+import dchat.chat.account.Accounts;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatCommand.RoomDelete;
@@ -14,6 +16,8 @@ import dchat.chat.command.Restriction;
 import dchat.chat.command.Restriction.Subject;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
+import dchat.chat.conversation.Room;
+import dchat.chat.moderation.Moderation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,7 +28,7 @@ import java.util.function.Supplier;
  * Decides who may do what, within one batch. Until the log contains a policy, everything is
  * allowed, because nodes of the previous version decide that way.
  */
-final class Permissions {
+public final class Permissions {
   private final Accounts.Draft accounts;
   private final Supplier<Map<String, Room>> rooms;
   private final BooleanSupplier followsPresentRules;
@@ -49,17 +53,17 @@ final class Permissions {
    *
    * @param account empty for a guest
    */
-  record Person(String name, Optional<Account> account) {
-    static Person of(Account account) {
+  public record Person(String name, Optional<Account> account) {
+    public static Person of(Account account) {
       return new Person(account.name(), Optional.of(account));
     }
 
-    OptionalLong id() {
+    public OptionalLong id() {
       return account.map(a -> OptionalLong.of(a.id())).orElseGet(OptionalLong::empty);
     }
 
     /** Returns whether a restriction of this subject applies to the person. */
-    boolean is(Subject subject) {
+    public boolean is(Subject subject) {
       return switch (subject.type()) {
         case ACCOUNT -> account.filter(a -> a.id() == subject.account()).isPresent();
         case GUEST -> account.isEmpty() && name.equalsIgnoreCase(subject.value());
@@ -68,15 +72,15 @@ final class Permissions {
     }
   }
 
-  Moderation moderation() {
+  public Moderation moderation() {
     return moderation;
   }
 
-  void change(Moderation changed) {
+  public void change(Moderation changed) {
     moderation = changed;
   }
 
-  boolean areInForce() {
+  public boolean areInForce() {
     return moderation.founded().isPresent();
   }
 
@@ -93,7 +97,8 @@ final class Permissions {
   }
 
   /** Returns why the sender may not do this, or empty if it is allowed. */
-  Optional<Reason> refusal(ChatCommand command, Optional<SessionRef> session, long atMillis) {
+  public Optional<Reason> refusal(
+      ChatCommand command, Optional<SessionRef> session, long atMillis) {
     Optional<Reason> wrongName = toUseName(command.user(), session, atMillis);
     if (wrongName.isPresent() || !areInForce()) {
       return wrongName;
@@ -159,7 +164,7 @@ final class Permissions {
   }
 
   /** Returns why a person may not write anywhere, or empty if they may. */
-  Optional<Reason> toWrite(Person person, long atMillis) {
+  public Optional<Reason> toWrite(Person person, long atMillis) {
     return toSpeak(person, atMillis).or(() -> restriction(person, Optional.empty(), atMillis));
   }
 
@@ -177,7 +182,7 @@ final class Permissions {
   }
 
   /** Returns whether a person is banned or muted, either everywhere or in this room. */
-  Optional<Reason> restriction(Person person, Optional<String> room, long atMillis) {
+  public Optional<Reason> restriction(Person person, Optional<String> room, long atMillis) {
     return moderation
         .restriction(person::is, room, atMillis)
         .map(
@@ -185,7 +190,7 @@ final class Permissions {
                 restriction.kind() == Restriction.Kind.BAN ? Reason.BANNED : Reason.MUTED);
   }
 
-  Optional<Reason> toAddRoom(Person person, String room, long atMillis) {
+  public Optional<Reason> toAddRoom(Person person, String room, long atMillis) {
     return toWrite(person, atMillis).or(() -> toCreate(person, room));
   }
 
@@ -208,7 +213,7 @@ final class Permissions {
    * Returns why a room can't get this name, or empty if it can. Names may not differ only in case,
    * because people would mistake one room for the other.
    */
-  Optional<Reason> toNameRoom(String name) {
+  public Optional<Reason> toNameRoom(String name) {
     if (rooms.get().containsKey(name)) {
       return Optional.of(Reason.ROOM_EXISTS);
     }
@@ -233,12 +238,12 @@ final class Permissions {
   }
 
   /** The same, but administrators moderate all rooms. */
-  boolean moderates(Actor actor, Room room) {
+  public boolean moderates(Actor actor, Room room) {
     return actor.account().isEmpty() || moderates(actor.person(), room);
   }
 
   /** Returns why this name can't be registered at the moment, or empty if it can. */
-  Optional<Reason> toRegister(String name, long atMillis) {
+  public Optional<Reason> toRegister(String name, long atMillis) {
     if (!areInForce()) {
       return Optional.empty();
     }
@@ -255,13 +260,13 @@ final class Permissions {
    * /v1/accounts/me} mean the sender's own account. Nobody else may raise alarms under the name of
    * a webhook.
    */
-  boolean isReserved(String name, long atMillis) {
+  public boolean isReserved(String name, long atMillis) {
     return accounts.isReserved(name, atMillis)
         || moderation.hook(name).isPresent()
         || name.equalsIgnoreCase("me") && followsPresentRules.getAsBoolean();
   }
 
-  boolean isBanned(Account account, long atMillis) {
+  public boolean isBanned(Account account, long atMillis) {
     return moderation
         .restriction(Person.of(account)::is, Optional.empty(), atMillis)
         .filter(restriction -> restriction.kind() == Restriction.Kind.BAN)
@@ -269,7 +274,7 @@ final class Permissions {
   }
 
   /** Returns whether this is the only account that can change the policy. */
-  boolean isLastOwner(long account) {
+  public boolean isLastOwner(long account) {
     return moderation.roles().get(account) == Role.OWNER
         && accounts
             .all()
@@ -277,7 +282,7 @@ final class Permissions {
   }
 
   /** Returns whether an account may delete other people's messages in a room, for example. */
-  boolean mayModerate(Room room, Account account) {
+  public boolean mayModerate(Room room, Account account) {
     return areInForce() && moderates(Person.of(account), room);
   }
 
@@ -292,7 +297,7 @@ final class Permissions {
   }
 
   /** Returns how long the sender must wait between two messages in the room; 0 for no limit. */
-  int slowModeSeconds(Chat chat, Room room, Optional<SessionRef> session) {
+  public int slowModeSeconds(Chat chat, Room room, Optional<SessionRef> session) {
     if (room.settings().slowModeSeconds() == 0) {
       return 0;
     }

@@ -18,23 +18,23 @@ public enum SqlDialect {
     }
 
     @Override
-    String durableFromNow() {
+    public String durableFromNow() {
       return "PRAGMA synchronous = FULL";
     }
 
     @Override
-    String durableAtCheckpoints() {
+    public String durableAtCheckpoints() {
       return "PRAGMA synchronous = NORMAL";
     }
 
     /** Writes the first page even if the value stays the same, unlike an UPDATE. */
     @Override
-    String writeAnything() {
+    public String writeAnything() {
       return "PRAGMA user_version = 0";
     }
 
     @Override
-    void createLike(Statements sql, String table, String copy) throws SQLException {
+    public void createLike(Statements sql, String table, String copy) throws SQLException {
       String definition =
           sql.first("SELECT sql FROM sqlite_master WHERE name = ?", row -> row.getString(1), table)
               .orElseThrow(() -> new SQLException("there is no table " + table));
@@ -61,22 +61,22 @@ public enum SqlDialect {
 
     /** Always durable, because the server may crash while the node keeps running. */
     @Override
-    String durableFromNow() {
+    public String durableFromNow() {
       return "SET synchronous_commit = on";
     }
 
     @Override
-    String durableAtCheckpoints() {
+    public String durableAtCheckpoints() {
       return durableFromNow();
     }
 
     @Override
-    String writeAnything() {
+    public String writeAnything() {
       return "UPDATE chat_applied SET log_index = log_index";
     }
 
     @Override
-    void createLike(Statements sql, String table, String copy) throws SQLException {
+    public void createLike(Statements sql, String table, String copy) throws SQLException {
       sql.update("CREATE TABLE " + copy + " (LIKE " + table + " INCLUDING ALL)");
     }
   };
@@ -102,14 +102,14 @@ public enum SqlDialect {
   abstract String selectApplied();
 
   /** Makes all following commits on this connection durable when they return. */
-  abstract String durableFromNow();
+  public abstract String durableFromNow();
 
   /** Reverts {@link #durableFromNow} where lost commits can be applied again from the log. */
-  abstract String durableAtCheckpoints();
+  public abstract String durableAtCheckpoints();
 
   /** Writes without changing the state, so that the next commit isn't empty. */
-  abstract String writeAnything();
+  public abstract String writeAnything();
 
   /** Creates an empty table with the columns and the key of another one. */
-  abstract void createLike(Statements sql, String table, String copy) throws SQLException;
+  public abstract void createLike(Statements sql, String table, String copy) throws SQLException;
 }

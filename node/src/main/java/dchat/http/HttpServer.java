@@ -1,8 +1,8 @@
 package dchat.http;
 
 import com.typesafe.config.ConfigValueFactory;
-import dchat.chat.history.EventFeed;
-import dchat.chat.history.PublicHistory;
+import dchat.chat.event.EventFeed;
+import dchat.chat.event.PublicHistory;
 import dchat.http.api.AddressBans;
 import dchat.http.api.AdminToken;
 import dchat.http.api.Api;

@@ -1,6 +1,6 @@
 package dchat.node;
 
-import dchat.chat.files.FileHealth;
+import dchat.chat.file.FileHealth;
 import dchat.http.api.HttpMeter;
 import dchat.raft.RaftActor.ClusterView;
 import dchat.raft.RaftActor.PeerProgress;

@@ -1,13 +1,13 @@
 package dchat.node;
 
 import com.typesafe.config.Config;
-import dchat.chat.Backup;
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
-import dchat.chat.files.CheckedFiles;
-import dchat.chat.history.EventFeed;
-import dchat.chat.history.PublicHistory;
+import dchat.chat.event.EventFeed;
+import dchat.chat.event.PublicHistory;
+import dchat.chat.file.CheckedFiles;
 import dchat.chat.search.SearchIndex;
+import dchat.chat.snapshot.Backup;
 import dchat.http.HttpServer;
 import dchat.http.api.AdminToken;
 import dchat.node.PeerDiscovery.Found;

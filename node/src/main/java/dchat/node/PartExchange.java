@@ -1,9 +1,9 @@
 package dchat.node;
 
 import dchat.chat.ChatStorageException;
-import dchat.chat.PartKey;
-import dchat.chat.PartRecovery;
-import dchat.chat.StoredPart;
+import dchat.chat.file.PartKey;
+import dchat.chat.file.PartRecovery;
+import dchat.chat.file.StoredPart;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;

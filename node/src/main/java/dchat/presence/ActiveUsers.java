@@ -1,10 +1,10 @@
 package dchat.presence;
 
-import dchat.chat.ChatEvent;
 import dchat.chat.ChatListener;
-import dchat.chat.Event;
-import dchat.chat.history.Page;
-import dchat.chat.history.PublicHistory;
+import dchat.chat.Page;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.Event;
+import dchat.chat.event.PublicHistory;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dchat.push;
 
-import dchat.chat.history.PushHistory.Device;
+import dchat.chat.push.PushHistory.Device;
 import dchat.http.api.AllowedTargets;
 import dchat.http.api.TargetClient;
 import dchat.storage.RootCause;

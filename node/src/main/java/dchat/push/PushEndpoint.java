@@ -7,7 +7,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.MemberCommand.SetPush;
-import dchat.chat.history.PushHistory;
+import dchat.chat.push.PushHistory;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;

@@ -1,9 +1,9 @@
 package dchat.push;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.ChatEvent;
-import dchat.chat.MessageDetails;
 import dchat.chat.command.SharedFile;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.message.MessageDetails;
 import dchat.http.message.Json;
 
 /**

@@ -1,13 +1,13 @@
 package dchat.push;
 
-import dchat.chat.Account;
 import dchat.chat.ChatView;
+import dchat.chat.account.Account;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.ModerationCommand.RecordPush;
 import dchat.chat.command.SessionRef;
-import dchat.chat.history.PushHistory;
-import dchat.chat.history.PushHistory.Device;
-import dchat.chat.history.PushHistory.Posted;
+import dchat.chat.push.PushHistory;
+import dchat.chat.push.PushHistory.Device;
+import dchat.chat.push.PushHistory.Posted;
 import dchat.http.api.HttpSettings;
 import dchat.push.Notices.Notice;
 import dchat.push.Notices.Place;

@@ -1,8 +1,8 @@
 package dchat.service;
 
 import dchat.chat.ChatListener;
-import dchat.chat.Event;
-import dchat.chat.PersonalEvent.Audited;
+import dchat.chat.event.Event;
+import dchat.chat.event.PersonalEvent.Audited;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;

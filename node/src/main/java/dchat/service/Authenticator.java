@@ -1,13 +1,13 @@
 package dchat.service;
 
-import dchat.chat.Account;
-import dchat.chat.Accounts;
 import dchat.chat.ChatView;
-import dchat.chat.Session;
+import dchat.chat.account.Account;
+import dchat.chat.account.Accounts;
+import dchat.chat.account.Session;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.SessionRef;
-import dchat.chat.history.PublicHistory;
+import dchat.chat.event.PublicHistory;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;

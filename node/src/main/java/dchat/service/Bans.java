@@ -1,12 +1,12 @@
 package dchat.service;
 
-import dchat.chat.Account;
-import dchat.chat.Moderation;
+import dchat.chat.account.Account;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Restriction.Subject;
+import dchat.chat.moderation.Moderation;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;

@@ -1,6 +1,6 @@
 package dchat.service;
 
-import dchat.chat.Account;
+import dchat.chat.account.Account;
 import dchat.chat.command.SessionRef;
 import java.util.Optional;
 import java.util.OptionalLong;

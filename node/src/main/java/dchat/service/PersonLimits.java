@@ -1,6 +1,6 @@
 package dchat.service;
 
-import dchat.chat.Account;
+import dchat.chat.account.Account;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;

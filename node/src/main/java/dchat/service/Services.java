@@ -1,17 +1,17 @@
 package dchat.service;
 
-import dchat.chat.Accounts;
-import dchat.chat.Backup;
 import dchat.chat.ChatView;
-import dchat.chat.Moderation;
-import dchat.chat.Room;
+import dchat.chat.account.Accounts;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Policy;
-import dchat.chat.files.CheckedFiles;
-import dchat.chat.history.PublicHistory;
+import dchat.chat.conversation.Room;
+import dchat.chat.event.PublicHistory;
+import dchat.chat.file.CheckedFiles;
+import dchat.chat.moderation.Moderation;
 import dchat.chat.search.SearchIndex;
+import dchat.chat.snapshot.Backup;
 import dchat.presence.ActiveUsers;
 import dchat.presence.Presence;
 import dchat.raft.RaftActor;

@@ -1,6 +1,6 @@
 package dchat.service;
 
-import dchat.chat.Account;
+import dchat.chat.account.Account;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dchat.verification;
 
-import dchat.chat.TableHashes;
+import dchat.chat.snapshot.TableHashes;
 import dchat.storage.Damage;
 import dchat.storage.IndexCheck;
 import dchat.storage.RootCause;

@@ -1,9 +1,9 @@
 package dchat.verification;
 
 import dchat.chat.ChatStateMachine;
-import dchat.chat.TableHashes;
 import dchat.chat.command.ModerationCommand.ReportHashes;
 import dchat.chat.command.ModerationCommand.Verify;
+import dchat.chat.snapshot.TableHashes;
 import dchat.raft.StateMachine;
 import dchat.raft.cluster.RaftStatus;
 import dchat.storage.Database;

@@ -2,14 +2,14 @@ package dchat.webhook;
 
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 
-import dchat.chat.Hook;
-import dchat.chat.Room;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.ModerationCommand.PostByHook;
 import dchat.chat.command.ModerationCommand.PostByHook.Arrival;
 import dchat.chat.command.ModerationCommand.PostByHook.Delivery;
 import dchat.chat.command.Sha256;
+import dchat.chat.conversation.Room;
+import dchat.chat.webhook.Hook;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;

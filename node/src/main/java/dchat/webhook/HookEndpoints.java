@@ -6,14 +6,14 @@ import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.Account;
-import dchat.chat.Hook;
-import dchat.chat.Room;
+import dchat.chat.account.Account;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ModerationCommand.AddHook;
 import dchat.chat.command.ModerationCommand.RemoveHook;
 import dchat.chat.command.ModerationCommand.RenewHook;
 import dchat.chat.command.Role;
+import dchat.chat.conversation.Room;
+import dchat.chat.webhook.Hook;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;

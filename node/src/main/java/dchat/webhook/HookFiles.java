@@ -1,12 +1,12 @@
 package dchat.webhook;
 
-import dchat.chat.Hook;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ModerationCommand.AddHookFilePart;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
 import dchat.chat.command.SharedFile;
-import dchat.chat.history.FileHistory;
+import dchat.chat.file.FileHistory;
+import dchat.chat.webhook.Hook;
 import dchat.http.api.Request;
 import dchat.service.Outcome;
 import dchat.service.Services;

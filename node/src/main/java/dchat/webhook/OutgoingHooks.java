@@ -1,10 +1,10 @@
 package dchat.webhook;
 
-import dchat.chat.ChatEvent;
-import dchat.chat.Event;
-import dchat.chat.Hook;
-import dchat.chat.PersonalEvent;
 import dchat.chat.command.ModerationCommand.EndHookCall;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.Event;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.webhook.Hook;
 import dchat.http.api.HttpSettings;
 import dchat.http.api.Request;
 import dchat.http.message.ProblemException;

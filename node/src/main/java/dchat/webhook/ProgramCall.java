@@ -1,8 +1,8 @@
 package dchat.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.ChatEvent;
-import dchat.chat.Hook;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.webhook.Hook;
 import dchat.http.message.Json;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;

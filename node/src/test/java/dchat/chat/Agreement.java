@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
+import dchat.chat.snapshot.TableHashes;
 import dchat.raft.StateMachine.SnapshotReader;
 import dchat.raft.StateMachine.SnapshotWriter;
 import dchat.raft.log.LogEntry;

@@ -4,8 +4,11 @@ import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
-import dchat.chat.history.EventFeed;
-import dchat.chat.history.PublicHistory;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.Event;
+import dchat.chat.event.EventFeed;
+import dchat.chat.event.PublicHistory;
+import dchat.chat.snapshot.SnapshotRows;
 import dchat.raft.log.LogEntry;
 import dchat.storage.DataFolder;
 import dchat.storage.NewData;
@@ -26,22 +29,22 @@ import java.util.List;
 import java.util.Optional;
 
 /** One replica's chat and its database. */
-final class ChatFixture implements AutoCloseable {
-  static final long T0 = 1_700_000_000_000L;
+public final class ChatFixture implements AutoCloseable {
+  public static final long T0 = 1_700_000_000_000L;
 
   /** Lets a feed do everything in the calling thread. */
-  static final EventFeed.Threads AT_ONCE =
+  public static final EventFeed.Threads AT_ONCE =
       new EventFeed.Threads(Runnable::run, Runnable::run, Runnable::run);
 
   private final NodeData data;
   private final Optional<DataFolder> own;
-  final PublicHistory queries;
-  final List<ChatEvent> chatEvents = new ArrayList<>();
-  final List<Event> events = new ArrayList<>();
-  final List<Long> resets = new ArrayList<>();
-  ChatStateMachine chat;
+  public final PublicHistory queries;
+  public final List<ChatEvent> chatEvents = new ArrayList<>();
+  public final List<Event> events = new ArrayList<>();
+  public final List<Long> resets = new ArrayList<>();
+  public ChatStateMachine chat;
 
-  ChatFixture(Path folder) {
+  public ChatFixture(Path folder) {
     this(Optional.of(NewData.in(folder)));
   }
 
@@ -52,7 +55,7 @@ final class ChatFixture implements AutoCloseable {
   /**
    * @param data closed by the caller
    */
-  ChatFixture(NodeData data) {
+  public ChatFixture(NodeData data) {
     this(data, Optional.empty());
   }
 
@@ -63,18 +66,18 @@ final class ChatFixture implements AutoCloseable {
     open(recorder());
   }
 
-  NodeData data() {
+  public NodeData data() {
     return data;
   }
 
-  void open(ChatListener listener) {
+  public void open(ChatListener listener) {
     if (chat != null) {
       chat.close();
     }
     chat = new ChatStateMachine(data.chat().writer(), data.chat().reader(), listener);
   }
 
-  void reopen() {
+  public void reopen() {
     open(recorder());
   }
 
@@ -97,7 +100,7 @@ final class ChatFixture implements AutoCloseable {
   }
 
   /** Commits the commands as one batch. */
-  List<ChatResult> commit(LogCommand... commands) {
+  public List<ChatResult> commit(LogCommand... commands) {
     List<LogEntry> entries = new ArrayList<>();
     long index = chat.lastAppliedIndex();
     for (LogCommand command : commands) {
@@ -106,31 +109,31 @@ final class ChatFixture implements AutoCloseable {
     return apply(entries);
   }
 
-  List<ChatResult> apply(List<LogEntry> entries) {
+  public List<ChatResult> apply(List<LogEntry> entries) {
     return chat.apply(entries).stream().map(CommandCodec::decodeResult).toList();
   }
 
-  static LogEntry entry(long index, byte[] payload) {
+  public static LogEntry entry(long index, byte[] payload) {
     return new LogEntry(index, 1, T0 + index, LogEntry.Kind.COMMAND, payload);
   }
 
-  static LogEntry noOp(long index) {
+  public static LogEntry noOp(long index) {
     return new LogEntry(index, 1, T0 + index, LogEntry.Kind.NO_OP, new byte[0]);
   }
 
-  static ChatCommand say(String id, String room, String text) {
+  public static ChatCommand say(String id, String room, String text) {
     return new ChatCommand.Chat(id, "ann", text, room);
   }
 
-  static ChatCommand add(String id, String room) {
+  public static ChatCommand add(String id, String room) {
     return new ChatCommand.RoomAdd(id, "ann", room);
   }
 
-  static ChatCommand delete(String id, String room) {
+  public static ChatCommand delete(String id, String room) {
     return new ChatCommand.RoomDelete(id, "ann", room);
   }
 
-  void sql(String statement) throws SQLException {
+  public void sql(String statement) throws SQLException {
     try (Connection connection = SeparateConnection.to(data.chat());
         Statement running = connection.createStatement()) {
       running.execute(statement);
@@ -138,7 +141,7 @@ final class ChatFixture implements AutoCloseable {
   }
 
   /** Returns a hash of every row in the chat's tables. */
-  String stateHash() throws Exception {
+  public String stateHash() throws Exception {
     MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
     for (String table : SnapshotRows.TABLES) {
       for (String row : rows(table)) {
@@ -148,7 +151,7 @@ final class ChatFixture implements AutoCloseable {
     return HexFormat.of().formatHex(sha256.digest());
   }
 
-  List<String> rows(String table) throws SQLException {
+  public List<String> rows(String table) throws SQLException {
     try (Connection connection = data.chat().reader().getConnection();
         Statement running = connection.createStatement();
         ResultSet row = running.executeQuery("SELECT * FROM " + table)) {

@@ -22,6 +22,8 @@ import dchat.chat.command.ModerationCommand.Note;
 import dchat.chat.command.ModerationCommand.Once;
 import dchat.chat.command.ModerationCommand.RestoreRoom;
 import dchat.chat.command.ModerationCommand.RevokeInvitation;
+import dchat.chat.conversation.Room;
+import dchat.chat.event.ChatEvent;
 import dchat.raft.log.LogEntry;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -2,15 +2,17 @@ package dchat.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.chat.account.Account;
+import dchat.chat.account.PersonHistory;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.SessionRef;
-import dchat.chat.history.ConversationHistory;
-import dchat.chat.history.ConversationHistory.PageRequest;
-import dchat.chat.history.PersonHistory;
-import dchat.chat.history.PublicHistory;
-import dchat.chat.history.PushHistory;
+import dchat.chat.event.Event;
+import dchat.chat.event.PublicHistory;
+import dchat.chat.message.ConversationHistory;
+import dchat.chat.message.ConversationHistory.PageRequest;
+import dchat.chat.push.PushHistory;
 import dchat.chat.search.SearchIndex;
 import dchat.process.Await;
 import dchat.storage.Postgres;

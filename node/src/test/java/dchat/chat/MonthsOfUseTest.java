@@ -9,6 +9,7 @@ import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Restriction;
+import dchat.chat.snapshot.SnapshotRows;
 import dchat.storage.SeparateConnection;
 import java.nio.file.Path;
 import java.sql.Connection;

@@ -21,31 +21,31 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Members of a chat, who sign in and send commands at times that the test sets. */
-final class People {
-  static final Origin ADMINISTRATOR = Origin.administrator("10.0.0.1");
+public final class People {
+  public static final Origin ADMINISTRATOR = Origin.administrator("10.0.0.1");
   private static final long SESSION_MILLIS = 1_000_000;
 
   final ChatFixture node;
   private final Map<String, SessionRef> sessions = new HashMap<>();
-  long now = ChatFixture.T0;
+  public long now = ChatFixture.T0;
   private int ids;
 
-  People(ChatFixture node) {
+  public People(ChatFixture node) {
     this.node = node;
     accepted(new FoundPolicy(Map.of("rooms.max-per-person", "9999")));
   }
 
-  String id() {
+  public String id() {
     return "id" + ++ids;
   }
 
   /** Registers and signs in a member. The first one owns the chat. */
-  SessionRef join(String name) {
+  public SessionRef join(String name) {
     long account = accepted(new MemberCommand.Register(id(), name, "phc"));
     return signIn(name, account);
   }
 
-  SessionRef signIn(String name, long account) {
+  public SessionRef signIn(String name, long account) {
     long passwordIndex = node.chat.accounts().withId(account).orElseThrow().passwordIndex();
     var logIn =
         new MemberCommand.LogIn(
@@ -62,38 +62,38 @@ final class People {
     return session;
   }
 
-  SessionRef session(String name) {
+  public SessionRef session(String name) {
     return sessions.get(name);
   }
 
-  long account(String name) {
+  public long account(String name) {
     return sessions.get(name).account();
   }
 
-  Origin by(String name) {
+  public Origin by(String name) {
     return Origin.member(sessions.get(name), "10.0.0.2");
   }
 
   /** Returns the command as sent by the member of this name, or by a guest if there is none. */
-  LogCommand as(String name, ChatCommand command) {
+  public LogCommand as(String name, ChatCommand command) {
     return sessions.containsKey(name)
         ? new MemberCommand.AsMember(sessions.get(name), command)
         : command;
   }
 
-  LogCommand post(String name, String room, String text) {
+  public LogCommand post(String name, String room, String text) {
     return as(name, new ChatCommand.Chat(id(), name, text, room));
   }
 
-  LogCommand create(String name, String room) {
+  public LogCommand create(String name, String room) {
     return as(name, new ChatCommand.RoomAdd(id(), name, room));
   }
 
-  LogCommand delete(String name, String room) {
+  public LogCommand delete(String name, String room) {
     return as(name, new ChatCommand.RoomDelete(id(), name, room));
   }
 
-  ModerationCommand makePrivate(String name, String room) {
+  public ModerationCommand makePrivate(String name, String room) {
     return new ModerationCommand.ChangeRoom(
         by(name), room, Optional.of(true), OptionalInt.empty(), Optional.empty(), Optional.empty());
   }
@@ -101,28 +101,28 @@ final class People {
   /**
    * Applies a command. A plain clean-up says that the time up to {@link #now} has really passed.
    */
-  ChatResult apply(LogCommand command) {
+  public ChatResult apply(LogCommand command) {
     return applyAsItIs(
         command.equals(new CleanUp())
             ? new CleanUp(LogCommand.LATEST_FORMAT, Long.MAX_VALUE)
             : command);
   }
 
-  ChatResult applyAsItIs(LogCommand command) {
+  public ChatResult applyAsItIs(LogCommand command) {
     long index = node.chat.lastAppliedIndex() + 1;
     return node.apply(
             List.of(new LogEntry(index, 1, ++now, LogEntry.Kind.COMMAND, command.encoded())))
         .getFirst();
   }
 
-  long accepted(LogCommand command) {
+  public long accepted(LogCommand command) {
     ChatResult result = apply(command);
     assertThat(result).as("%s", command).isInstanceOf(Accepted.class);
     return ((Accepted) result).index();
   }
 
   /** Returns {@code ok} or the code of the refusal. */
-  String answer(LogCommand command) {
+  public String answer(LogCommand command) {
     return switch (apply(command)) {
       case Accepted accepted -> "ok";
       case ChatResult.Rejected(var reason) -> reason.code();

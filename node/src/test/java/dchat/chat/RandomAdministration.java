@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import dchat.chat.account.Account;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand.ChangePassword;
 import dchat.chat.command.MemberCommand.DeleteAccount;
@@ -45,6 +46,8 @@ import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.SharedFile;
+import dchat.chat.conversation.Room;
+import dchat.chat.webhook.Hook;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package dchat.chat;
 
+import dchat.chat.account.Account;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
@@ -10,6 +11,7 @@ import dchat.chat.command.ModerationCommand.ImportMessage;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
+import dchat.chat.conversation.Room;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

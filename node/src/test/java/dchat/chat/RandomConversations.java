@@ -1,6 +1,7 @@
 package dchat.chat;
 
 import dchat.chat.RandomChoices.Posted;
+import dchat.chat.account.Account;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatCommand.RoomAdd;
@@ -41,6 +42,7 @@ import dchat.chat.command.ModerationCommand.RestoreRoomAs;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.SharedFile;
+import dchat.chat.conversation.Room;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dchat.chat.snapshot.SnapshotRows;
 import dchat.storage.NewData;
 import dchat.storage.NodeData;
 import dchat.storage.Statements;

@@ -2,7 +2,7 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.Account;
+import dchat.chat.account.Account;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;

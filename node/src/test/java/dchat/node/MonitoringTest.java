@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dchat.chat.files.FileHealth;
+import dchat.chat.file.FileHealth;
 import dchat.http.api.HttpMeter;
 import dchat.node.Manifests.Manifest;
 import dchat.process.Await;

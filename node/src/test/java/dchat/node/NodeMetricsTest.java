@@ -2,7 +2,7 @@ package dchat.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.files.FileHealth;
+import dchat.chat.file.FileHealth;
 import dchat.http.api.HttpMeter;
 import dchat.raft.RaftActor.ClusterView;
 import dchat.raft.RaftActor.PeerProgress;

@@ -2,8 +2,8 @@ package dchat.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.PartKey;
-import dchat.chat.StoredPart;
+import dchat.chat.file.PartKey;
+import dchat.chat.file.StoredPart;
 import dchat.node.PartExchange.Message;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;

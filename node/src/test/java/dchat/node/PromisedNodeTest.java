@@ -3,7 +3,7 @@ package dchat.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dchat.chat.files.FileHealth;
+import dchat.chat.file.FileHealth;
 import dchat.compat.PromisedInterface;
 import dchat.http.api.HttpMeter;
 import dchat.node.inspect.InspectCommand;

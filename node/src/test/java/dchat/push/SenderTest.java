@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
 import dchat.chat.command.ModerationCommand.FoundPush;
-import dchat.chat.history.PushHistory.Device;
+import dchat.chat.push.PushHistory.Device;
 import dchat.http.api.HttpSettings;
 import dchat.process.CapturedLog;
 import java.net.URI;

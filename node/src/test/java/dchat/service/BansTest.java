@@ -3,8 +3,8 @@ package dchat.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
-import dchat.chat.Moderation;
 import dchat.chat.command.Restriction;
+import dchat.chat.moderation.Moderation;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -1,10 +1,10 @@
 package dchat.chat.search;
 
-import dchat.chat.Conversations;
+import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.RequestIds;
-import dchat.chat.history.PublicHistory;
-import dchat.chat.history.ReadOnlyJdbi;
+import dchat.chat.conversation.Conversations;
+import dchat.chat.event.PublicHistory;
 import dchat.chat.search.SearchWords.Line;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -1,13 +1,13 @@
 package dchat.chat.search;
 
-import dchat.chat.ChatEvent;
-import dchat.chat.Conversations;
-import dchat.chat.Event;
+import dchat.chat.Page;
+import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.command.Conversation;
-import dchat.chat.history.EventRows;
-import dchat.chat.history.Page;
-import dchat.chat.history.ReadOnlyJdbi;
-import dchat.chat.history.Visibility;
+import dchat.chat.conversation.Conversations;
+import dchat.chat.conversation.Visibility;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.Event;
+import dchat.chat.event.EventRows;
 import dchat.chat.search.SearchIndex.Question;
 import dchat.chat.search.SearchWords.Scope;
 import java.util.ArrayList;

@@ -2,12 +2,12 @@ package dchat.chat.search;
 
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStorageException;
-import dchat.chat.Event;
-import dchat.chat.PersonalEvent;
+import dchat.chat.Page;
+import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.SqlDialect;
-import dchat.chat.history.Page;
-import dchat.chat.history.PublicHistory;
-import dchat.chat.history.ReadOnlyJdbi;
+import dchat.chat.event.Event;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.event.PublicHistory;
 import dchat.storage.Damage;
 import dchat.storage.NodeData;
 import dchat.storage.RootCause;

@@ -1,6 +1,6 @@
 package dchat.http.api;
 
-import dchat.chat.Account;
+import dchat.chat.account.Account;
 import dchat.chat.command.Role;
 import dchat.http.message.Problem;
 import dchat.service.BannedRanges;

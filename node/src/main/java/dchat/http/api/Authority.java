@@ -1,9 +1,9 @@
 package dchat.http.api;
 
-import dchat.chat.Moderation;
-import dchat.chat.Room;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
+import dchat.chat.conversation.Room;
+import dchat.chat.moderation.Moderation;
 import dchat.service.Caller;
 import java.util.Optional;
 import java.util.OptionalLong;

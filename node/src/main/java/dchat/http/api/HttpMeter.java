@@ -1,6 +1,6 @@
 package dchat.http.api;
 
-import dchat.chat.files.FileHealth;
+import dchat.chat.file.FileHealth;
 import dchat.raft.RaftActor.ClusterView;
 import dchat.verification.VerificationStatus;
 

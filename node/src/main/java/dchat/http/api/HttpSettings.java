@@ -2,7 +2,7 @@ package dchat.http.api;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueType;
-import dchat.chat.history.EventFeed;
+import dchat.chat.event.EventFeed;
 import dchat.service.RateLimiter;
 import dchat.service.Subnet;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package dchat.http.api;
 
 import dchat.chat.ChatView;
-import dchat.chat.Room;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Role;
+import dchat.chat.conversation.Room;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.service.Refusal;

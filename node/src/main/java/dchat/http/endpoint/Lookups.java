@@ -1,8 +1,8 @@
 package dchat.http.endpoint;
 
-import dchat.chat.Account;
-import dchat.chat.Room;
+import dchat.chat.account.Account;
 import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.conversation.Room;
 import dchat.http.api.Rejections;
 import dchat.http.message.Problem;
 import dchat.http.message.Valid;

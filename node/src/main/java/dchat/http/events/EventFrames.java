@@ -1,13 +1,13 @@
 package dchat.http.events;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import dchat.chat.ChatEvent;
 import dchat.chat.ChatView;
-import dchat.chat.Event;
-import dchat.chat.PersonalEvent;
-import dchat.chat.Room;
-import dchat.chat.history.ConversationHistory;
-import dchat.chat.history.PublicHistory.Snapshot;
+import dchat.chat.conversation.Room;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.Event;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.event.PublicHistory.Snapshot;
+import dchat.chat.message.ConversationHistory;
 import dchat.http.message.Json;
 import dchat.http.message.Problem;
 import dchat.presence.Typing;

@@ -1,7 +1,7 @@
 package dchat.http.events;
 
-import dchat.chat.history.EventFeed;
-import dchat.chat.history.EventFeed.Batch;
+import dchat.chat.event.EventFeed;
+import dchat.chat.event.EventFeed.Batch;
 import dchat.http.message.Problem;
 import java.time.Duration;
 import java.util.Optional;

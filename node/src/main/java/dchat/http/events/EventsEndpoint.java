@@ -2,11 +2,11 @@ package dchat.http.events;
 
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
-import dchat.chat.Moderation;
 import dchat.chat.command.ChatResult;
-import dchat.chat.history.ConversationHistory;
-import dchat.chat.history.EventFeed;
-import dchat.chat.history.PublicHistory;
+import dchat.chat.event.EventFeed;
+import dchat.chat.event.PublicHistory;
+import dchat.chat.message.ConversationHistory;
+import dchat.chat.moderation.Moderation;
 import dchat.http.api.AddressBans;
 import dchat.http.api.AddressCounts;
 import dchat.http.api.Api;

@@ -1,7 +1,7 @@
 package dchat.http.events;
 
 import dchat.chat.ChatView;
-import dchat.chat.Room;
+import dchat.chat.conversation.Room;
 import dchat.presence.Presence;
 import dchat.presence.Typing;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package dchat.node.inspect;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import dchat.chat.Conversations;
 import dchat.chat.command.LogCommand;
+import dchat.chat.conversation.Conversations;
 import dchat.node.config.StartException;
 import dchat.raft.cluster.Member;
 import dchat.raft.log.JournalReader;
@@ -114,12 +114,12 @@ public final class InspectCommand implements Callable<Integer> {
                   "SELECT name, topic, created_at AS created, "
                       + (hasConversations()
                           ? "(SELECT count(*) FROM chat_event WHERE conversation = c.id AND type ="
-                                + " 'chat') AS messages FROM chat_conversation c WHERE "
+                              + " 'chat') AS messages FROM chat_conversation c WHERE "
                               + Conversations.IS_ROOM
                               + " ORDER BY id"
                           : "(SELECT count(*) FROM chat_event WHERE room = name AND type = 'chat'"
-                                + " AND log_index > created_index) AS messages FROM chat_room ORDER"
-                                + " BY created_index"));
+                              + " AND log_index > created_index) AS messages FROM chat_room ORDER"
+                              + " BY created_index"));
           case messages ->
               chat(
                   "SELECT * FROM (SELECT log_index AS \"index\", at, "

@@ -1,6 +1,6 @@
 package dchat.node.recover;
 
-import dchat.chat.StoredPart;
+import dchat.chat.file.StoredPart;
 import dchat.node.recover.LostMessages.Message;
 import dchat.storage.ReadOnlyDatabase;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dchat.node.restore;
 
-import dchat.chat.Backup;
-import dchat.chat.BackupFile;
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
-import dchat.chat.OlderBackup;
-import dchat.chat.RestoredAccess;
 import dchat.chat.command.Policy;
+import dchat.chat.snapshot.Backup;
+import dchat.chat.snapshot.BackupFile;
+import dchat.chat.snapshot.OlderBackup;
+import dchat.chat.snapshot.RestoredAccess;
 import dchat.node.config.StartException;
 import dchat.storage.DataFolder;
 import dchat.storage.OlderTables;

@@ -1,6 +1,6 @@
 package dchat.node.restore;
 
-import dchat.chat.Backup;
+import dchat.chat.snapshot.Backup;
 import dchat.raft.RestoredJournal;
 import dchat.raft.StateMachine;
 import dchat.raft.log.JournalReader;

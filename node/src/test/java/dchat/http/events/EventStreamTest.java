@@ -2,12 +2,12 @@ package dchat.http.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.ChatEvent;
 import dchat.chat.ChatView;
-import dchat.chat.Room;
 import dchat.chat.command.ChatResult;
-import dchat.chat.history.EventFeed;
-import dchat.chat.history.PublicHistory;
+import dchat.chat.conversation.Room;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.EventFeed;
+import dchat.chat.event.PublicHistory;
 import dchat.http.api.Rejections;
 import dchat.http.message.Problem;
 import dchat.presence.Presence;

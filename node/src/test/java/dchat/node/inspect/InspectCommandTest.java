@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
-import dchat.chat.Event;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
+import dchat.chat.event.Event;
 import dchat.node.config.CommandRunner;
 import dchat.raft.log.LogEntry;
 import dchat.storage.DataFolder;

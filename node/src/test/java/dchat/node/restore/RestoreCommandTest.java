@@ -2,10 +2,8 @@ package dchat.node.restore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.Backup;
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
-import dchat.chat.Hook;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand.AddBot;
@@ -15,7 +13,9 @@ import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.ModerationCommand.Invite;
 import dchat.chat.command.Origin;
-import dchat.chat.history.PublicHistory;
+import dchat.chat.event.PublicHistory;
+import dchat.chat.snapshot.Backup;
+import dchat.chat.webhook.Hook;
 import dchat.node.LocalNode;
 import dchat.node.Node;
 import dchat.node.StopReason;

@@ -8,14 +8,14 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.Account;
-import dchat.chat.Moderation;
+import dchat.chat.account.Account;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.Role;
+import dchat.chat.moderation.Moderation;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;

@@ -4,13 +4,13 @@ import static java.util.stream.Collectors.groupingBy;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.Account;
-import dchat.chat.Moderation;
-import dchat.chat.Session;
+import dchat.chat.Page;
+import dchat.chat.account.Account;
+import dchat.chat.account.Session;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Restriction.Subject;
 import dchat.chat.command.Role;
-import dchat.chat.history.Page;
+import dchat.chat.moderation.Moderation;
 import dchat.http.api.Authority;
 import dchat.http.endpoint.moderation.RestrictionEndpoints;
 import dchat.http.message.Json;

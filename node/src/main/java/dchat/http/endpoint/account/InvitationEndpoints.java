@@ -7,13 +7,13 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.Page;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.ModerationCommand.RevokeInvitation;
 import dchat.chat.command.Role;
-import dchat.chat.history.ModerationHistory;
-import dchat.chat.history.ModerationHistory.Invitation;
-import dchat.chat.history.Page;
+import dchat.chat.moderation.ModerationHistory;
+import dchat.chat.moderation.ModerationHistory.Invitation;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;

@@ -7,13 +7,13 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.Account;
-import dchat.chat.Accounts;
+import dchat.chat.account.Account;
+import dchat.chat.account.Accounts;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.MemberCommand.SetPicture;
 import dchat.chat.command.ModerationCommand.SetDisplayName;
 import dchat.chat.command.SharedFile;
-import dchat.chat.history.FileHistory;
+import dchat.chat.file.FileHistory;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Request;

@@ -7,12 +7,12 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.Session;
+import dchat.chat.account.Session;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
-import dchat.chat.history.ConversationHistory;
+import dchat.chat.message.ConversationHistory;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;

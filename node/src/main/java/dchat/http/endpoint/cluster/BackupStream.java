@@ -1,6 +1,6 @@
 package dchat.http.endpoint.cluster;
 
-import dchat.chat.Backup;
+import dchat.chat.snapshot.Backup;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;

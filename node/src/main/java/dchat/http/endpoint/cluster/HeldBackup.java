@@ -1,6 +1,6 @@
 package dchat.http.endpoint.cluster;
 
-import dchat.chat.Backup;
+import dchat.chat.snapshot.Backup;
 import dchat.http.message.Problem;
 import java.time.Duration;
 import java.util.Optional;

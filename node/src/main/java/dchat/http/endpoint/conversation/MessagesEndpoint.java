@@ -2,12 +2,12 @@ package dchat.http.endpoint.conversation;
 
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
-import dchat.chat.ChatEvent;
 import dchat.chat.ChatView;
+import dchat.chat.Page;
 import dchat.chat.command.ChatSyntax;
-import dchat.chat.history.Page;
-import dchat.chat.history.PublicHistory;
-import dchat.chat.history.PublicHistory.Range;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.PublicHistory;
+import dchat.chat.event.PublicHistory.Range;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Request;

@@ -1,11 +1,11 @@
 package dchat.http.endpoint.conversation;
 
-import dchat.chat.ChatEvent;
-import dchat.chat.history.ConversationHistory;
-import dchat.chat.history.ConversationHistory.PageRequest;
-import dchat.chat.history.ConversationHistory.PageRequest.Direction;
-import dchat.chat.history.ConversationHistory.Version;
-import dchat.chat.history.Page;
+import dchat.chat.Page;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.message.ConversationHistory;
+import dchat.chat.message.ConversationHistory.PageRequest;
+import dchat.chat.message.ConversationHistory.PageRequest.Direction;
+import dchat.chat.message.ConversationHistory.Version;
 import dchat.http.api.Consistency;
 import dchat.http.api.Request;
 import dchat.http.message.Json;

@@ -7,7 +7,6 @@ import static org.apache.pekko.http.javadsl.server.Directives.patch;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import dchat.chat.ChatView;
-import dchat.chat.Room;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Conversation;
@@ -15,7 +14,8 @@ import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
-import dchat.chat.history.ConversationHistory;
+import dchat.chat.conversation.Room;
+import dchat.chat.message.ConversationHistory;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;

@@ -8,14 +8,14 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import dchat.chat.Account;
-import dchat.chat.Room;
+import dchat.chat.account.Account;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
-import dchat.chat.history.DeletedRooms;
+import dchat.chat.conversation.DeletedRooms;
+import dchat.chat.conversation.Room;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;

@@ -5,9 +5,9 @@ import static org.apache.pekko.http.javadsl.server.Directives.get;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.Account;
-import dchat.chat.Event;
-import dchat.chat.history.Page;
+import dchat.chat.Page;
+import dchat.chat.account.Account;
+import dchat.chat.event.Event;
 import dchat.chat.search.SearchIndex;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;

@@ -1,12 +1,12 @@
 package dchat.http.endpoint.conversation;
 
-import dchat.chat.Account;
-import dchat.chat.Room;
+import dchat.chat.account.Account;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.MemberCommand;
+import dchat.chat.conversation.Room;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.message.JsonFields;

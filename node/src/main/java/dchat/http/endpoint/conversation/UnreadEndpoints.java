@@ -3,7 +3,7 @@ package dchat.http.endpoint.conversation;
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
-import dchat.chat.history.ConversationHistory;
+import dchat.chat.message.ConversationHistory;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Request;

@@ -1,8 +1,8 @@
 package dchat.http.endpoint.file;
 
 import dchat.chat.command.Sha256;
-import dchat.chat.files.CheckedFiles;
-import dchat.chat.history.FileHistory.Found;
+import dchat.chat.file.CheckedFiles;
+import dchat.chat.file.FileHistory.Found;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.LinkedHashMap;

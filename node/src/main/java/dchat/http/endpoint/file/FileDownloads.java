@@ -1,9 +1,9 @@
 package dchat.http.endpoint.file;
 
 import dchat.chat.command.SharedFile;
-import dchat.chat.files.CheckedFiles;
-import dchat.chat.history.FileHistory;
-import dchat.chat.history.FileHistory.Found;
+import dchat.chat.file.CheckedFiles;
+import dchat.chat.file.FileHistory;
+import dchat.chat.file.FileHistory.Found;
 import dchat.http.api.Request;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;

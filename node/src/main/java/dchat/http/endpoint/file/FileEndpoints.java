@@ -9,9 +9,9 @@ import static org.apache.pekko.http.javadsl.server.Directives.withoutRequestTime
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.MemberCommand.AddFile;
 import dchat.chat.command.SharedFile;
-import dchat.chat.files.DamagedFileException;
-import dchat.chat.history.FileHistory;
-import dchat.chat.history.FileHistory.Found;
+import dchat.chat.file.DamagedFileException;
+import dchat.chat.file.FileHistory;
+import dchat.chat.file.FileHistory.Found;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;

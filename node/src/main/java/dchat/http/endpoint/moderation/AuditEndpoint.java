@@ -3,10 +3,10 @@ package dchat.http.endpoint.moderation;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.Page;
 import dchat.chat.command.Role;
-import dchat.chat.history.ModerationHistory;
-import dchat.chat.history.ModerationHistory.AuditEntry;
-import dchat.chat.history.Page;
+import dchat.chat.moderation.ModerationHistory;
+import dchat.chat.moderation.ModerationHistory.AuditEntry;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Request;

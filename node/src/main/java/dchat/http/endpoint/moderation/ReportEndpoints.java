@@ -10,7 +10,7 @@ import dchat.chat.ChatView;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
-import dchat.chat.history.ReportHistory;
+import dchat.chat.moderation.ReportHistory;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Request;

@@ -4,11 +4,11 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.Retention;
-import dchat.chat.Room;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
-import dchat.chat.history.Forecast;
+import dchat.chat.conversation.Room;
+import dchat.chat.retention.Forecast;
+import dchat.chat.retention.Retention;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Request;

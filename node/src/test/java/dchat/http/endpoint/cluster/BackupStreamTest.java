@@ -3,7 +3,7 @@ package dchat.http.endpoint.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dchat.chat.Backup;
+import dchat.chat.snapshot.Backup;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;

@@ -1,0 +1,364 @@
+package dchat.chat.account;
+
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.Permissions;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.ChatSyntax;
+import dchat.chat.command.MemberCommand.ChangePassword;
+import dchat.chat.command.MemberCommand.LogIn;
+import dchat.chat.command.MemberCommand.Register;
+import dchat.chat.command.RequestIds;
+import dchat.chat.command.Role;
+import dchat.chat.command.SessionRef;
+import dchat.chat.conversation.Room;
+import dchat.chat.conversation.RoomMemberRules;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.moderation.ModerationTables;
+import java.sql.SQLException;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The rules of accounts and sessions. */
+public final class AccountRules {
+  /** The count of wrong passwords starts again after this time without one. */
+  private static final long FAILURES_FORGOTTEN_AFTER_MILLIS = 15 * 60_000;
+
+  private final CommandBatch batch;
+  private final AccountTables tables;
+  private final ModerationTables moderationTables;
+  private final RoomMemberRules roomMembers;
+
+  public AccountRules(CommandBatch batch, RoomMemberRules roomMembers) {
+    this.batch = batch;
+    this.roomMembers = roomMembers;
+    tables = batch.tables().accounts();
+    moderationTables = batch.tables().moderation();
+  }
+
+  /**
+   * Creates an account. The first account ever becomes the owner of the chat.
+   *
+   * @param invitation the code of an invitation, which is only consumed if it is needed
+   */
+  public ChatResult register(Register register, Optional<String> invitation, Moment now)
+      throws SQLException {
+    Permissions permissions = batch.permissions();
+    boolean needsInvitation =
+        permissions.areInForce() && !permissions.moderation().policy().isRegistrationOpen();
+    Optional<Reason> obstacle =
+        isTaken(register.name())
+            ? Optional.of(Reason.NAME_TAKEN)
+            : permissions.toRegister(register.name(), now.atMillis());
+    if (obstacle.isEmpty()
+        && needsInvitation
+        && (invitation.isEmpty()
+            || !moderationTables.isInvitationValid(invitation.get(), now.atMillis()))) {
+      obstacle = Optional.of(Reason.INVITATION_INVALID);
+    }
+    return batch.once(
+        RequestIds.registration(register.id()),
+        register.name() + '\0' + register.phc(),
+        obstacle,
+        now.index(),
+        () -> {
+          boolean first = permissions.areInForce() && !tables.isAnyRegistered();
+          Account registered = Account.registered(now.index(), register.name(), now.atMillis());
+          save(registered);
+          takeRoomsOfGuest(registered);
+          tables.setPassword(now.index(), register.phc());
+          if (first) {
+            moderationTables.save(now.index(), Role.OWNER);
+            permissions.change(permissions.moderation().with(now.index(), Role.OWNER));
+          }
+          if (needsInvitation) {
+            moderationTables.useInvitation(invitation.orElseThrow());
+          }
+        });
+  }
+
+  /**
+   * Gives a guest who registers the rooms created under the same name. While guests can write, any
+   * of them could use that name, so this gives nobody else's rights away.
+   */
+  private void takeRoomsOfGuest(Account registered) throws SQLException {
+    if (!batch.followsPresentRules() || !batch.policy().guestsMayWrite()) {
+      return;
+    }
+    for (Room room : batch.roomsByAge()) {
+      if (room.owner()
+          .filter(owner -> owner.account().isEmpty())
+          .filter(owner -> owner.name().equalsIgnoreCase(registered.name()))
+          .isPresent()) {
+        var owner = new Room.Owner(OptionalLong.of(registered.id()), registered.name());
+        Room taken = room.ownedBy(owner);
+        batch.tables().rooms().saveSettings(taken, Optional.of(registered.id()));
+        batch.change(taken);
+      }
+    }
+  }
+
+  /** Returns whether an account has this name, or one that people would mistake for it. */
+  boolean isTaken(String name) {
+    return batch.accounts().named(name).or(() -> lookalike(name)).isPresent();
+  }
+
+  private Optional<Account> lookalike(String name) {
+    String look = ChatSyntax.look(name);
+    return batch.followsPresentRules()
+        ? batch.accounts().all().filter(a -> ChatSyntax.look(a.name()).equals(look)).findAny()
+        : Optional.empty();
+  }
+
+  /**
+   * Starts a session.
+   *
+   * @param device empty if the previous version wrote the command, which supports one session per
+   *     account
+   */
+  public ChatResult logIn(LogIn in, Optional<Session.Device> device, Moment now)
+      throws SQLException {
+    Optional<Account> found =
+        batch.account(in.account()).filter(a -> a.passwordIndex() == in.passwordIndex());
+    if (found.isEmpty()) {
+      return new Rejected(Reason.BAD_CREDENTIALS);
+    }
+    Account account = found.get();
+    if (batch.permissions().isBanned(account, now.atMillis())) {
+      return new Rejected(Reason.BANNED);
+    }
+    if (batch.followsPresentRules() && isLateCopy(in, account, now.atMillis())) {
+      return new Rejected(Reason.ID_REUSED);
+    }
+    boolean many = device.isPresent() && batch.policy().allowsManySessions();
+    boolean inUse =
+        account.sessions().stream()
+            .anyMatch(s -> s.livesAt(now.atMillis()) && !s.requestId().equals(in.id()));
+    if (inUse && !many && !in.takeover()) {
+      return new Rejected(Reason.ALREADY_LOGGED_IN);
+    }
+    if (in.newPhc().isPresent()) {
+      tables.setPassword(account.id(), in.newPhc().get());
+    }
+    save(
+        account.with(
+            new Session(
+                in.tokenHash(),
+                now.index(),
+                in.id(),
+                now.atMillis(),
+                now.atMillis(),
+                in.idleMillis(),
+                in.totalMillis(),
+                device),
+            many ? isSurplus(account, in.id(), device, now) : all -> true));
+    if (batch.followsPresentRules()) {
+      batch.remember(RequestIds.signIn(account.id(), in.id()), now.index());
+    }
+    batch.tell(new PersonalEvent.SessionsChanged(now.index(), account.id()));
+    return new Accepted(now.index(), false);
+  }
+
+  /**
+   * Returns whether the client already has the session that this request has started. Then the copy
+   * must not replace that session.
+   */
+  private boolean isLateCopy(LogIn in, Account account, long atMillis) throws SQLException {
+    return batch.accepted(RequestIds.signIn(account.id(), in.id())).isPresent()
+        && account.sessions().stream()
+            .noneMatch(s -> s.requestId().equals(in.id()) && s.mayBeUnknown(atMillis));
+  }
+
+  /**
+   * Selects a session if there is one too many: the least recently used one of a device with the
+   * same name, so that a script only ends its own sessions, or otherwise of all.
+   */
+  private Predicate<Session> isSurplus(
+      Account account, String requestId, Optional<Session.Device> device, Moment now) {
+    // A session that has expired only by the clock works again if the clock is set right.
+    long countedAt = batch.countedAtMillis(now);
+    Predicate<Session> over = s -> s.requestId().equals(requestId) || !s.livesAt(countedAt);
+    Comparator<Session> livingFirst = Comparator.comparing(s -> !s.livesAt(now.atMillis()));
+    Comparator<Session> sameDevice =
+        Comparator.comparing(
+            s -> batch.followsPresentRules() && name(device).equals(name(s.device())));
+    Set<Long> kept =
+        account.sessions().stream()
+            .filter(over.negate())
+            .sorted(
+                livingFirst
+                    .thenComparing(sameDevice)
+                    .thenComparing(
+                        Comparator.comparingLong(Session::usedAtMillis)
+                            .thenComparingLong(Session::index)
+                            .reversed()))
+            .limit(Account.MAX_SESSIONS - 1)
+            .map(Session::index)
+            .collect(Collectors.toSet());
+    return session -> !kept.contains(session.index());
+  }
+
+  private static String name(Optional<Session.Device> device) {
+    return device.map(Session.Device::name).orElse("");
+  }
+
+  public ChatResult passwordFailed(long id, Moment now) throws SQLException {
+    Optional<Account> account = batch.account(id);
+    if (account.isPresent()) {
+      boolean recent =
+          now.atMillis() - account.get().lastFailureAtMillis() < FAILURES_FORGOTTEN_AFTER_MILLIS;
+      save(account.get().withFailures(recent ? account.get().failures() + 1 : 1, now.atMillis()));
+    }
+    return new Accepted(now.index(), false);
+  }
+
+  public ChatResult changePassword(ChangePassword change, Moment now) throws SQLException {
+    SessionRef session = change.session();
+    Optional<Reason> obstacle =
+        obstacle(session, now.atMillis())
+            .or(
+                () ->
+                    batch
+                        .account(session.account())
+                        .filter(a -> a.passwordIndex() != change.passwordIndex())
+                        .map(changed -> Reason.BAD_CREDENTIALS));
+    return batch.once(
+        RequestIds.passwordChange(session.account(), change.id()),
+        "",
+        obstacle,
+        now.index(),
+        () -> {
+          Account account = batch.account(session.account()).orElseThrow();
+          Account renewed =
+              change.tokenHash().map(token -> renewed(account, change, token, now)).orElse(account);
+          save(renewed.withPasswordOf(now.index()));
+          tables.setPassword(session.account(), change.phc());
+          revokeReset(session.account());
+          if (change.tokenHash().isPresent()) {
+            batch.tell(new PersonalEvent.SessionsChanged(now.index(), session.account()));
+          }
+        });
+  }
+
+  /** Ends all sessions and starts a new one for this device. */
+  private static Account renewed(
+      Account account, ChangePassword change, String tokenHash, Moment now) {
+    Session old = account.session(change.session(), now.atMillis()).orElseThrow();
+    return account
+        .without(all -> true, Session.End.LOGGED_OUT)
+        .with(
+            new Session(
+                tokenHash,
+                now.index(),
+                change.id(),
+                now.atMillis(),
+                now.atMillis(),
+                old.idleMillis(),
+                old.totalMillis(),
+                old.device()),
+            none -> false);
+  }
+
+  public ChatResult delete(SessionRef session, long passwordIndex, Moment now) throws SQLException {
+    Optional<Account> account = batch.account(session.account());
+    if (account.filter(a -> a.passwordIndex() != passwordIndex).isPresent()) {
+      return new Rejected(Reason.BAD_CREDENTIALS);
+    }
+    if (batch.permissions().isLastOwner(session.account())) {
+      return new Rejected(Reason.LAST_OWNER);
+    }
+    return inSession(session, now, leaving -> delete(leaving, now));
+  }
+
+  /** Ends a code that was made before the account changed, because its maker knows it. */
+  public void revokeReset(long account) throws SQLException {
+    if (batch.followsPresentRules()) {
+      moderationTables.forgetReset(account);
+    }
+  }
+
+  /** Ends what an account has prepared for others, see {@link PreparedAccess}. */
+  public void revokePreparedAccess(Account maker) throws SQLException {
+    if (batch.followsPresentRules()) {
+      new PreparedAccess(batch).revokeAllFrom(maker);
+    }
+  }
+
+  public void delete(Account leaving, Moment now) throws SQLException {
+    revokePreparedAccess(leaving);
+    revokeReset(leaving.id());
+    batch.accounts().delete(leaving, now.atMillis());
+    tables.delete(leaving, now.atMillis());
+    batch.tables().memberships().forgetMarkers(leaving.id());
+    roomMembers.leaveAll(leaving.id(), now);
+    batch.tell(new PersonalEvent.SessionsChanged(now.index(), leaving.id()));
+    if (leaving.displayName().isPresent()) {
+      batch.tell(new PersonalEvent.PeopleChanged(now.index()));
+    }
+  }
+
+  public ChatResult logOut(SessionRef session, Moment now) throws SQLException {
+    return inSession(
+        session,
+        now,
+        account -> {
+          save(account.without(s -> s.index() == session.session(), Session.End.LOGGED_OUT));
+          batch.tell(new PersonalEvent.SessionsChanged(now.index(), account.id()));
+        });
+  }
+
+  public ChatResult keepAlive(SessionRef session, Moment now) throws SQLException {
+    return inSession(session, now, account -> save(account.usedAt(session, now.atMillis())));
+  }
+
+  private interface Change {
+    void of(Account account) throws SQLException;
+  }
+
+  private ChatResult inSession(SessionRef session, Moment now, Change change) throws SQLException {
+    Optional<Reason> obstacle = obstacle(session, now.atMillis());
+    if (obstacle.isPresent()) {
+      return new Rejected(obstacle.get());
+    }
+    change.of(batch.account(session.account()).orElseThrow());
+    return new Accepted(now.index(), false);
+  }
+
+  public Optional<Reason> obstacle(SessionRef session, long atMillis) {
+    boolean inSession =
+        batch.account(session.account()).filter(a -> a.isSession(session, atMillis)).isPresent();
+    return inSession ? Optional.empty() : Optional.of(Reason.SESSION_ENDED);
+  }
+
+  /** Returns the account of this session and records its use, or empty if the session has ended. */
+  public Optional<Account> using(SessionRef session, long atMillis) throws SQLException {
+    Optional<Account> account =
+        batch.account(session.account()).filter(a -> a.isSession(session, atMillis));
+    if (account
+        .flatMap(a -> a.session(session, atMillis))
+        .filter(s -> s.isWorthNoting(atMillis) || s.isUnused() && batch.followsPresentRules())
+        .isPresent()) {
+      save(account.get().usedAt(session, atMillis));
+    }
+    return account;
+  }
+
+  /** Sets or removes the name that others see. */
+  void setDisplayName(Account account, Optional<String> name, long index) throws SQLException {
+    batch.accounts().put(account.withDisplayName(name));
+    tables.setDisplayName(account.id(), name);
+    batch.tell(new PersonalEvent.PeopleChanged(index));
+  }
+
+  public void save(Account account) throws SQLException {
+    batch.accounts().put(account);
+    tables.save(account);
+  }
+}

@@ -1,0 +1,77 @@
+package dchat.chat.account;
+
+import dchat.chat.CommandBatch;
+import dchat.chat.Permissions;
+import dchat.chat.webhook.Hook;
+import dchat.chat.webhook.HookTables;
+import dchat.storage.Statements;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * The invitations, reset codes and webhooks that people have made for others. They end when their
+ * maker loses a role, is banned or leaves, who could otherwise come back under another name, post
+ * or read along. Bots are accounts of their own, so the audit log only names them.
+ */
+final class PreparedAccess {
+  private final Statements sql;
+  private final HookTables hooks;
+  private final Permissions permissions;
+
+  PreparedAccess(CommandBatch batch) {
+    sql = batch.tables().sql();
+    hooks = batch.tables().hooks();
+    permissions = batch.permissions();
+  }
+
+  void revokeAllFrom(Account maker) throws SQLException {
+    sql.update("DELETE FROM chat_invitation WHERE made_by = ?", maker.name());
+    // Each new code replaces the one before, so the last entry names the maker.
+    sql.update(
+        "DELETE FROM chat_reset WHERE ? = (SELECT a.account FROM chat_audit a"
+            + " WHERE a.action = 'reset-password' AND a.subject = chat_reset.account"
+            + " ORDER BY a.log_index DESC LIMIT 1)",
+        maker.id());
+    stopHooksOf(maker);
+    sql.update("UPDATE chat_bot_maker SET to_announce = 1 WHERE account = ?", maker.id());
+  }
+
+  private void stopHooksOf(Account person) throws SQLException {
+    for (Hook hook : permissions.moderation().hooks().values()) {
+      boolean hasProgram = hook.target().isPresent() && hook.madeBy() == person.id();
+      if (!hook.isStopped() && (hasProgram || hooks.holder(hook) == person.id())) {
+        Hook stopped = hook.stopped();
+        hooks.saveStopped(stopped);
+        permissions.change(permissions.moderation().with(stopped));
+      }
+    }
+  }
+
+  void saveMaker(Account bot, Account maker) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_bot_maker (bot, account, to_announce) VALUES (?, ?, 0)",
+        bot.id(),
+        maker.id());
+  }
+
+  /** Returns a bot whose maker is out, and forgets it. */
+  Optional<Long> takeExposedBot() throws SQLException {
+    Optional<Long> bot =
+        sql.first(
+            "SELECT bot FROM chat_bot_maker WHERE to_announce = 1 ORDER BY bot",
+            row -> row.getLong(1));
+    if (bot.isPresent()) {
+      sql.update("DELETE FROM chat_bot_maker WHERE bot = ?", bot.get());
+    }
+    return bot;
+  }
+
+  /** Returns the name of the person who made a valid invitation. */
+  Optional<String> inviter(String code, long atMillis) throws SQLException {
+    return sql.first(
+        "SELECT made_by FROM chat_invitation WHERE code = ? AND uses_left > 0 AND expires_at > ?",
+        row -> row.getString(1),
+        code,
+        atMillis);
+  }
+}

@@ -1,0 +1,316 @@
+package dchat.chat.account;
+
+import dchat.chat.Actor;
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.ModerationCommand.AddBot;
+import dchat.chat.command.ModerationCommand.AllowReset;
+import dchat.chat.command.ModerationCommand.EndSession;
+import dchat.chat.command.ModerationCommand.Invite;
+import dchat.chat.command.ModerationCommand.RegisterFrom;
+import dchat.chat.command.ModerationCommand.ResetPassword;
+import dchat.chat.command.ModerationCommand.RevokeInvitation;
+import dchat.chat.command.ModerationCommand.SetDisplayName;
+import dchat.chat.command.ModerationCommand.SignIn;
+import dchat.chat.command.ModerationCommand.SignInFailed;
+import dchat.chat.command.RequestIds;
+import dchat.chat.command.Role;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.moderation.AuditLog;
+import dchat.chat.moderation.ModerationTables;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The rules for invitations, for registering and signing in, and for lost passwords. */
+public final class SignInRules {
+  private final CommandBatch batch;
+  private final ModerationTables tables;
+  private final AccountTables accountTables;
+  private final PreparedAccess preparedAccess;
+  private final AccountRules accountRules;
+
+  public SignInRules(CommandBatch batch, AccountRules accountRules) {
+    this.batch = batch;
+    this.accountRules = accountRules;
+    tables = batch.tables().moderation();
+    accountTables = batch.tables().accounts();
+    preparedAccess = new PreparedAccess(batch);
+  }
+
+  public ChatResult invite(Actor actor, Invite command, Moment now) throws SQLException {
+    if (batch.followsPresentRules() && batch.policy().isRegistrationClosed()) {
+      return new Rejected(Reason.REGISTRATION_CLOSED);
+    }
+    long expiresAt = now.atMillis() + command.validMillis();
+    boolean isNew = tables.invite(command.code(), actor.name(), command.uses(), expiresAt, now);
+    if (isNew) {
+      batch.audit(actor, AuditLog.Act.of("invite", "for " + command.uses() + " people"), now);
+    }
+    return new Accepted(now.index(), !isNew);
+  }
+
+  public ChatResult revoke(Actor actor, RevokeInvitation command, Moment now) throws SQLException {
+    boolean existed = tables.revokeInvitation(command.code());
+    if (existed) {
+      batch.audit(actor, AuditLog.Act.of("revoke-invitation", ""), now);
+    }
+    return new Accepted(now.index(), !existed);
+  }
+
+  public ChatResult register(RegisterFrom command, Moment now) throws SQLException {
+    // Using it up makes it invalid.
+    String inviter =
+        command.invitation().isPresent() && batch.followsPresentRules()
+            ? preparedAccess
+                .inviter(command.invitation().get(), now.atMillis())
+                .map(name -> "invited by " + name)
+                .orElse("")
+            : "";
+    ChatResult result = accountRules.register(command.account(), command.invitation(), now);
+    record(result, now.index(), "register", inviter, command.address(), now);
+    if (command.displayName().isPresent()
+        && result instanceof Accepted(long index, boolean replayed)
+        && !replayed) {
+      Account registered = batch.account(index).orElseThrow();
+      accountRules.setDisplayName(registered, command.displayName(), index);
+    }
+    return result;
+  }
+
+  /**
+   * Sets or removes a display name. Moderators can remove an offensive one of somebody else, and
+   * owners can replace it.
+   */
+  public ChatResult setDisplayName(Actor actor, SetDisplayName command, Moment now)
+      throws SQLException {
+    boolean own = actor.account().filter(a -> a.id() == command.account()).isPresent();
+    if (!own && !actor.role().includes(command.name().isEmpty() ? Role.MODERATOR : Role.OWNER)) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    Optional<Account> account = batch.account(command.account());
+    if (account.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_ACCOUNT);
+    }
+    if (account.get().displayName().equals(command.name())) {
+      return new Accepted(now.index(), true);
+    }
+    accountRules.setDisplayName(account.get(), command.name(), now.index());
+    if (!own) {
+      String action = command.name().isEmpty() ? "remove-display-name" : "set-display-name";
+      batch.audit(actor, AuditLog.Act.on(account.get(), action, ""), now);
+    }
+    return new Accepted(now.index(), false);
+  }
+
+  /** Creates an account for a program. The first account owns the chat, so it can't be this one. */
+  public ChatResult addBot(Actor actor, AddBot command, Moment now) throws SQLException {
+    if (!accountTables.isAnyRegistered()) {
+      return new Rejected(Reason.LAST_OWNER);
+    }
+    Predicate<Session> ofThisRequest = session -> session.requestId().equals(command.id());
+    Optional<Account> earlier =
+        batch
+            .accounts()
+            .named(command.name())
+            .filter(
+                bot ->
+                    bot.sessions().stream()
+                        .anyMatch(ofThisRequest.and(s -> s.mayBeUnknown(now.atMillis()))));
+    if (earlier.isEmpty() && accountRules.isTaken(command.name())) {
+      return new Rejected(Reason.NAME_TAKEN);
+    }
+    if (earlier.isEmpty() && batch.permissions().isReserved(command.name(), now.atMillis())) {
+      return new Rejected(Reason.NAME_RESERVED);
+    }
+    if (batch
+        .accounts()
+        .withToken(command.tokenHash())
+        .filter(holder -> !holder.key().equals(Account.key(command.name())))
+        .isPresent()) {
+      return new Rejected(Reason.TOKEN_TAKEN);
+    }
+    Account bot =
+        earlier
+            .orElseGet(() -> Account.registered(now.index(), command.name(), now.atMillis()))
+            .withPasswordOf(now.index())
+            .with(
+                new Session(
+                    command.tokenHash(),
+                    now.index(),
+                    command.id(),
+                    now.atMillis(),
+                    now.atMillis(),
+                    command.validMillis(),
+                    command.validMillis(),
+                    Optional.of(new Session.Device("created by " + actor.name(), actor.address()))),
+                ofThisRequest);
+    accountRules.save(bot);
+    accountTables.setPassword(bot.id(), command.phc());
+    tables.save(bot.id(), Role.BOT);
+    batch.change(batch.moderation().with(bot.id(), Role.BOT));
+    batch.tell(new PersonalEvent.SessionsChanged(now.index(), bot.id()));
+    if (earlier.isEmpty()) {
+      batch.audit(actor, AuditLog.Act.on(bot, "bot-add", ""), now);
+      if (actor.account().isPresent()) {
+        preparedAccess.saveMaker(bot, actor.account().get());
+      }
+    }
+    return new Accepted(now.index(), earlier.isPresent());
+  }
+
+  /**
+   * Names a bot in the audit log whose token a former owner may still have.
+   *
+   * @return false if there is no other one
+   */
+  public boolean announceNextExposedBot(Moment now) throws SQLException {
+    Optional<Long> exposed = preparedAccess.takeExposedBot();
+    Optional<Account> bot = exposed.flatMap(batch::account);
+    if (bot.isPresent()) {
+      String advice =
+          "its maker may still have the token; set a new password with 'dchat account reset "
+              + bot.get().name()
+              + "'";
+      batch.audit(
+          new Actor(Optional.empty(), Role.OWNER, ""),
+          AuditLog.Act.on(bot.get(), "bot-exposed", advice),
+          now);
+    }
+    return exposed.isPresent();
+  }
+
+  public ChatResult signIn(SignIn command, Moment now) throws SQLException {
+    var device = new Session.Device(command.device(), command.address());
+    ChatResult result = accountRules.logIn(command.logIn(), Optional.of(device), now);
+    record(result, command.logIn().account(), "sign-in", "", command.address(), now);
+    return result;
+  }
+
+  private void record(
+      ChatResult result, long id, String action, String reason, String address, Moment now)
+      throws SQLException {
+    Optional<Account> account = batch.account(id);
+    if (result instanceof Accepted(long index, boolean replayed)
+        && !replayed
+        && account.isPresent()) {
+      var actor = new Actor(account, Role.MEMBER, address);
+      batch.audit(actor, AuditLog.Act.on(account.get(), action, reason), now);
+    }
+  }
+
+  public ChatResult signInFailed(SignInFailed failed, Moment now) throws SQLException {
+    Optional<Account> account = batch.account(failed.account());
+    if (account.isPresent()) {
+      accountRules.passwordFailed(failed.account(), now);
+      if (isWorthRecording(batch.account(failed.account()).orElseThrow().failures())) {
+        var nobody = new Actor(Optional.empty(), Role.MEMBER, failed.address());
+        batch.audit(nobody, AuditLog.Act.on(account.get(), "sign-in-failed", ""), now);
+      }
+    }
+    return new Accepted(now.index(), false);
+  }
+
+  /** Endless guessing must not fill the audit log: 1,000 wrong passwords make 16 entries. */
+  private static boolean isWorthRecording(int failures) {
+    return failures <= 10 || Integer.bitCount(failures) == 1;
+  }
+
+  /** Ends one of the account's own sessions. */
+  public ChatResult endSession(Actor actor, EndSession command, Moment now) throws SQLException {
+    Optional<Account> account = actor.account();
+    boolean exists =
+        account.isPresent()
+            && account.get().sessions().stream().anyMatch(s -> s.index() == command.session());
+    if (exists) {
+      end(
+          account.get(),
+          session -> session.index() == command.session(),
+          Session.End.LOGGED_OUT,
+          now);
+    }
+    return new Accepted(now.index(), !exists);
+  }
+
+  /** Signs a banned account out on all devices. */
+  public void ban(Account account, Moment now) throws SQLException {
+    accountRules.revokePreparedAccess(account);
+    end(account, all -> true, Session.End.BANNED, now);
+  }
+
+  private void end(Account account, Predicate<Session> over, Session.End how, Moment now)
+      throws SQLException {
+    accountRules.save(account.without(over, how));
+    batch.tell(new PersonalEvent.SessionsChanged(now.index(), account.id()));
+  }
+
+  public ChatResult allowReset(Actor actor, AllowReset command, Moment now) throws SQLException {
+    Optional<Account> account = batch.account(command.account());
+    if (account.isEmpty() && batch.followsPresentRules()) {
+      account = restorable(command.account(), now);
+      if (account.isPresent() && !actor.role().includes(Role.OWNER)) {
+        return new Rejected(Reason.NOT_ALLOWED);
+      }
+    }
+    if (account.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_ACCOUNT);
+    }
+    // Otherwise a moderator could use the code to take over an account with a higher role.
+    Role role = batch.moderation().role(command.account());
+    if (actor.account().isPresent()
+        && role.includes(Role.MODERATOR)
+        && role.includes(actor.role())) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    tables.allowReset(
+        command.account(), command.codeHash(), now.atMillis() + command.validMillis());
+    batch.audit(actor, AuditLog.Act.on(account.get(), "reset-password", ""), now);
+    return new Accepted(now.index(), false);
+  }
+
+  /** Returns a deleted account that comes back if its owner sets a new password. */
+  private Optional<Account> restorable(long id, Moment now) throws SQLException {
+    return accountTables.restorable(id, now.atMillis());
+  }
+
+  /**
+   * Sets a new password and ends all sessions, because someone else may know the old password. An
+   * owner can allow this for a deleted account, which returns with it.
+   */
+  public ChatResult resetPassword(ResetPassword command, Moment now) throws SQLException {
+    Optional<Account> living = batch.account(command.account());
+    Optional<Account> account =
+        living.isEmpty() && batch.followsPresentRules()
+            ? restorable(command.account(), now)
+            : living;
+    boolean allowed =
+        account.isPresent()
+            && tables.isResetAllowed(command.account(), command.codeHash(), now.atMillis());
+    return batch.once(
+        RequestIds.passwordReset(command.account(), command.id()),
+        "",
+        allowed ? Optional.empty() : Optional.of(Reason.BAD_CREDENTIALS),
+        now.index(),
+        () -> {
+          if (living.isEmpty()) {
+            accountTables.restore(account.orElseThrow());
+            batch.accounts().setDeletedNames(accountTables.loadDeletedNames());
+          }
+          Session.End how =
+              batch.followsPresentRules() ? Session.End.PASSWORD_RESET : Session.End.LOGGED_OUT;
+          Account signedOut = account.orElseThrow().without(all -> true, how);
+          accountRules.save(signedOut.withPasswordOf(now.index()).withFailures(0, now.atMillis()));
+          accountTables.setPassword(command.account(), command.phc());
+          tables.forgetReset(command.account());
+          batch.tell(new PersonalEvent.SessionsChanged(now.index(), command.account()));
+          batch.audit(
+              new Actor(account, Role.MEMBER, command.address()),
+              AuditLog.Act.on(account.get(), "new-password", "with a reset code"),
+              now);
+        });
+  }
+}

@@ -1,0 +1,104 @@
+package dchat.chat.conversation;
+
+import dchat.chat.command.Conversation;
+import dchat.chat.command.Conversation.With;
+import dchat.storage.Statements;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Writes direct conversations, in the transaction of its connection. Their ids are negative. A
+ * group has the index of the entry that began it. The id of a pair follows from its accounts,
+ * because earlier versions don't store when a pair began, and replicas must agree whenever they
+ * migrate.
+ */
+public record DirectTables(Statements sql) {
+  private static final long PAIRS = 1L << 62;
+  private static final long ACCOUNTS_IN_PAIRS = 1L << 31;
+
+  /** Finds the conversation between an account and its partners. */
+  public Optional<Place> find(Conversation where, long account) throws SQLException {
+    Optional<Long> id =
+        sql.first(
+            "SELECT id FROM chat_conversation WHERE name = ?",
+            row -> row.getLong(1),
+            where.storedName(account));
+    return id.isPresent() ? Optional.of(place(id.get(), where, account)) : Optional.empty();
+  }
+
+  /** Returns whether a conversation can begin in an entry that begins others, too. */
+  public static boolean hasFixedId(Conversation where, long account) {
+    return where instanceof With with && Math.max(with.partner(), account) < ACCOUNTS_IN_PAIRS;
+  }
+
+  /** Finds the conversation, or begins it at this index. */
+  public Place open(Conversation where, long account, long index) throws SQLException {
+    Optional<Place> found = find(where, account);
+    if (found.isPresent()) {
+      return found.get();
+    }
+    long partner = where.partners().getFirst().partner();
+    long id =
+        hasFixedId(where, account)
+            ? -(PAIRS + Math.max(account, partner) * ACCOUNTS_IN_PAIRS + Math.min(account, partner))
+            : -index;
+    sql.update(
+        "INSERT INTO chat_conversation (id, kind, name) VALUES (?, 'direct', ?)",
+        id,
+        where.storedName(account));
+    Place place = place(id, where, account);
+    for (long participant : place.readers().orElseThrow()) {
+      new MembershipTables(sql).admit(id, participant);
+    }
+    return place;
+  }
+
+  /** Reads the partners' names, because deleted accounts aren't in memory. */
+  private Place place(long id, Conversation where, long account) throws SQLException {
+    List<With> partners = new ArrayList<>();
+    Set<Long> readers = new HashSet<>(Set.of(account));
+    for (With given : where.partners()) {
+      String name =
+          sql.first(
+                  "SELECT name FROM chat_account WHERE id = ?",
+                  row -> row.getString(1),
+                  given.partner())
+              .orElse(given.name());
+      partners.add(new With(given.partner(), name));
+      readers.add(given.partner());
+    }
+    return new Place(id, Conversation.among(partners, account), Optional.of(Set.copyOf(readers)));
+  }
+
+  /** Lists of direct conversations are sorted by their last events. */
+  public void setLastEvent(Place place, long index) throws SQLException {
+    sql.update("UPDATE chat_conversation SET last_index = ? WHERE id = ?", index, place.id());
+  }
+
+  /** Takes conversations off the lists whose last event was erased, up to this index. */
+  public void unlistErased(long upTo) throws SQLException {
+    sql.update(
+        "UPDATE chat_conversation SET last_index = 0 WHERE last_index > 0 AND last_index <= ?"
+            + " AND NOT EXISTS (SELECT 1 FROM chat_event WHERE log_index = last_index)",
+        upTo);
+    eraseEmpty();
+  }
+
+  /** Erases conversations that are in no list, and have no event and no read marker. */
+  public void eraseEmpty() throws SQLException {
+    List<Long> empty =
+        sql.list(
+            "SELECT id FROM chat_conversation c WHERE id < 0 AND last_index = 0 AND NOT EXISTS"
+                + " (SELECT 1 FROM chat_event WHERE conversation = c.id) AND NOT EXISTS (SELECT 1"
+                + " FROM chat_membership WHERE conversation = c.id AND marker_index > 0)",
+            row -> row.getLong(1));
+    for (long id : empty) {
+      sql.update("DELETE FROM chat_membership WHERE conversation = ?", id);
+      sql.update("DELETE FROM chat_conversation WHERE id = ?", id);
+    }
+  }
+}

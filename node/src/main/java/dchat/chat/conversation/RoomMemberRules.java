@@ -1,0 +1,227 @@
+package dchat.chat.conversation;
+
+import dchat.chat.Actor;
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.Permissions;
+import dchat.chat.account.Account;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.ModerationCommand.AddToRoom;
+import dchat.chat.command.ModerationCommand.RemoveFromRoom;
+import dchat.chat.command.Restriction;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.moderation.AuditLog;
+import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** The rules for the members and the owner of a private room. */
+public final class RoomMemberRules {
+  /** Only bans without an end apply at this moment. */
+  private static final Moment END_OF_TIME = new Moment(Long.MAX_VALUE, Long.MAX_VALUE);
+
+  private final CommandBatch batch;
+  private final RoomTables tables;
+  private final MembershipTables memberships;
+
+  public RoomMemberRules(CommandBatch batch) {
+    this.batch = batch;
+    tables = batch.tables().rooms();
+    memberships = batch.tables().memberships();
+  }
+
+  /** Everyone with an account who has written in a room stays there when it becomes private. */
+  Set<Long> ofHidden(Actor actor, Room room, Moment now) throws SQLException {
+    Set<Long> members = new HashSet<>();
+    if (batch.followsPresentRules()) {
+      for (long participant : tables.participants(room)) {
+        batch
+            .account(participant)
+            .filter(account -> !isBannedFrom(room, account, now))
+            .ifPresent(account -> members.add(account.id()));
+      }
+    }
+    actor.account().ifPresent(account -> members.add(account.id()));
+    room.owner()
+        .map(Room.Owner::account)
+        .filter(owner -> owner.isPresent() && batch.account(owner.getAsLong()).isPresent())
+        .ifPresent(owner -> members.add(owner.getAsLong()));
+    return members;
+  }
+
+  public ChatResult add(Actor actor, AddToRoom command, Moment now) throws SQLException {
+    Optional<Room> room = batch.visibleRoom(actor, command.room());
+    if (room.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_ROOM);
+    }
+    Optional<Account> account = batch.account(command.account());
+    if (account.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_ACCOUNT);
+    }
+    if (room.get().isVisibleTo(OptionalLong.of(command.account()))) {
+      return new Accepted(now.index(), true);
+    }
+    if (room.get().isArchived()) {
+      return new Rejected(Reason.ROOM_ARCHIVED);
+    }
+    if (isBannedFrom(room.get(), account.get(), now)) {
+      return new Rejected(Reason.BANNED);
+    }
+    admit(actor, room.get(), account.get(), now);
+    batch.audit(
+        actor, AuditLog.Act.on(account.get(), "room-add", room.get().name()).in(room.get()), now);
+    return new Accepted(now.index(), false);
+  }
+
+  private void admit(Actor actor, Room room, Account account, Moment now) throws SQLException {
+    memberships.admit(room.createdIndex(), account.id());
+    batch.change(room.withMember(account.id()));
+    tell(ChatEvent.Type.ROOM_ADD, actor, room, account.id(), now);
+  }
+
+  /**
+   * Lets someone back into a private room whose ban has ended, unless there is another one.
+   *
+   * @return whether the person has returned
+   */
+  public boolean readmit(Actor actor, Room room, Account account, Moment now) throws SQLException {
+    if (isMember(room, account.id()) || isBannedFrom(room, account, now)) {
+      return false;
+    }
+    admit(actor, room, account, now);
+    return true;
+  }
+
+  private boolean isBannedFrom(Room room, Account account, Moment now) {
+    return batch
+        .moderation()
+        .restriction(Permissions.Person.of(account)::is, Optional.of(room.name()), now.atMillis())
+        .filter(restriction -> restriction.kind() == Restriction.Kind.BAN)
+        .isPresent();
+  }
+
+  public ChatResult remove(Actor actor, RemoveFromRoom command, Moment now) throws SQLException {
+    Optional<Room> room = batch.visibleRoom(actor, command.room());
+    if (room.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_ROOM);
+    }
+    if (!actor.is(command.account()) && !batch.permissions().moderates(actor, room.get())) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    if (!isMember(room.get(), command.account())) {
+      return new Accepted(now.index(), true);
+    }
+    remove(actor, room.get(), command.account(), now);
+    Optional<Account> removed = batch.account(command.account());
+    if (removed.isPresent()) {
+      batch.audit(
+          actor,
+          AuditLog.Act.on(removed.get(), "room-remove", room.get().name()).in(room.get()),
+          now);
+    }
+    return new Accepted(now.index(), false);
+  }
+
+  private static boolean isMember(Room room, long account) {
+    return room.isPrivate() && room.isVisibleTo(OptionalLong.of(account));
+  }
+
+  /** Removes a member from a private room. Without members, the room is deleted. */
+  public void remove(Actor actor, Room room, long account, Moment now) throws SQLException {
+    if (!isMember(room, account)) {
+      return;
+    }
+    if (batch.followsPresentRules() && room.settings().members().orElseThrow().size() == 1) {
+      // The last member can restore the room, so remember who it was.
+      batch.tables().deletedRooms().delete(room, now.index(), now.atMillis());
+      batch.forget(room);
+    } else {
+      memberships.remove(room, account);
+      withoutMember(room, account, now);
+    }
+    tell(ChatEvent.Type.ROOM_DELETE, actor, room, account, now);
+  }
+
+  private void withoutMember(Room room, long account, Moment now) throws SQLException {
+    Room left = room.withoutMember(account);
+    batch.change(left);
+    if (left.settings().members().orElseThrow().isEmpty()) {
+      batch.tables().deletedRooms().delete(left, now.index(), now.atMillis());
+      batch.forget(left);
+    } else {
+      handOver(left, now);
+    }
+  }
+
+  /**
+   * Gives a private room to its longest-standing member who isn't banned, if its owner isn't there
+   * any more or is banned for good. Otherwise nobody could govern it, because not even moderators
+   * see it.
+   */
+  void handOver(Room room, Moment now) throws SQLException {
+    if (!room.isPrivate() || !batch.followsPresentRules()) {
+      return;
+    }
+    boolean isGoverned =
+        room.owner()
+            .map(Room.Owner::account)
+            .filter(owner -> owner.isPresent() && room.isVisibleTo(owner))
+            .flatMap(owner -> batch.account(owner.getAsLong()))
+            .filter(owner -> !isBannedFrom(room, owner, END_OF_TIME))
+            .isPresent();
+    if (isGoverned) {
+      return;
+    }
+    Optional<Account> heir =
+        memberships.longestStanding(room).stream()
+            .flatMap(member -> batch.account(member).stream())
+            .filter(member -> !isBannedFrom(room, member, now))
+            .findFirst();
+    if (heir.isPresent()) {
+      Room changed =
+          room.ownedBy(new Room.Owner(OptionalLong.of(heir.get().id()), heir.get().name()));
+      tables.saveSettings(changed, Optional.of(heir.get().id()));
+      batch.change(changed);
+    }
+  }
+
+  /** Gives every private room an owner who is still there, or whose ban will end. */
+  public void handOverAll() throws SQLException {
+    handOverAll(END_OF_TIME);
+  }
+
+  /** The same, but skips heirs who are banned for a while. */
+  public void handOverAll(Moment now) throws SQLException {
+    for (Room room : batch.roomsByAge()) {
+      handOver(room, now);
+    }
+  }
+
+  /** Removes a deleted account from all private rooms, including deleted ones. */
+  public void leaveAll(long account, Moment now) throws SQLException {
+    if (batch.followsPresentRules()) {
+      memberships.removeFromSharedRooms(account);
+    } else {
+      memberships.removeFromRooms(account);
+    }
+    for (Room room : batch.roomsByAge()) {
+      if (isMember(room, account)) {
+        withoutMember(room, account, now);
+      }
+    }
+  }
+
+  /** Notifies one account that a private room has appeared or disappeared. */
+  private void tell(ChatEvent.Type type, Actor actor, Room room, long account, Moment now)
+      throws SQLException {
+    ChatEvent event = RoomVisibility.event(type, actor, room, now);
+    tables.notice(event, room, account);
+    batch.tell(new PersonalEvent.Addressed(event, Set.of(account), false));
+  }
+}

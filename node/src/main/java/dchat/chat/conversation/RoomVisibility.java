@@ -1,0 +1,190 @@
+package dchat.chat.conversation;
+
+import dchat.chat.Actor;
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.Role;
+import dchat.chat.conversation.DeletedRoomTables.Deleted;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.moderation.AuditLog;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/** The rules for hiding rooms and for undoing that: private rooms and deleted ones. */
+public final class RoomVisibility {
+  private final CommandBatch batch;
+  private final RoomTables tables;
+  private final DeletedRoomTables deletedRooms;
+  private final MembershipTables memberships;
+  private final RoomNames names;
+
+  RoomVisibility(CommandBatch batch, RoomNames names) {
+    this.batch = batch;
+    this.names = names;
+    deletedRooms = batch.tables().deletedRooms();
+    memberships = batch.tables().memberships();
+    tables = batch.tables().rooms();
+  }
+
+  /** Returns whether a person may decide who sees a room: its owner and the owners of the chat. */
+  boolean governs(Actor actor, Room room) {
+    return actor.role().includes(Role.OWNER)
+        || isOwner(actor, room.owner().map(Room.Owner::account).orElseGet(OptionalLong::empty));
+  }
+
+  private static boolean isOwner(Actor actor, OptionalLong owner) {
+    return owner.isPresent() && actor.is(owner.getAsLong());
+  }
+
+  /**
+   * Finds a private room that this person can make public again, because it was public before.
+   * Owners of the chat can do that even if they don't see the room.
+   */
+  Optional<Room> revealable(Actor actor, String name) throws SQLException {
+    Optional<Room> room =
+        batch
+            .room(name)
+            .filter(found -> found.isPrivate() && batch.followsPresentRules())
+            .filter(found -> governs(actor, found));
+    return room.isPresent() && tables.hiddenSince(room.get().createdIndex()).isPresent()
+        ? room
+        : Optional.empty();
+  }
+
+  /** Makes a room private. For non-members, it looks deleted. */
+  void hide(Actor actor, Room room, Moment now) throws SQLException {
+    Set<Long> members = room.settings().members().orElseThrow();
+    if (batch.followsPresentRules()) {
+      // Some may have been members the last time.
+      memberships.removeAll(room);
+    }
+    for (long member : members) {
+      memberships.admit(room.createdIndex(), member);
+    }
+    ChatEvent gone = event(ChatEvent.Type.ROOM_DELETE, actor, room, now);
+    tables.hide(room, gone);
+    batch.tell(
+        new PersonalEvent.RoomHidden(now.index(), room.name(), room.createdIndex(), members));
+    batch.tell(new PersonalEvent.Addressed(gone, members, true));
+  }
+
+  /**
+   * Makes a private room public again. What was written meanwhile stays with its members, and so
+   * does the topic.
+   *
+   * @param forMembers the event that members get
+   */
+  void reveal(Actor actor, Room room, ChatEvent.Type forMembers, Moment now) throws SQLException {
+    Room revealed = room;
+    if (tables.hasPrivateTopic(room)) {
+      revealed = room.about("");
+      tables.forgetTopics(room);
+      tables.setTopic(revealed);
+    }
+    publish(actor, revealed, forMembers, now);
+  }
+
+  /** Shows a room to everybody, with its topic. */
+  void publish(Actor actor, Room room, ChatEvent.Type forMembers, Moment now) throws SQLException {
+    batch.change(room);
+    batch.addEvent(event(forMembers, actor, room, now), actor);
+    ChatEvent back = event(ChatEvent.Type.ROOM_ADD, actor, room, now);
+    tables.reveal(room, back);
+    batch.reloadRooms();
+    batch.historyChanged(now);
+    batch.tell(new PersonalEvent.Addressed(back, room.settings().members().orElseThrow(), true));
+  }
+
+  /**
+   * Restores a deleted room, or a private one that looks deleted to others.
+   *
+   * @param id the index at which the room was created; empty for the last one with this name
+   */
+  ChatResult restore(Actor actor, OptionalLong id, String name, Moment now) throws SQLException {
+    Optional<Room> hidden =
+        revealable(actor, name)
+            .filter(room -> id.isPresent() || room.name().equals(name))
+            .filter(room -> id.isEmpty() || id.getAsLong() == room.createdIndex());
+    if (hidden.isPresent()) {
+      reveal(actor, hidden.get(), ChatEvent.Type.ROOM_CHANGE, now);
+      batch.audit(actor, AuditLog.Act.of("room-restore", name), now);
+      return new Accepted(now.index(), false);
+    }
+    Optional<Deleted> deleted =
+        id.isPresent() ? deletedRooms.find(id.getAsLong()) : deletedRooms.last(name);
+    if (!actor.role().includes(Role.MODERATOR)
+        && (deleted.isEmpty()
+            || !batch.followsPresentRules()
+            || !isOwner(actor, deleted.get().owner()))) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    if (deleted.isEmpty() || !mayKnow(actor, deleted.get())) {
+      boolean exists = batch.hasRoom(name) && batch.visibleRoom(actor, name).isPresent();
+      return new Rejected(exists ? Reason.ROOM_EXISTS : Reason.UNKNOWN_ROOM);
+    }
+    Optional<Reason> obstacle = batch.permissions().toNameRoom(name);
+    if (obstacle.isPresent()) {
+      return new Rejected(obstacle.get());
+    }
+    if (batch.followsPresentRules() && deletedRooms.hasDeletedAfter(deleted.get(), name)) {
+      // Otherwise the messages of two rooms would have the same name at the same time.
+      return new Rejected(Reason.NAME_TAKEN);
+    }
+    restore(actor, deleted.get(), name, now);
+    return new Accepted(now.index(), false);
+  }
+
+  private void restore(Actor actor, Deleted deleted, String name, Moment now) throws SQLException {
+    names.take(name);
+    deletedRooms.restore(deleted, name);
+    batch.reloadRooms();
+    Room restored = batch.room(name).orElseThrow();
+    if (restored.isPrivate()
+        && !memberships.isAdmitted(deleted.createdIndex(), actor.person().id())) {
+      reveal(actor, restored, ChatEvent.Type.ROOM_ADD, now);
+    } else {
+      batch.historyChanged(now);
+      batch.addEvent(event(ChatEvent.Type.ROOM_ADD, actor, restored, now), actor);
+    }
+    Room present = batch.room(name).orElseThrow();
+    String what = name.equals(deleted.name()) ? name : deleted.name() + " as " + name;
+    batch.audit(actor, AuditLog.Act.of("room-restore", what).in(present), now);
+  }
+
+  /**
+   * Only former members may know that a private room existed. Owners of the chat know it if the
+   * room was public before.
+   */
+  private boolean mayKnow(Actor actor, Deleted room) throws SQLException {
+    return !room.wasPrivate()
+        || memberships.isAdmitted(room.createdIndex(), actor.person().id())
+        || batch.followsPresentRules()
+            && actor.role().includes(Role.OWNER)
+            && tables.hiddenSince(room.createdIndex()).isPresent();
+  }
+
+  public static ChatEvent event(ChatEvent.Type type, Actor actor, Room room, Moment now) {
+    return event(type, actor, room, Optional.empty(), now);
+  }
+
+  static ChatEvent event(
+      ChatEvent.Type type, Actor actor, Room room, Optional<String> text, Moment now) {
+    return new ChatEvent(
+        now.index(),
+        type,
+        // The space distinguishes the id from ids chosen by clients.
+        "room " + now.index(),
+        actor.name(),
+        room.name(),
+        text,
+        now.atMillis(),
+        actor.account().isPresent() ? ChatEvent.Standing.MEMBER : ChatEvent.Standing.GUEST);
+  }
+}

@@ -1,0 +1,75 @@
+package dchat.chat.conversation;
+
+import dchat.chat.command.Conversation;
+import java.util.Optional;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Decides who may read what. Every query on behalf of a reader includes one of these conditions,
+ * with the reader's account bound to {@code :me}, or 0 for a guest.
+ */
+public final class Visibility {
+
+  /** Whether the reader is admitted to the conversation {@code c}. */
+  public static final String AM_ADMITTED =
+      "EXISTS (SELECT 1 FROM chat_membership mine WHERE mine.conversation = c.id AND mine.account ="
+          + " :me AND mine.admitted = 1)";
+
+  /** Whether the reader may know that the conversation {@code c} exists, or has existed. */
+  public static final String KNOWN = "(c.kind = 'public' OR " + AM_ADMITTED + ")";
+
+  /** The same, but fast if a query has no other condition. */
+  public static final String ALL_KNOWN =
+      "c.id IN (SELECT id FROM chat_conversation WHERE kind = 'public'"
+          + " UNION SELECT conversation FROM chat_membership WHERE account = :me AND admitted = 1)";
+
+  /**
+   * Whether the reader may read a row of {@code chat_event}. Of a deleted room, only the creation
+   * and the deletion are visible, and only if it was public. What was written while a room was
+   * private stays with those who were admitted.
+   */
+  public static final String READABLE =
+      "(chat_event.conversation IS NULL OR EXISTS (SELECT 1 FROM chat_conversation c WHERE c.id ="
+          + " chat_event.conversation AND CASE WHEN c.state = 'deleted' THEN c.kind = 'public' AND"
+          + " chat_event.log_index IN (c.id, c.deleted_index) ELSE c.kind = 'public' AND"
+          + " chat_event.log_index NOT BETWEEN c.private_from AND c.private_until OR "
+          + AM_ADMITTED
+          + " END))";
+
+  /** The same, but nothing of direct conversations. */
+  public static final String READABLE_IN_ROOMS =
+      "coalesce(chat_event.conversation, 0) >= 0 AND " + READABLE;
+
+  /** The end of the time that the reader has missed in the known conversation {@code c}, or 0. */
+  public static final String MISSED_UNTIL =
+      "CASE WHEN c.private_until > 0 AND NOT " + AM_ADMITTED + " THEN c.private_until ELSE 0 END";
+
+  /**
+   * The index after which the known conversation {@code c} is readable again, from {@code :after}
+   * on.
+   */
+  public static final String READABLE_AFTER =
+      "CASE WHEN c.state = 'deleted' AND :after BETWEEN c.id AND c.deleted_index - 1 THEN"
+          + " c.deleted_index - 1 WHEN :after BETWEEN c.private_from - 1 AND "
+          + MISSED_UNTIL
+          + " - 1 THEN c.private_until ELSE :after END";
+
+  private Visibility() {}
+
+  /**
+   * Finds the id of a conversation that the reader may see. A room may have had that name before.
+   */
+  public static Optional<Long> find(Handle handle, Conversation where, long me) {
+    return handle
+        .createQuery(
+            "SELECT id FROM chat_conversation c WHERE id = coalesce((SELECT id FROM"
+                + " chat_conversation WHERE name = :name AND state <> 'deleted'), (SELECT"
+                + " conversation FROM chat_former_name WHERE name = :name AND redirects = 1)) AND"
+                + " state <> 'deleted' AND "
+                + KNOWN)
+        .bind("name", where.room().orElseGet(() -> where.storedName(me)))
+        .bind("me", me)
+        .mapTo(Long.class)
+        .findOne();
+  }
+}

@@ -1,0 +1,195 @@
+package dchat.chat.event;
+
+import dchat.chat.command.Conversation;
+import dchat.chat.command.SessionRef;
+import dchat.chat.message.MessageDetails;
+import java.util.Optional;
+
+/**
+ * A message, or another event in a conversation. Everybody may see it, unless it is inside of a
+ * {@link PersonalEvent.Addressed} or was read for one account.
+ *
+ * @param index log index at which it happened
+ * @param where as {@code user} names it
+ * @param text of the message, empty if it was deleted; or the topic, the id of a deleted message,
+ *     an emoji or a JSON object with changes
+ * @param atMillis milliseconds since 1970 by the leader's clock
+ * @param standing whether {@code user} had an account when the event was read
+ * @param details replies, edits and reactions
+ */
+public record ChatEvent(
+    long index,
+    Type type,
+    String id,
+    String user,
+    Conversation where,
+    Optional<String> text,
+    long atMillis,
+    Standing standing,
+    MessageDetails details)
+    implements Event {
+
+  /** Whether the author has an account. */
+  public enum Standing {
+    /** Has no account. */
+    GUEST,
+    /** Owns the account of this name. */
+    MEMBER,
+    /** Owned an account that was deleted. */
+    GONE;
+
+    public static Standing of(Optional<SessionRef> session) {
+      return session.isPresent() ? MEMBER : GUEST;
+    }
+  }
+
+  /** Creates an event in a room, without details. */
+  public ChatEvent(
+      long index,
+      Type type,
+      String id,
+      String user,
+      String room,
+      Optional<String> text,
+      long atMillis,
+      Standing standing) {
+    this(
+        index,
+        type,
+        id,
+        user,
+        new Conversation.InRoom(room),
+        text,
+        atMillis,
+        standing,
+        MessageDetails.NONE);
+  }
+
+  /** Creates an event of a guest. */
+  public ChatEvent(
+      long index,
+      Type type,
+      String id,
+      String user,
+      String room,
+      Optional<String> text,
+      long atMillis) {
+    this(index, type, id, user, room, text, atMillis, Standing.GUEST);
+  }
+
+  /** The kind of event. The names are part of the API and of the stored format. */
+  public enum Type {
+    CHAT("chat"),
+    ROOM_ADD("room_add"),
+    ROOM_DELETE("room_delete"),
+    ROOM_TOPIC("room_topic"),
+    /** The text is a JSON object with {@code renamedFrom} and {@code archived}, if they apply. */
+    ROOM_CHANGE("room_change"),
+    MESSAGE_DELETE("message_delete"),
+    MESSAGE_EDIT("message_edit"),
+    /** Other properties of a message have changed. The text is a JSON object with them. */
+    MESSAGE_CHANGE("message_change"),
+    REACTION_ADD("reaction_add"),
+    REACTION_DELETE("reaction_delete");
+
+    private final String wireName;
+
+    Type(String wireName) {
+      this.wireName = wireName;
+    }
+
+    public String wireName() {
+      return wireName;
+    }
+
+    public static Type ofWireName(String name) {
+      for (Type type : values()) {
+        if (type.wireName.equals(name)) {
+          return type;
+        }
+      }
+      throw new IllegalArgumentException("unknown event type " + name);
+    }
+  }
+
+  /** Returns the room's name, or an empty text in a direct conversation. */
+  public String room() {
+    return where.room().orElse("");
+  }
+
+  public boolean isDirect() {
+    return !(where instanceof Conversation.InRoom);
+  }
+
+  /** Returns the type in the API, where direct conversations have their own. */
+  public String wireType() {
+    if (!isDirect()) {
+      return type.wireName;
+    }
+    return switch (type) {
+      case CHAT -> "dm";
+      case MESSAGE_DELETE -> "dm_delete";
+      case MESSAGE_EDIT -> "dm_edit";
+      case REACTION_ADD -> "dm_reaction_add";
+      case REACTION_DELETE -> "dm_reaction_delete";
+      case MESSAGE_CHANGE, ROOM_ADD, ROOM_DELETE, ROOM_TOPIC, ROOM_CHANGE -> type.wireName;
+    };
+  }
+
+  /** Returns the id of the message that was deleted, edited or got a reaction. */
+  public String changedMessage() {
+    return type == Type.MESSAGE_DELETE ? text.orElse("") : details.aboutId();
+  }
+
+  @Override
+  public boolean changesEarlier() {
+    return type == Type.MESSAGE_DELETE || type == Type.MESSAGE_EDIT;
+  }
+
+  @Override
+  public ChatEvent after(Event later) {
+    return switch (later) {
+      case ChatEvent change -> after(change);
+      case PersonalEvent.Addressed(ChatEvent change, var accounts, var toOthers) -> after(change);
+      case PersonalEvent other -> this;
+    };
+  }
+
+  private ChatEvent after(ChatEvent change) {
+    if (!change.changesEarlier() || !change.room().equals(room())) {
+      return this;
+    }
+    Optional<String> newText = change.type == Type.MESSAGE_EDIT ? change.text : Optional.empty();
+    // In a direct conversation, two people may have used the same id.
+    if (type == Type.CHAT
+        && id.equals(change.changedMessage())
+        && (!isDirect() || user.equals(change.user))) {
+      if (isDirect() && newText.isEmpty()) {
+        return new ChatEvent(
+            index,
+            Type.MESSAGE_DELETE,
+            id,
+            user,
+            where,
+            Optional.of(id),
+            atMillis,
+            standing,
+            MessageDetails.NONE);
+      }
+      return with(
+          newText, newText.isPresent() ? details.editedAt(change.atMillis) : details.ofDeleted());
+    }
+    return details.isAbout(change.changedMessage())
+        ? with(type == Type.MESSAGE_EDIT ? newText : text, details.quoting(newText))
+        : this;
+  }
+
+  private ChatEvent with(Optional<String> newText, MessageDetails newDetails) {
+    return new ChatEvent(index, type, id, user, where, newText, atMillis, standing, newDetails);
+  }
+
+  @Override
+  public int weight() {
+    return 256 + text.map(String::length).orElse(0) + details.weight();
+  }
+}

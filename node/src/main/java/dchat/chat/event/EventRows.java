@@ -1,0 +1,80 @@
+package dchat.chat.event;
+
+import dchat.chat.conversation.Conversations;
+import dchat.chat.message.MessageDetails;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** Selects and reads rows of {@code chat_event}, with their {@link MessageDetails}. */
+public final class EventRows {
+
+  /** For pages and search results, which have the present names of rooms. */
+  public static final String MESSAGES = select(Conversations.ROOM_NOW);
+
+  /** For lists of events, in which a room has its new name only from its renaming on. */
+  static final String EVENTS = select(Conversations.ROOM_THEN);
+
+  /** The condition that a row comes from another chat. */
+  public static final String IS_IMPORTED =
+      "EXISTS (SELECT 1 FROM chat_mark WHERE name = 'imported' AND target = chat_event.log_index)";
+
+  private EventRows() {}
+
+  /**
+   * An edit has the current text of its message. Ids, names and emoji have no space and no comma.
+   */
+  private static String select(String room) {
+    return """
+    SELECT log_index, type, id, author, %s, %s,
+      CASE type WHEN 'message_edit' THEN (SELECT m.text FROM chat_reference r
+        JOIN chat_event m ON m.log_index = r.message WHERE r.log_index = chat_event.log_index)
+        ELSE text END,
+      at, account, (SELECT deleted_at IS NULL FROM chat_account WHERE chat_account.id = account),
+      (SELECT m.id || ' ' || m.author || ' ' || coalesce(substr(m.text, 1, %d), '')
+        FROM chat_reference r JOIN chat_event m ON m.log_index = r.message
+        WHERE r.log_index = chat_event.log_index),
+      (SELECT max(e.at) FROM chat_edit e WHERE e.message = chat_event.log_index),
+      (SELECT string_agg(r.emoji || ' ' || a.name, ',' ORDER BY r.log_index)
+        FROM chat_reaction r JOIN chat_account a ON a.id = r.account
+        WHERE a.deleted_at IS NULL AND r.message = chat_event.log_index),
+      (SELECT string_agg(f.id || ' ' || f.type || ' ' || f.size || ' ' || f.width || ' ' || f.height
+          || ' ' || f.name, '\n' ORDER BY f.place)
+        FROM chat_file f WHERE f.message = chat_event.log_index),
+      (SELECT string_agg(k.name, ',' ORDER BY k.name) FROM chat_mark k
+        WHERE k.target = chat_event.log_index)
+    FROM chat_event
+    """
+        .formatted(
+            room,
+            Conversations.participantsOf("chat_event.conversation"),
+            MessageDetails.Quote.MAX_CHARACTERS);
+  }
+
+  /** Reads a row of {@link #MESSAGES} or {@link #EVENTS}. */
+  public static ChatEvent read(ResultSet row) throws SQLException {
+    return new ChatEvent(
+        row.getLong(1),
+        ChatEvent.Type.ofWireName(row.getString(2)),
+        row.getString(3),
+        row.getString(4),
+        Conversations.read(row, 5, row.getLong(9)),
+        Optional.ofNullable(row.getString(7)),
+        row.getLong(8),
+        standing(row),
+        MessageDetails.stored(
+            row.getString(11),
+            row.getLong(12),
+            row.getString(13),
+            row.getString(14),
+            row.getString(15)));
+  }
+
+  private static ChatEvent.Standing standing(ResultSet row) throws SQLException {
+    boolean exists = row.getBoolean(10);
+    if (row.wasNull()) {
+      return ChatEvent.Standing.GUEST;
+    }
+    return exists ? ChatEvent.Standing.MEMBER : ChatEvent.Standing.GONE;
+  }
+}

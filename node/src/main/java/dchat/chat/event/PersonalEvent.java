@@ -1,0 +1,137 @@
+package dchat.chat.event;
+
+import dchat.chat.command.Conversation;
+import dchat.chat.command.Role;
+import java.util.Set;
+
+/** An event that only some accounts may see. */
+public sealed interface PersonalEvent extends Event {
+  int WEIGHT = 256;
+
+  /** Returns whether this account may see it. */
+  boolean concerns(long account);
+
+  @Override
+  default int weight() {
+    return WEIGHT;
+  }
+
+  /** An account has read a conversation up to an index, on any device. */
+  record MarkerMoved(long index, long account, Conversation conversation, long marker)
+      implements PersonalEvent {
+    @Override
+    public boolean concerns(long other) {
+      return account == other;
+    }
+  }
+
+  /**
+   * A session of this account began or ended, or the account was deleted. The account's event
+   * streams must check their session again.
+   */
+  record SessionsChanged(long index, long account) implements PersonalEvent {
+    @Override
+    public boolean concerns(long other) {
+      return account == other;
+    }
+  }
+
+  /** An owner has given this account another role. */
+  record RoleChanged(long index, long account, Role role) implements PersonalEvent {
+    @Override
+    public boolean concerns(long other) {
+      return account == other;
+    }
+  }
+
+  /** Somebody has another display name or picture. */
+  record PeopleChanged(long index) implements PersonalEvent {
+    @Override
+    public boolean concerns(long account) {
+      return true;
+    }
+  }
+
+  /** Permissions have changed. All event streams must check whether they may continue. */
+  record AccessChanged(long index) implements PersonalEvent {
+    @Override
+    public boolean concerns(long account) {
+      return true;
+    }
+  }
+
+  /**
+   * An event that only some readers may see.
+   *
+   * @param accounts the accounts that may see the event, or those that may not
+   * @param toOthers whether everyone except {@code accounts} may see the event, including guests
+   */
+  record Addressed(ChatEvent event, Set<Long> accounts, boolean toOthers) implements PersonalEvent {
+    @Override
+    public long index() {
+      return event.index();
+    }
+
+    @Override
+    public boolean concerns(long account) {
+      return accounts.contains(account) != toOthers;
+    }
+
+    @Override
+    public boolean changesEarlier() {
+      return event.changesEarlier();
+    }
+
+    @Override
+    public Event after(Event later) {
+      // A direct conversation has no name that is the same for all its participants.
+      if (event.isDirect()
+          && !(later instanceof Addressed other && other.accounts.equals(accounts))) {
+        return this;
+      }
+      ChatEvent changed = event.after(later);
+      return changed == event ? this : new Addressed(changed, accounts, toOthers);
+    }
+
+    @Override
+    public int weight() {
+      return event.weight();
+    }
+  }
+
+  /**
+   * The earlier events of a room are no longer public. Never sent to clients.
+   *
+   * @param firstIndex of the events that are hidden
+   * @param members the accounts that may still read them; empty for nobody
+   */
+  record RoomHidden(long index, String room, long firstIndex, Set<Long> members)
+      implements PersonalEvent {
+    @Override
+    public boolean concerns(long account) {
+      return false;
+    }
+  }
+
+  /**
+   * Earlier events were erased, or can be read again. Never sent to clients.
+   *
+   * @param upTo the last log index at which events may have changed
+   */
+  record HistoryChanged(long index, long upTo) implements PersonalEvent {
+    @Override
+    public boolean concerns(long account) {
+      return false;
+    }
+  }
+
+  /** The audit log has a new entry. Never sent to clients. */
+  record Audited(
+      long index, String actor, String action, String target, String reason, String address)
+      implements PersonalEvent {
+    @Override
+    public boolean concerns(long account) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,78 @@
+package dchat.chat.event;
+
+import dchat.chat.Page;
+import dchat.chat.conversation.Conversations;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.jdbi.v3.core.Handle;
+
+/** Reads the stored events that concern one reader: read markers, and rooms that come and go. */
+final class PersonalEvents {
+
+  /** The read markers of {@code :me}: index of the change, marker, room and participants. */
+  private static final String MARKERS =
+      "SELECT marker_index, marker, coalesce("
+          + Conversations.formerName("c.id", "m.marker_index")
+          + ", c.name) AS room, "
+          + Conversations.participantsOf("c.id")
+          + " AS participants FROM chat_membership m JOIN chat_conversation c ON c.id ="
+          + " m.conversation WHERE m.account = :me AND marker_index > :after UNION ALL SELECT"
+          + " marker_index, marker, room, NULL FROM chat_detached_marker WHERE account = :me AND"
+          + " marker_index > :after";
+
+  private PersonalEvents() {}
+
+  /** Returns the events after an index, in order, at most {@code max}. */
+  static Page<Event> after(Handle handle, long account, long after, int max) {
+    List<Event> own = new ArrayList<>(markersAfter(handle, account, after, max + 1));
+    own.addAll(noticesAfter(handle, account, after, max + 1));
+    own.sort(Comparator.comparingLong(Event::index));
+    return Page.of(own, max);
+  }
+
+  private static List<Event> markersAfter(Handle handle, long account, long after, int max) {
+    return handle
+        .createQuery(MARKERS + " ORDER BY 1 LIMIT :max")
+        .bind("me", account)
+        .bind("after", after)
+        .bind("max", max)
+        .<Event>map(
+            (row, context) ->
+                new PersonalEvent.MarkerMoved(
+                    row.getLong(1), account, Conversations.read(row, 3, account), row.getLong(2)))
+        .list();
+  }
+
+  /**
+   * Returns notices of private rooms that have appeared or disappeared for this account, 0 for
+   * guests.
+   */
+  private static List<Event> noticesAfter(Handle handle, long account, long after, int max) {
+    return handle
+        .createQuery(
+            "SELECT log_index, type, author, name, at FROM chat_room_notice n WHERE log_index >"
+                + " :after AND (account = :me AND :me <> 0 OR account = CASE WHEN EXISTS (SELECT 1"
+                + " FROM chat_membership m WHERE m.conversation = n.room AND m.account = :me AND"
+                + " m.admitted = 1) THEN -1 ELSE 0 END) ORDER BY log_index LIMIT :max")
+        .bind("me", account)
+        .bind("after", after)
+        .bind("max", max)
+        .<Event>map(
+            (row, context) ->
+                new PersonalEvent.Addressed(
+                    new ChatEvent(
+                        row.getLong(1),
+                        ChatEvent.Type.ofWireName(row.getString(2)),
+                        "room " + row.getLong(1),
+                        row.getString(3),
+                        row.getString(4),
+                        Optional.empty(),
+                        row.getLong(5)),
+                    Set.of(account),
+                    false))
+        .list();
+  }
+}

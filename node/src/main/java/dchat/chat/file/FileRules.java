@@ -1,0 +1,183 @@
+package dchat.chat.file;
+
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.Permissions;
+import dchat.chat.Permissions.Person;
+import dchat.chat.account.Account;
+import dchat.chat.command.ChatCommand.Chat;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.MemberCommand.AddFile;
+import dchat.chat.command.MemberCommand.AddFilePart;
+import dchat.chat.command.MemberCommand.DirectMessage;
+import dchat.chat.command.MemberCommand.PostFiles;
+import dchat.chat.command.MemberCommand.SetPicture;
+import dchat.chat.command.Role;
+import dchat.chat.command.SharedFile;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.file.FileTables.Stored;
+import dchat.chat.message.PostingRules;
+import dchat.chat.message.PostingRules.Attached;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** The rules for files. The caller has already checked the session. */
+public final class FileRules {
+  private final CommandBatch batch;
+  private final FileTables tables;
+  private final PostingRules posting;
+
+  public FileRules(CommandBatch batch, PostingRules posting) {
+    this.batch = batch;
+    this.posting = posting;
+    tables = batch.tables().files();
+  }
+
+  public ChatResult add(AddFile command, Account author, Moment now) throws SQLException {
+    Optional<Stored> found = tables.find(command.file().id());
+    if (found.isEmpty()) {
+      tables.add(command.file(), author.id(), now);
+      if (batch.hasVerifiedReplicas()) {
+        tables.addUpload(command.file(), author.id(), now);
+      }
+      return new Accepted(now.index(), false);
+    }
+    Stored stored = found.get();
+    if (stored.account() != author.id()) {
+      return new Rejected(Reason.ID_REUSED);
+    }
+    if (stored.file().equals(command.file())) {
+      return new Accepted(stored.index(), true);
+    }
+    return batch.hasVerifiedReplicas()
+        ? addDimensions(stored, command.file())
+        : new Rejected(Reason.ID_REUSED);
+  }
+
+  /**
+   * A picture is announced without dimensions if its first part doesn't contain them, and again
+   * with them after its last part. A repeated upload begins without them again.
+   */
+  private ChatResult addDimensions(Stored stored, SharedFile announced) throws SQLException {
+    if (stored.isFree() && stored.file().equals(announced.withDimensions(0, 0))) {
+      tables.setDimensions(stored.index(), announced);
+      return new Accepted(stored.index(), false);
+    }
+    return announced.equals(stored.file().withDimensions(0, 0))
+        ? new Accepted(stored.index(), true)
+        : new Rejected(Reason.ID_REUSED);
+  }
+
+  public ChatResult addPart(AddFilePart command, Account author, Moment now) throws SQLException {
+    Optional<Stored> found =
+        tables.find(command.file()).filter(file -> file.account() == author.id());
+    if (found.isEmpty()
+        || command.bytes().length == 0
+        || command.bytes().length != found.get().file().bytesIn(command.number())) {
+      return new Rejected(Reason.UNKNOWN_FILE);
+    }
+    var part = new PartKey(found.get().index(), command.number());
+    if (tables.hasPart(part)) {
+      return new Accepted(now.index(), true);
+    }
+    tables.addPart(part, command.bytes());
+    if (batch.hasVerifiedReplicas()) {
+      tables.addChecksum(part, command.bytes());
+    }
+    return new Accepted(now.index(), false);
+  }
+
+  public ChatResult addChecksums(Moment now) throws SQLException {
+    return new Accepted(now.index(), !new ChecksumBackfill(tables.sql()).proceed());
+  }
+
+  public ChatResult setPicture(SetPicture command, Account author, Moment now) throws SQLException {
+    Permissions permissions = batch.permissions();
+    if (command.account() != author.id()
+        && (command.file().isPresent()
+            || !permissions.moderation().role(author.id()).includes(Role.MODERATOR)
+            || !permissions.toWrite(Person.of(author), now.atMillis()).isEmpty())) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    Optional<Stored> file = Optional.empty();
+    if (command.file().isPresent()) {
+      file = tables.find(command.file().get()).filter(found -> found.account() == author.id());
+      if (file.isPresent() && file.get().isPictureOfPerson()) {
+        return new Accepted(now.index(), true);
+      }
+      if (file.isEmpty() || !file.get().isFree() || !tables.isComplete(file.get())) {
+        return new Rejected(Reason.UNKNOWN_FILE);
+      }
+    }
+    tables.setPicture(command.account(), file);
+    batch.tell(new PersonalEvent.PeopleChanged(now.index()));
+    return new Accepted(now.index(), false);
+  }
+
+  public ChatResult post(PostFiles command, Account author, Optional<Reason> refusal, Moment now)
+      throws SQLException {
+    List<Stored> stored = new ArrayList<>();
+    boolean ready = true;
+    for (String id : command.files()) {
+      Optional<Stored> file = tables.find(id).filter(found -> found.account() == author.id());
+      ready &= file.isPresent() && file.get().isFree() && tables.isComplete(file.get());
+      file.ifPresent(stored::add);
+    }
+    List<SharedFile> files = stored.stream().map(Stored::file).toList();
+    var attached =
+        new Attached(
+            files,
+            where -> content(command, where),
+            ready && files.stream().distinct().count() == command.files().size()
+                ? Optional.empty()
+                : Optional.of(Reason.UNKNOWN_FILE));
+    String text = command.text().isBlank() ? names(files) : command.text();
+    ChatResult result =
+        command.conversation() instanceof Conversation.InRoom(String room)
+            ? posting.post(
+                new Chat(command.id(), author.name(), text, room, command.replyTo()),
+                Optional.of(command.session()),
+                attached,
+                now)
+            : posting.send(
+                DirectMessage.of(
+                    command.id(),
+                    command.session(),
+                    command.conversation(),
+                    text,
+                    command.replyTo()),
+                refusal,
+                attached,
+                now);
+    if (result instanceof Accepted(long index, boolean replayed) && !replayed) {
+      tables.attach(stored, index);
+    }
+    return result;
+  }
+
+  /**
+   * The text of a message that has only files, so that search, quotes, notifications and clients
+   * that know no files have something to show.
+   */
+  private static String names(List<SharedFile> files) {
+    String names = files.stream().map(SharedFile::name).collect(Collectors.joining(", "));
+    return names.isEmpty() ? "?" : names;
+  }
+
+  private static String content(PostFiles command, Conversation where) {
+    return String.join(
+        "\0",
+        "files",
+        String.join(" ", command.files()),
+        where.key(),
+        command.replyTo().orElse(""),
+        command.text());
+  }
+}

@@ -1,0 +1,234 @@
+package dchat.chat.file;
+
+import dchat.chat.Moment;
+import dchat.chat.command.SharedFile;
+import dchat.storage.Statements;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Writes files, in the transaction of its connection. */
+public record FileTables(Statements sql) {
+  /** A file without a message, and one whose message is gone. */
+  private static final long NONE = 0;
+
+  private static final long ERASED = -1;
+
+  /** Instead of a message, this file belongs to its account, as the picture of that person. */
+  private static final long PERSON = -2;
+
+  /** The number of parts that one transaction erases, so that others hardly wait. */
+  private static final int PARTS_AT_A_TIME = 32;
+
+  /**
+   * A file in the tables.
+   *
+   * @param index the log index at which it was announced
+   */
+  public record Stored(long index, long account, SharedFile file, long message) {
+    public boolean isFree() {
+      return message == NONE;
+    }
+
+    boolean isPictureOfPerson() {
+      return message == PERSON;
+    }
+  }
+
+  public Optional<Stored> find(String id) throws SQLException {
+    return sql.first(
+        "SELECT log_index, account, message, name, type, size, width, height FROM chat_file"
+            + " WHERE id = ?",
+        row ->
+            new Stored(
+                row.getLong(1),
+                row.getLong(2),
+                new SharedFile(
+                    id,
+                    row.getString(4),
+                    row.getString(5),
+                    row.getLong(6),
+                    row.getLong(7),
+                    row.getLong(8)),
+                row.getLong(3)),
+        id);
+  }
+
+  public void add(SharedFile file, long account, Moment now) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_file (log_index, id, account, at, message, place, name, type, size,"
+            + " width, height) VALUES (?, ?, ?, ?, ?, 0, ?, ?, ?, ?, ?)",
+        now.index(),
+        file.id(),
+        account,
+        now.atMillis(),
+        NONE,
+        file.name(),
+        file.type(),
+        file.size(),
+        file.width(),
+        file.height());
+  }
+
+  /** Counts a new file towards the daily limit of its sender, even after it is erased. */
+  public void addUpload(SharedFile file, long account, Moment now) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_file_upload (log_index, account, at, size) VALUES (?, ?, ?, ?)",
+        now.index(),
+        account,
+        now.atMillis(),
+        file.size());
+  }
+
+  void setDimensions(long index, SharedFile file) throws SQLException {
+    sql.update(
+        "UPDATE chat_file SET width = ?, height = ? WHERE log_index = ?",
+        file.width(),
+        file.height(),
+        index);
+  }
+
+  public boolean hasPart(PartKey part) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM " + StoredParts.numbersOf("?") + " WHERE number = ?",
+        part.file(),
+        part.file(),
+        part.number());
+  }
+
+  public void addPart(PartKey part, byte[] bytes) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_file_part (file, number, bytes) VALUES (?, ?, ?)",
+        part.file(),
+        part.number(),
+        bytes);
+  }
+
+  public void addChecksum(PartKey part, byte[] bytes) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_file_checksum (file, number, checksum) VALUES (?, ?, ?)",
+        part.file(),
+        part.number(),
+        StoredPart.checksumOf(bytes));
+  }
+
+  public boolean isComplete(Stored file) throws SQLException {
+    return sql.first(
+            "SELECT count(*) FROM " + StoredParts.numbersOf("?"),
+            row -> row.getLong(1) == file.file().parts(),
+            file.index(),
+            file.index())
+        .orElseThrow();
+  }
+
+  /** Gives files to a message, in this order. */
+  public void attach(List<Stored> files, long message) throws SQLException {
+    for (int place = 0; place < files.size(); place++) {
+      sql.update(
+          "UPDATE chat_file SET message = ?, place = ? WHERE log_index = ?",
+          message,
+          place,
+          files.get(place).index());
+    }
+  }
+
+  /** Replaces the picture of a person. */
+  void setPicture(long account, Optional<Stored> file) throws SQLException {
+    erasePicture(sql, account);
+    if (file.isPresent()) {
+      sql.update(
+          "UPDATE chat_file SET message = ? WHERE log_index = ?", PERSON, file.get().index());
+    }
+  }
+
+  public static void erasePicture(Statements sql, long account) throws SQLException {
+    erase(sql, "message = -2 AND account = ?", account);
+  }
+
+  /**
+   * Erases the files of messages. Nobody can read them from now on, and {@link #proceed} erases
+   * their parts.
+   *
+   * @param messages selects the log indexes of the messages
+   */
+  public static void eraseOf(Statements sql, String messages, Object... values)
+      throws SQLException {
+    erase(sql, "message IN (" + messages + ")", values);
+  }
+
+  /** Erases files that this account has stored but not sent, and the record of its uploads. */
+  public static void eraseUnsent(Statements sql, long account) throws SQLException {
+    erase(sql, "message = 0 AND account = ?", account);
+    sql.update("DELETE FROM chat_file_upload WHERE account = ?", account);
+  }
+
+  private static void erase(Statements sql, String condition, Object... values)
+      throws SQLException {
+    // Valid ids contain no space, so the client may use this one again.
+    sql.update(
+        "UPDATE chat_file SET message = -1, id = 'erased ' || log_index, name = '', account = 0"
+            + " WHERE message <> -1 AND "
+            + condition,
+        values);
+  }
+
+  /**
+   * Erases the files of messages that were stored before this time.
+   *
+   * @return the log index of the last of these messages, if there is any
+   */
+  public OptionalLong eraseBefore(long atMillis) throws SQLException {
+    long last =
+        sql.first(
+                "SELECT coalesce(max(message), 0) FROM chat_file WHERE message > 0 AND at < ?",
+                row -> row.getLong(1),
+                atMillis)
+            .orElseThrow();
+    if (last == 0) {
+      return OptionalLong.empty();
+    }
+    erase(sql, "message > 0 AND at < ?", atMillis);
+    return OptionalLong.of(last);
+  }
+
+  /**
+   * Erases a part of what belongs to no message.
+   *
+   * @param before files that were announced later may still get one, and still count towards the
+   *     daily limit
+   * @return whether there was anything
+   */
+  public boolean proceed(long before) throws SQLException {
+    erase(sql, "message = 0 AND at < ?", before);
+    sql.update("DELETE FROM chat_file_upload WHERE at < ?", before);
+    Optional<Long> erased =
+        sql.first(
+            "SELECT log_index FROM chat_file WHERE message = ? ORDER BY log_index LIMIT 1",
+            row -> row.getLong(1),
+            ERASED);
+    if (erased.isPresent()) {
+      long file = erased.get();
+      List<Long> parts =
+          sql.list(
+              "SELECT number FROM "
+                  + StoredParts.numbersOf("?")
+                  + " ORDER BY number LIMIT "
+                  + PARTS_AT_A_TIME,
+              row -> row.getLong(1),
+              file,
+              file);
+      if (!parts.isEmpty()) {
+        // The checksums go first, because a repair that is under way holds a lock on one.
+        for (String table : List.of("chat_file_checksum", "chat_file_part")) {
+          sql.update(
+              "DELETE FROM " + table + " WHERE file = ? AND number <= ?", file, parts.getLast());
+        }
+      }
+      if (parts.size() < PARTS_AT_A_TIME) {
+        sql.update("DELETE FROM chat_file WHERE log_index = ?", file);
+      }
+    }
+    return erased.isPresent();
+  }
+}

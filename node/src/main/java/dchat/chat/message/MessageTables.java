@@ -1,0 +1,145 @@
+package dchat.chat.message;
+
+import dchat.chat.account.Account;
+import dchat.chat.conversation.Place;
+import dchat.chat.file.FileTables;
+import dchat.storage.Statements;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/** Finds and changes messages, in the transaction of its connection. */
+public record MessageTables(Statements sql) {
+
+  /**
+   * A message in any conversation.
+   *
+   * @param account the author's; 0 for a guest's message
+   * @param text empty if it was deleted
+   */
+  public record Message(long index, String id, String author, long account, Optional<String> text) {
+
+    boolean isOf(Account other) {
+      return account == other.id();
+    }
+
+    MessageDetails.Quote quoted() {
+      return MessageDetails.Quote.of(id, author, text);
+    }
+  }
+
+  /** Finds the message that was posted in a conversation at this index. */
+  public Optional<Message> find(long index, Place place) throws SQLException {
+    return sql.first(
+        "SELECT id, author, account, text FROM chat_event WHERE log_index = ? AND conversation = ?"
+            + " AND type = 'chat'",
+        row ->
+            new Message(
+                index,
+                row.getString(1),
+                row.getString(2),
+                row.getLong(3),
+                Optional.ofNullable(row.getString(4))),
+        index,
+        place.id());
+  }
+
+  /** Deletes the text of a message in a room, including earlier versions. */
+  void deleteText(long message) throws SQLException {
+    sql.update("UPDATE chat_event SET text = NULL WHERE log_index = ?", message);
+    forgetChanges(message);
+  }
+
+  private void forgetChanges(long message) throws SQLException {
+    sql.update("DELETE FROM chat_edit WHERE message = ?", message);
+    sql.update("DELETE FROM chat_reaction WHERE message = ?", message);
+    FileTables.eraseOf(sql, "?", message);
+    sql.update("DELETE FROM chat_mark WHERE target = ?", message);
+  }
+
+  /** Deletes a direct message. Only the event of its deletion remains. */
+  void deleteDirect(long message) throws SQLException {
+    sql.update("DELETE FROM chat_event WHERE log_index = ?", message);
+    sql.update(
+        "DELETE FROM chat_event WHERE type <> 'chat'"
+            + " AND log_index IN (SELECT log_index FROM chat_reference WHERE message = ?)",
+        message);
+    sql.update("DELETE FROM chat_reference WHERE message = ?", message);
+    forgetChanges(message);
+  }
+
+  /** Replaces the text of a message and keeps the old one. */
+  void edit(Message message, String text, long index, long atMillis) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_edit (message, log_index, replaced, at) VALUES (?, ?, ?, ?)",
+        message.index(),
+        index,
+        message.text().orElseThrow(),
+        atMillis);
+    sql.update("UPDATE chat_event SET text = ? WHERE log_index = ?", text, message.index());
+  }
+
+  /**
+   * @return false if the reaction already exists
+   */
+  public boolean addReaction(long message, String emoji, long account, long index)
+      throws SQLException {
+    return sql.update(
+            "INSERT INTO chat_reaction (message, emoji, account, log_index) VALUES (?, ?, ?, ?)"
+                + " ON CONFLICT (message, emoji, account) DO NOTHING",
+            message,
+            emoji,
+            account,
+            index)
+        == 1;
+  }
+
+  /**
+   * @return false if there is no such reaction
+   */
+  boolean deleteReaction(long message, String emoji, long account) throws SQLException {
+    return sql.update(
+            "DELETE FROM chat_reaction WHERE message = ? AND emoji = ? AND account = ?",
+            message,
+            emoji,
+            account)
+        == 1;
+  }
+
+  /** Returns how many different emoji a message has, not counting this one. */
+  public int countOtherEmoji(long message, String emoji) throws SQLException {
+    return sql.first(
+            "SELECT count(DISTINCT emoji) FROM chat_reaction WHERE message = ? AND emoji <> ?",
+            row -> row.getInt(1),
+            message,
+            emoji)
+        .orElseThrow();
+  }
+
+  /**
+   * Marks a message or a room, or removes the mark.
+   *
+   * @param target the log index at which the message was posted, or the room was created
+   * @return false if that changes nothing
+   */
+  boolean mark(long target, String name, boolean added, long index) throws SQLException {
+    return added
+        ? sql.update(
+                "INSERT INTO chat_mark (name, target, log_index) VALUES (?, ?, ?)"
+                    + " ON CONFLICT (name, target) DO NOTHING",
+                name,
+                target,
+                index)
+            == 1
+        : sql.update("DELETE FROM chat_mark WHERE name = ? AND target = ?", name, target) == 1;
+  }
+
+  boolean isMarked(long target, String name) throws SQLException {
+    return sql.exists("SELECT 1 FROM chat_mark WHERE name = ? AND target = ?", name, target);
+  }
+
+  /** Records which message an event answers, edits or reacts to. */
+  public void refer(long index, Message message) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_reference (log_index, message) VALUES (?, ?)", index, message.index());
+  }
+}

@@ -1,0 +1,343 @@
+package dchat.chat.message;
+
+import dchat.chat.Actor;
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.Permissions;
+import dchat.chat.account.Account;
+import dchat.chat.command.ChatCommand.Chat;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.Conversation.InRoom;
+import dchat.chat.command.Conversation.With;
+import dchat.chat.command.MemberCommand.DirectMessage;
+import dchat.chat.command.ModerationCommand.Recover;
+import dchat.chat.command.RequestIds;
+import dchat.chat.command.SessionRef;
+import dchat.chat.command.SharedFile;
+import dchat.chat.conversation.Place;
+import dchat.chat.conversation.Room;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.message.MessageTables.Message;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** The rules for new messages, in rooms and in direct conversations. */
+public final class PostingRules {
+  private final CommandBatch batch;
+  private final MessageTables tables;
+
+  public PostingRules(CommandBatch batch) {
+    this.batch = batch;
+    tables = batch.tables().messages();
+  }
+
+  /**
+   * The files of a new message.
+   *
+   * @param content distinguishes the message from another one with the same id, if it is sent to
+   *     this conversation
+   */
+  public record Attached(
+      List<SharedFile> files, Function<Conversation, String> content, Optional<Reason> obstacle) {
+    static Attached nothing(Function<Conversation, String> content) {
+      return new Attached(List.of(), content, Optional.empty());
+    }
+  }
+
+  /**
+   * @param session the sender's session; empty for a guest
+   */
+  public ChatResult post(Chat message, Optional<SessionRef> session, Moment now)
+      throws SQLException {
+    return post(message, session, Attached.nothing(where -> content(message, where)), now);
+  }
+
+  public ChatResult post(Chat message, Optional<SessionRef> session, Attached attached, Moment now)
+      throws SQLException {
+    Optional<Room> room = batch.room(message.room());
+    Optional<Message> answered = answered(message.replyTo(), room.map(Place::of), 0);
+    Optional<Reason> obstacle =
+        batch
+            .permissions()
+            .refusal(message, session, now.atMillis())
+            .or(
+                () ->
+                    room.isPresent()
+                        ? obstacleToReply(message.replyTo(), answered)
+                        : Optional.of(Reason.UNKNOWN_ROOM));
+    if (obstacle.isEmpty() && isTooSoon(message, room.orElseThrow(), session, now.atMillis())) {
+      obstacle = Optional.of(Reason.SLOW_MODE);
+    }
+    return once(
+        message,
+        attached.content(),
+        obstacle.or(attached::obstacle),
+        now,
+        () ->
+            add(
+                message,
+                room.orElseThrow(),
+                session,
+                details(answered, attached.files(), now),
+                now));
+  }
+
+  /** A repetition may call the room by another one of its names. */
+  private ChatResult once(
+      Chat message,
+      Function<Conversation, String> content,
+      Optional<Reason> obstacle,
+      Moment now,
+      CommandBatch.Effect effect)
+      throws SQLException {
+    ChatResult result =
+        batch.once(
+            message.id(), content.apply(new InRoom(message.room())), obstacle, now.index(), effect);
+    Optional<Room> room =
+        result.equals(new Rejected(Reason.ID_REUSED))
+            ? batch.room(message.room())
+            : Optional.empty();
+    if (room.isPresent()) {
+      List<String> names = new ArrayList<>(batch.tables().rooms().earlierNames(room.get()));
+      names.add(room.get().name());
+      for (String name : names) {
+        if (batch.repeated(message.id(), content.apply(new InRoom(name))).orElseThrow()
+            instanceof Accepted first) {
+          return first;
+        }
+      }
+    }
+    return result;
+  }
+
+  /** Posts a message of a program without an account. It can be muted like a guest. */
+  public ChatResult postFromProgram(Chat message, Moment now) throws SQLException {
+    return postFromProgram(message, List.of(), now);
+  }
+
+  /** The files aren't part of the content: a retry stores the same text in another file. */
+  public ChatResult postFromProgram(Chat message, List<SharedFile> files, Moment now)
+      throws SQLException {
+    var program = new Permissions.Person(message.user(), Optional.empty());
+    Room room = batch.room(message.room()).orElseThrow();
+    return once(
+        message,
+        where -> content(message, where),
+        room.isArchived()
+            ? Optional.of(Reason.ROOM_ARCHIVED)
+            : batch.permissions().restriction(program, Optional.of(room.name()), now.atMillis()),
+        now,
+        () -> add(message, room, Optional.empty(), MessageDetails.NONE.with(files), now));
+  }
+
+  private Optional<Message> answered(Optional<String> replyTo, Optional<Place> place, long sender)
+      throws SQLException {
+    return replyTo.isPresent()
+        ? batch.readableMessage(replyTo.get(), place, sender)
+        : Optional.empty();
+  }
+
+  private static Optional<Reason> obstacleToReply(
+      Optional<String> replyTo, Optional<Message> answered) {
+    return replyTo.isPresent() && answered.isEmpty()
+        ? Optional.of(Reason.UNKNOWN_MESSAGE)
+        : Optional.empty();
+  }
+
+  private boolean isTooSoon(Chat message, Room room, Optional<SessionRef> session, long atMillis)
+      throws SQLException {
+    long pauseMillis = 1_000L * batch.permissions().slowModeSeconds(message, room, session);
+    if (pauseMillis == 0) {
+      return false;
+    }
+    return batch.hasVerifiedReplicas()
+        ? batch.tables().rooms().hasPosted(room, message.user(), atMillis - pauseMillis)
+        : batch.tables().rooms().hasPostedUnderName(room, message.user(), atMillis - pauseMillis);
+  }
+
+  private void add(
+      Chat message, Room room, Optional<SessionRef> session, MessageDetails details, Moment now)
+      throws SQLException {
+    add(message.id(), message.user(), message.text(), Place.of(room), session, details, now);
+  }
+
+  private void add(
+      String id,
+      String user,
+      String text,
+      Place place,
+      Optional<SessionRef> session,
+      MessageDetails details,
+      Moment now)
+      throws SQLException {
+    batch.addEvent(
+        new ChatEvent(
+            now.index(),
+            ChatEvent.Type.CHAT,
+            id,
+            user,
+            place.where(),
+            Optional.of(text),
+            now.atMillis(),
+            ChatEvent.Standing.of(session),
+            details),
+        place,
+        session);
+  }
+
+  /** Returns the details of a new message, and records which message it answers. */
+  private MessageDetails details(Optional<Message> answered, List<SharedFile> files, Moment now)
+      throws SQLException {
+    if (answered.isEmpty()) {
+      return MessageDetails.NONE.with(files);
+    }
+    tables.refer(now.index(), answered.get());
+    return MessageDetails.about(answered.get().quoted()).with(files);
+  }
+
+  /**
+   * Sends a direct message.
+   *
+   * @param refusal why the sender may not do that, for example because the session has ended
+   */
+  public ChatResult send(DirectMessage message, Optional<Reason> refusal, Moment now)
+      throws SQLException {
+    return send(message, refusal, Attached.nothing(where -> content(message)), now);
+  }
+
+  public ChatResult send(
+      DirectMessage message, Optional<Reason> refusal, Attached attached, Moment now)
+      throws SQLException {
+    long from = message.session().account();
+    Conversation where = message.conversation();
+    Optional<Place> known = batch.place(where, from);
+    Optional<Message> answered = answered(message.replyTo(), known, from);
+    return batch.once(
+        RequestIds.direct(from, message.id()),
+        attached.content().apply(where),
+        refusal
+            .or(attached::obstacle)
+            .or(() -> obstacleToReach(where, from, known.isPresent()))
+            .or(() -> obstacleToReply(message.replyTo(), answered)),
+        now.index(),
+        () ->
+            add(
+                message.id(),
+                batch.account(from).orElseThrow().name(),
+                message.text(),
+                known.isPresent()
+                    ? known.get()
+                    : batch.tables().directs().open(where, from, now.index()),
+                Optional.of(message.session()),
+                details(answered, attached.files(), now),
+                now));
+  }
+
+  /** A conversation begins only among existing accounts, and goes on while one partner is left. */
+  private Optional<Reason> obstacleToReach(Conversation where, long sender, boolean hasBegun) {
+    List<Long> partners = where.partners().stream().map(With::partner).toList();
+    if (where instanceof Conversation.Group && partners.contains(sender)) {
+      return Optional.of(Reason.MALFORMED);
+    }
+    long existing = partners.stream().filter(id -> batch.account(id).isPresent()).count();
+    return existing < (hasBegun ? 1 : partners.size())
+        ? Optional.of(Reason.UNKNOWN_ACCOUNT)
+        : Optional.empty();
+  }
+
+  /**
+   * Posts a message of the past, whatever its author may do now. Only administrators may do that.
+   */
+  public ChatResult recover(Actor actor, Recover command, Moment now) throws SQLException {
+    if (actor.account().isPresent()) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    // Retention begins with a room's oldest message, and would wait for a time in the future.
+    long latest = batch.hasVerifiedReplicas() ? now.atMillis() : Long.MAX_VALUE;
+    var written = new Moment(now.index(), Math.min(command.writtenAtMillis(), latest));
+    ChatResult result = recover(command, command.replyTo(), written);
+    // The text is worth having even if the message that it answers is gone.
+    return result instanceof Rejected && command.replyTo().isPresent()
+        ? recover(command, Optional.empty(), written)
+        : result;
+  }
+
+  private ChatResult recover(Recover command, Optional<String> replyTo, Moment written)
+      throws SQLException {
+    Optional<SessionRef> author =
+        command.member()
+            ? batch.accounts().named(command.user()).map(found -> new SessionRef(found.id(), 0))
+            : Optional.empty();
+    if (command.room().isPresent()) {
+      var message =
+          new Chat(command.id(), command.user(), command.text(), command.room().get(), replyTo);
+      Optional<Room> room = batch.room(message.room()).filter(found -> fits(found, command));
+      Optional<Message> answered = answered(replyTo, room.map(Place::of), 0);
+      return once(
+          message,
+          where -> content(message, where),
+          room.isPresent() ? obstacleToReply(replyTo, answered) : Optional.of(Reason.UNKNOWN_ROOM),
+          written,
+          () ->
+              add(
+                  message,
+                  room.orElseThrow(),
+                  author,
+                  details(answered, List.of(), written),
+                  written));
+    }
+    List<With> to =
+        command.recipients().stream()
+            .flatMap(name -> batch.accounts().named(name).stream())
+            .map(found -> new With(found.id(), found.name()))
+            .distinct()
+            .toList();
+    if (author.isEmpty() || to.isEmpty() || to.size() < command.recipients().size()) {
+      return new Rejected(Reason.UNKNOWN_ACCOUNT);
+    }
+    Conversation where = Conversation.among(to, author.get().account());
+    return send(
+        DirectMessage.of(command.id(), author.get(), where, command.text(), replyTo),
+        Optional.empty(),
+        written);
+  }
+
+  /** A room of the same name may belong to other people, who mustn't read a private message. */
+  private boolean fits(Room room, Recover command) {
+    if (!command.hidden()) {
+      return !room.isPrivate();
+    }
+    List<Long> readers =
+        command.readers().stream()
+            .flatMap(name -> batch.accounts().named(name).stream())
+            .map(Account::id)
+            .toList();
+    // A room without members is being imported, and may become public.
+    return room.settings()
+        .members()
+        .filter(members -> !members.isEmpty() && readers.containsAll(members))
+        .isPresent();
+  }
+
+  /**
+   * Returns everything except the id. Doesn't depend on the encoding, because a retry may arrive
+   * through a node with a different version. Unambiguous, because names contain no NUL and the text
+   * comes last.
+   */
+  private static String content(Chat message, Conversation room) {
+    String kind = message.replyTo().map(id -> "reply\0" + id + '\0').orElse("chat\0");
+    return kind + message.user() + '\0' + room.name() + '\0' + message.text();
+  }
+
+  private static String content(DirectMessage message) {
+    String kind = message.replyTo().map(id -> "reply\0" + id + '\0').orElse("dm\0");
+    return kind + message.conversation().partnerIds() + '\0' + message.text();
+  }
+}

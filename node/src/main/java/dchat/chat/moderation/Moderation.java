@@ -1,0 +1,104 @@
+package dchat.chat.moderation;
+
+import dchat.chat.account.Account;
+import dchat.chat.command.Policy;
+import dchat.chat.command.Restriction;
+import dchat.chat.command.Role;
+import dchat.chat.webhook.Hook;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Policy, roles, restrictions and webhooks as of one applied index. Immutable.
+ *
+ * @param founded the policy, once the log contains one. Until then, everything works as in the
+ *     version without roles
+ * @param roles the roles of moderators and owners, by account
+ * @param restrictions all restrictions by id, including expired ones
+ * @param hooks by {@link Hook#key}
+ */
+public record Moderation(
+    Optional<Policy> founded,
+    Map<Long, Role> roles,
+    Map<String, Restriction> restrictions,
+    Map<String, Hook> hooks) {
+  static final Moderation NONE = new Moderation(Optional.empty(), Map.of(), Map.of());
+
+  /** Creates one without webhooks. */
+  public Moderation(
+      Optional<Policy> founded, Map<Long, Role> roles, Map<String, Restriction> restrictions) {
+    this(founded, roles, restrictions, Map.of());
+  }
+
+  public Moderation {
+    roles = Map.copyOf(roles);
+    restrictions = Map.copyOf(restrictions);
+    hooks = Map.copyOf(hooks);
+  }
+
+  /** Returns the webhook with this name, ignoring case. */
+  public Optional<Hook> hook(String name) {
+    return Optional.ofNullable(hooks.get(Account.key(name)));
+  }
+
+  public Policy policy() {
+    return founded.orElse(Policy.BEFORE);
+  }
+
+  public Role role(long account) {
+    return roles.getOrDefault(account, Role.MEMBER);
+  }
+
+  /** Returns a restriction that applies everywhere and at this time, a ban before a mute. */
+  public Optional<Restriction> restriction(
+      Predicate<Restriction.Subject> subject, Optional<String> room, long atMillis) {
+    if (restrictions.isEmpty()) {
+      return Optional.empty();
+    }
+    return restrictions.values().stream()
+        .filter(r -> r.appliesAt(atMillis) && subject.test(r.subject()))
+        .filter(r -> r.room().isEmpty() || r.room().equals(room))
+        .min(Comparator.comparing(Restriction::kind).thenComparing(Restriction::id));
+  }
+
+  Moderation with(Policy policy) {
+    return new Moderation(Optional.of(policy), roles, restrictions, hooks);
+  }
+
+  public Moderation with(long account, Role role) {
+    Map<Long, Role> changed = new HashMap<>(roles);
+    if (role == Role.MEMBER) {
+      changed.remove(account);
+    } else {
+      changed.put(account, role);
+    }
+    return new Moderation(founded, changed, restrictions, hooks);
+  }
+
+  Moderation with(Restriction restriction) {
+    Map<String, Restriction> changed = new HashMap<>(restrictions);
+    changed.put(restriction.id(), restriction);
+    return new Moderation(founded, roles, changed, hooks);
+  }
+
+  public Moderation without(Predicate<Restriction> lifted) {
+    Map<String, Restriction> changed = new HashMap<>(restrictions);
+    changed.values().removeIf(lifted);
+    return new Moderation(founded, roles, changed, hooks);
+  }
+
+  public Moderation with(Hook hook) {
+    Map<String, Hook> changed = new HashMap<>(hooks);
+    changed.put(hook.key(), hook);
+    return new Moderation(founded, roles, restrictions, changed);
+  }
+
+  public Moderation without(Hook hook) {
+    Map<String, Hook> changed = new HashMap<>(hooks);
+    changed.remove(hook.key());
+    return new Moderation(founded, roles, restrictions, changed);
+  }
+}

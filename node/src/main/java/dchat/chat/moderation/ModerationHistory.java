@@ -1,0 +1,106 @@
+package dchat.chat.moderation;
+
+import dchat.chat.Page;
+import dchat.chat.ReadOnlyJdbi;
+import dchat.chat.conversation.Visibility;
+import dchat.chat.event.PublicHistory;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+/**
+ * Reads data for moderators: invitations, deleted rooms and the audit log. Data about a private
+ * room is shown only to its members. All methods block on the disk.
+ */
+public final class ModerationHistory {
+  private static final int MAX_ROWS = 500;
+
+  /** Restricts rows of {@code chat_audit x} to entries that {@code :me} may see. */
+  public static final String ENTRY_IS_VISIBLE =
+      " (room IS NULL OR EXISTS (SELECT 1 FROM chat_conversation c WHERE c.id = x.room AND "
+          + Visibility.AM_ADMITTED
+          + "))";
+
+  private final ReadOnlyJdbi reading;
+
+  public ModerationHistory(PublicHistory history) {
+    reading = history.reading();
+  }
+
+  /** An invitation that can still be used. */
+  public record Invitation(
+      String code, String by, long madeAtMillis, int usesLeft, long expiresAtMillis) {}
+
+  /**
+   * Returns invitations that are valid now, the newest first.
+   *
+   * @param beforeMillis when the last one of the previous page was made
+   * @param beforeCode its code, because several may have been made at that time
+   */
+  public Page<Invitation> invitations(
+      long nowMillis, long beforeMillis, String beforeCode, int limit) {
+    return Page.of(
+        reading.withHandle(
+            handle ->
+                handle
+                    .createQuery(
+                        "SELECT code, made_by, made_at, uses_left, expires_at FROM chat_invitation"
+                            + " WHERE uses_left > 0 AND expires_at > :now"
+                            + " AND (made_at, code) < (:made, :code)"
+                            + " ORDER BY made_at DESC, code DESC LIMIT :max")
+                    .bind("now", nowMillis)
+                    .bind("made", beforeMillis)
+                    .bind("code", beforeCode)
+                    .bind("max", limit + 1)
+                    .map(
+                        (row, context) ->
+                            new Invitation(
+                                row.getString(1),
+                                row.getString(2),
+                                row.getLong(3),
+                                row.getInt(4),
+                                row.getLong(5)))
+                    .list()),
+        limit);
+  }
+
+  /** An entry of the audit log. */
+  public record AuditEntry(
+      long index,
+      long atMillis,
+      String actor,
+      String action,
+      String target,
+      String reason,
+      String address) {}
+
+  /** Returns entries before an index, the newest first. */
+  public Page<AuditEntry> audit(long me, long before, int limit) {
+    return Page.of(
+        reading.withHandle(
+            handle ->
+                handle
+                    .createQuery(
+                        "SELECT log_index, at, actor, action, target, reason, address"
+                            + " FROM chat_audit x WHERE log_index < :before"
+                            + " AND"
+                            + ENTRY_IS_VISIBLE
+                            + " ORDER BY log_index DESC LIMIT :max")
+                    .bind("before", before)
+                    .bind("me", me)
+                    .bind("max", limit + 1)
+                    .map((row, context) -> auditEntry(row))
+                    .list()),
+        limit);
+  }
+
+  public static AuditEntry auditEntry(ResultSet row) throws SQLException {
+    return new AuditEntry(
+        row.getLong(1),
+        row.getLong(2),
+        row.getString(3),
+        row.getString(4),
+        row.getString(5),
+        row.getString(6),
+        row.getString(7));
+  }
+}

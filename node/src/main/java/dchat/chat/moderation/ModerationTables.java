@@ -1,0 +1,191 @@
+package dchat.chat.moderation;
+
+import dchat.chat.Moment;
+import dchat.chat.account.Account;
+import dchat.chat.command.Policy;
+import dchat.chat.command.Restriction;
+import dchat.chat.command.Role;
+import dchat.chat.conversation.Room;
+import dchat.chat.webhook.HookTables;
+import dchat.storage.Statements;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Writes policy, roles, restrictions and codes, in the transaction of its connection. */
+public record ModerationTables(Statements sql) {
+
+  /** Reads the part that is kept in memory. */
+  public Moderation load() throws SQLException {
+    Map<String, String> policy = new HashMap<>();
+    sql.list(
+        "SELECT name, value FROM chat_policy",
+        row -> policy.put(row.getString(1), row.getString(2)));
+    Map<Long, Role> roles = new HashMap<>();
+    sql.list(
+        "SELECT account, role FROM chat_role",
+        row -> roles.put(row.getLong(1), Role.ofCode(row.getString(2)).orElse(Role.MEMBER)));
+    Map<String, Restriction> restrictions = new HashMap<>();
+    sql.list(
+            "SELECT id, kind, subject, account, value, room, reason, until_at"
+                + " FROM chat_restriction",
+            ModerationTables::restriction)
+        .forEach(restriction -> restrictions.put(restriction.id(), restriction));
+    return new Moderation(
+        policy.isEmpty() ? Optional.empty() : Optional.of(Policy.DEFAULT.with(policy)),
+        roles,
+        restrictions,
+        new HookTables(sql).load());
+  }
+
+  private static Restriction restriction(ResultSet row) throws SQLException {
+    long until = row.getLong(8);
+    OptionalLong end = row.wasNull() ? OptionalLong.empty() : OptionalLong.of(until);
+    return new Restriction(
+        row.getString(1),
+        Restriction.Kind.ofCode(row.getString(2)),
+        new Restriction.Subject(
+            Restriction.Subject.Type.ofCode(row.getString(3)), row.getLong(4), row.getString(5)),
+        Optional.ofNullable(row.getString(6)),
+        row.getString(7),
+        end);
+  }
+
+  void save(Policy policy) throws SQLException {
+    sql.update("DELETE FROM chat_policy");
+    for (var setting : policy.stored().entrySet()) {
+      sql.update(
+          "INSERT INTO chat_policy (name, value) VALUES (?, ?)",
+          setting.getKey(),
+          setting.getValue());
+    }
+  }
+
+  public void save(long account, Role role) throws SQLException {
+    sql.update("DELETE FROM chat_role WHERE account = ?", account);
+    if (role != Role.MEMBER) {
+      sql.update("INSERT INTO chat_role (account, role) VALUES (?, ?)", account, role.code());
+    }
+  }
+
+  void save(Restriction restriction) throws SQLException {
+    delete(restriction);
+    sql.update(
+        "INSERT INTO chat_restriction"
+            + " (id, kind, subject, account, value, room, reason, until_at)"
+            + " VALUES (?, ?, ?, ?, ?, ?, ?, ?)",
+        restriction.id(),
+        restriction.kind().code(),
+        restriction.subject().type().code(),
+        restriction.subject().account(),
+        restriction.subject().value(),
+        restriction.room().orElse(null),
+        restriction.reason(),
+        restriction.untilMillis().isPresent() ? restriction.untilMillis().getAsLong() : null);
+  }
+
+  public void moveRestrictions(String fromRoom, String toRoom) throws SQLException {
+    sql.update("UPDATE chat_restriction SET room = ? WHERE room = ?", toRoom, fromRoom);
+  }
+
+  /** Records when a restriction began. */
+  void began(String restriction, long atMillis) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_restriction_start (id, at) VALUES (?, ?)"
+            + " ON CONFLICT (id) DO UPDATE SET at = excluded.at",
+        restriction,
+        atMillis);
+  }
+
+  /** Returns whether the last change of this member's access to a private room was a ban. */
+  boolean wasRemovedByBan(Room room, Account member) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM chat_audit WHERE action = 'ban' AND log_index ="
+            + " (SELECT max(log_index) FROM chat_room_notice WHERE room = ? AND account = ?)",
+        room.createdIndex(),
+        member.id());
+  }
+
+  /** Deletes restrictions, invitations and codes that had ended at this time. */
+  public void forgetWhatHasEnded(long millis) throws SQLException {
+    sql.update("DELETE FROM chat_restriction WHERE until_at <= ?", millis);
+    sql.update(
+        "DELETE FROM chat_restriction_start WHERE id NOT IN (SELECT id FROM chat_restriction)");
+    sql.update("DELETE FROM chat_invitation WHERE expires_at <= ?", millis);
+    sql.update("DELETE FROM chat_reset WHERE expires_at <= ?", millis);
+  }
+
+  public void delete(Restriction restriction) throws SQLException {
+    sql.update("DELETE FROM chat_restriction WHERE id = ?", restriction.id());
+  }
+
+  // --- invitations and codes
+
+  public boolean invite(String code, String by, int uses, long expiresAt, Moment now)
+      throws SQLException {
+    return sql.update(
+            "INSERT INTO chat_invitation (code, made_by, made_at, uses_left, expires_at)"
+                + " VALUES (?, ?, ?, ?, ?) ON CONFLICT (code) DO NOTHING",
+            code,
+            by,
+            now.atMillis(),
+            uses,
+            expiresAt)
+        == 1;
+  }
+
+  public boolean revokeInvitation(String code) throws SQLException {
+    return sql.update("DELETE FROM chat_invitation WHERE code = ?", code) == 1;
+  }
+
+  public boolean isInvitationValid(String code, long atMillis) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM chat_invitation WHERE code = ? AND uses_left > 0 AND expires_at > ?",
+        code,
+        atMillis);
+  }
+
+  public void useInvitation(String code) throws SQLException {
+    sql.update("UPDATE chat_invitation SET uses_left = uses_left - 1 WHERE code = ?", code);
+  }
+
+  public void allowReset(long account, String codeHash, long expiresAt) throws SQLException {
+    forgetReset(account);
+    sql.update(
+        "INSERT INTO chat_reset (account, code_hash, expires_at) VALUES (?, ?, ?)",
+        account,
+        codeHash,
+        expiresAt);
+  }
+
+  public boolean isResetAllowed(long account, String codeHash, long atMillis) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM chat_reset WHERE account = ? AND code_hash = ? AND expires_at > ?",
+        account,
+        codeHash,
+        atMillis);
+  }
+
+  public void forgetReset(long account) throws SQLException {
+    sql.update("DELETE FROM chat_reset WHERE account = ?", account);
+  }
+
+  // --- formats
+
+  /**
+   * Returns the highest format of the commands applied so far; 0 if all were of the oldest formats.
+   */
+  public int highestFormat() throws SQLException {
+    return sql.first("SELECT highest FROM chat_format", row -> row.getInt(1)).orElse(0);
+  }
+
+  public void saveHighestFormat(int format) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_format (only_row, highest) VALUES (1, ?)"
+            + " ON CONFLICT (only_row) DO UPDATE SET highest = excluded.highest",
+        format);
+  }
+}

@@ -1,0 +1,77 @@
+package dchat.chat.moderation;
+
+import dchat.chat.ReadOnlyJdbi;
+import dchat.chat.conversation.Visibility;
+import dchat.chat.event.PublicHistory;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Reads reported messages. All methods block on the disk. */
+public final class ReportHistory {
+  private static final int MAX_ROWS = 500;
+
+  private final ReadOnlyJdbi reading;
+
+  public ReportHistory(PublicHistory history) {
+    reading = history.reading();
+  }
+
+  /**
+   * A reported message.
+   *
+   * @param by the name of the person who reported the message
+   * @param room the creation index of its room
+   * @param roomName empty if the room is private and the reader isn't a member, or if it is erased
+   * @param text what the message said when it was reported; empty if it was already deleted
+   */
+  public record Report(
+      String id,
+      long atMillis,
+      String by,
+      long room,
+      String roomName,
+      String message,
+      String author,
+      String text,
+      String reason) {}
+
+  /**
+   * Returns the open reports, oldest first, but not those about the reader's own messages.
+   *
+   * @param me the reader's account; 0 for an administrator
+   */
+  public List<Report> reports(long me) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery(
+                    "SELECT x.id, x.at, x.name, x.room, coalesce((SELECT name FROM"
+                        + " chat_conversation c WHERE c.id = x.room AND "
+                        + Visibility.KNOWN
+                        + "), ''), x.message_id, coalesce(r.author, e.author, ''),"
+                        + " coalesce(r.text, e.text, ''), x.reason FROM chat_report x"
+                        // Reports from earlier versions contain no message.
+                        + " LEFT JOIN chat_reported r ON r.report = x.id"
+                        + " LEFT JOIN chat_event e ON e.log_index = x.message_index"
+                        + " WHERE :me = 0 OR coalesce(r.account, e.account, 0) <> :me"
+                        + " ORDER BY x.log_index LIMIT "
+                        + MAX_ROWS)
+                .bind("me", me)
+                .map((row, context) -> report(row))
+                .list());
+  }
+
+  private static Report report(ResultSet row) throws SQLException {
+    return new Report(
+        row.getString(1),
+        row.getLong(2),
+        row.getString(3),
+        row.getLong(4),
+        row.getString(5),
+        row.getString(6),
+        row.getString(7),
+        row.getString(8),
+        row.getString(9));
+  }
+}

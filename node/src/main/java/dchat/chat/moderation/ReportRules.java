@@ -1,0 +1,80 @@
+package dchat.chat.moderation;
+
+import dchat.chat.Actor;
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.account.Account;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.ModerationCommand.CloseReport;
+import dchat.chat.command.ModerationCommand.Report;
+import dchat.chat.command.Role;
+import dchat.chat.conversation.Room;
+import dchat.chat.message.MessageTables.Message;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * The rules for reports. The author of a message never learns that somebody has reported it, not
+ * even as the owner of the room or as a moderator.
+ */
+public final class ReportRules {
+  private final CommandBatch batch;
+  private final ReportTables tables;
+
+  public ReportRules(CommandBatch batch) {
+    this.batch = batch;
+    tables = new ReportTables(batch.tables().sql());
+  }
+
+  public ChatResult report(Actor actor, Report command, Moment now) throws SQLException {
+    Optional<Room> room = batch.visibleRoom(actor, command.room());
+    if (room.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_ROOM);
+    }
+    if (actor.account().isEmpty()) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    Optional<Message> message = batch.message(command.messageId(), room.get());
+    if (message.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_MESSAGE);
+    }
+    Account reporter = actor.account().get();
+    boolean isNew =
+        !tables.hasReported(reporter, message.get())
+            && tables.add(command, reporter, room.get(), message.get(), now);
+    if (isNew && batch.followsPresentRules()) {
+      tables.keep(command.id(), message.get());
+    }
+    return new Accepted(now.index(), !isNew);
+  }
+
+  public ChatResult close(Actor actor, CloseReport command, Moment now) throws SQLException {
+    Optional<ReportTables.Subject> report =
+        tables
+            .find(command.id())
+            .filter(found -> !batch.followsPresentRules() || !actor.is(found.author()));
+    Optional<Room> room = report.flatMap(found -> batch.roomMadeAt(found.room()));
+    Optional<Room> visible = room.filter(r -> r.isVisibleTo(actor.person().id()));
+    boolean may =
+        visible.filter(r -> batch.permissions().moderates(actor, r)).isPresent()
+            || (room.isEmpty() || batch.followsPresentRules())
+                && actor.role().includes(Role.MODERATOR);
+    if (!may) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    if (report.isEmpty()) {
+      return new Accepted(now.index(), true);
+    }
+    tables.delete(command.id());
+    batch.audit(
+        actor,
+        visible
+            .map(r -> AuditLog.Act.of("close-report", r.name()).in(r))
+            .orElse(AuditLog.Act.of("close-report", "")),
+        now);
+    return new Accepted(now.index(), false);
+  }
+}

@@ -1,0 +1,2 @@
+/** The policy, roles, bans, mutes, reports and the audit log. Start with {@code Moderation}. */
+package dchat.chat.moderation;

@@ -1,0 +1,2 @@
+/** The devices that get push notifications. {@code dchat.push} sends them. */
+package dchat.chat.push;

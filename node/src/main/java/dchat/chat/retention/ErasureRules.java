@@ -1,0 +1,306 @@
+package dchat.chat.retention;
+
+import dchat.chat.Actor;
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.account.Account;
+import dchat.chat.account.AccountRules;
+import dchat.chat.account.Accounts;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.ModerationCommand.ConfirmTime;
+import dchat.chat.command.ModerationCommand.EraseAccount;
+import dchat.chat.command.ModerationCommand.EraseGuest;
+import dchat.chat.command.Role;
+import dchat.chat.conversation.DeletedRoomTables;
+import dchat.chat.conversation.Room;
+import dchat.chat.conversation.RoomNames;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.file.FileTables;
+import dchat.chat.moderation.AuditLog;
+import dchat.chat.moderation.Moderation;
+import dchat.chat.moderation.PolicyRules;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/**
+ * The rules for erasing people's data, deleted rooms, old messages and everything that has ended.
+ * Erasing many messages takes long, and no other command is applied meanwhile. So each command
+ * erases only a part.
+ */
+public final class ErasureRules {
+  private static final long DAY_MILLIS = 24L * 60 * 60_000;
+
+  /** The audit log contains addresses, which nobody may keep for ever. */
+  private static final long AUDIT_MILLIS = 365 * DAY_MILLIS;
+
+  /** The number of accounts whose expired sessions one command removes. */
+  private static final int MAX_ACCOUNTS = 50;
+
+  private final CommandBatch batch;
+  private final ErasureTables tables;
+  private final FileTables files;
+  private final DeletedRoomTables deletedRooms;
+  private final LogTime time;
+  private final AccountRules accountRules;
+  private final PolicyRules policyRules;
+
+  public ErasureRules(CommandBatch batch, AccountRules accountRules, PolicyRules policyRules) {
+    this.batch = batch;
+    this.accountRules = accountRules;
+    this.policyRules = policyRules;
+    tables = new ErasureTables(batch.tables().sql(), batch::followsPresentRules);
+    files = batch.tables().files();
+    deletedRooms = batch.tables().deletedRooms();
+    time = new LogTime(batch.tables().sql());
+  }
+
+  public ChatResult erase(Actor actor, EraseAccount command, Moment now) throws SQLException {
+    Optional<Account> account = batch.account(command.account());
+    if (account.isEmpty() && !isFormer(command)) {
+      return new Rejected(Reason.UNKNOWN_ACCOUNT);
+    }
+    if (account.isPresent() && batch.permissions().isLastOwner(command.account())) {
+      return new Rejected(Reason.LAST_OWNER);
+    }
+    boolean returns = batch.followsPresentRules() && !command.messages();
+    if (account.isPresent()) {
+      if (!returns) {
+        policyRules.set(account.get(), Role.MEMBER);
+      }
+      accountRules.delete(account.get(), now);
+    }
+    if (returns) {
+      // An owner can bring the account back, so everything else stays.
+      batch.audit(
+          actor,
+          new AuditLog.Act(
+              "erase-account",
+              command.account(),
+              "account " + account.orElseThrow().name(),
+              "",
+              Optional.empty()),
+          now);
+      return new Accepted(now.index(), false);
+    }
+    forgetRestrictions(command.account());
+    tables.erase(command.account());
+    if (command.messages()) {
+      tables.eraseMessagesLater(command.account(), now.index());
+    }
+    batch.audit(
+        actor,
+        // Don't record the name, because it is erased as well.
+        AuditLog.Act.of("erase-account", "account " + command.account()),
+        now);
+    return new Accepted(now.index(), false);
+  }
+
+  public ChatResult erase(Actor actor, EraseGuest command, Moment now) throws SQLException {
+    tables.eraseGuestLater(command.name(), now.index());
+    batch.audit(actor, AuditLog.Act.of("erase-guest", "~" + command.name()), now);
+    return new Accepted(now.index(), false);
+  }
+
+  /** People can ask for the erasure of what they wrote after they have deleted the account. */
+  private boolean isFormer(EraseAccount command) throws SQLException {
+    return batch.followsPresentRules() && command.messages() && tables.isFormer(command.account());
+  }
+
+  private void forgetRestrictions(long account) {
+    batch.change(batch.moderation().without(r -> r.subject().account() == account));
+  }
+
+  /** Records that time has really passed. */
+  public void count(long passedMillis, Moment now) throws SQLException {
+    if (batch.hasVerifiedReplicas()) {
+      batch.change(countedTime(now).after(passedMillis, now.atMillis()));
+    }
+  }
+
+  /** Counting begins at the time that the previous version has trusted. */
+  private CountedTime countedTime(Moment now) throws SQLException {
+    return batch.countedTime().isPresent()
+        ? batch.countedTime().get()
+        : CountedTime.from(time.trustedAt(now.atMillis()));
+  }
+
+  public ChatResult confirm(Actor actor, ConfirmTime command, Moment now) throws SQLException {
+    CountedTime before = countedTime(now);
+    CountedTime after = before.confirmed(command.atMillis(), now.atMillis());
+    batch.change(after);
+    boolean advanced = after.countedAtMillis() > before.countedAtMillis();
+    if (advanced) {
+      String confirmed = Instant.ofEpochMilli(after.countedAtMillis()).toString();
+      batch.audit(actor, AuditLog.Act.of("confirm-time", confirmed), now);
+    }
+    return new Accepted(now.index(), !advanced);
+  }
+
+  /**
+   * Erases a part of the data that is due: messages of erased accounts, then deleted rooms, then
+   * old messages, then what has ended.
+   */
+  public ChatResult cleanUp(Moment now) throws SQLException {
+    boolean erased =
+        batch.followsPresentRules()
+            ? eraseMessages(now) || eraseWhatIsDue(now)
+            : eraseMessages(now) || eraseRoom(now, now.atMillis()) || eraseAsBefore(now);
+    return new Accepted(now.index(), !erased);
+  }
+
+  private boolean eraseWhatIsDue(Moment now) throws SQLException {
+    OptionalLong confirmed = time.confirmed(batch.countedAtMillis(now));
+    if (confirmed.isEmpty()) {
+      // The first clean-up of this version.
+      timeWentBack(now);
+      tables.sweepLater(now.index());
+      return true;
+    }
+    long dueAt = confirmed.getAsLong();
+    batch.retention().begin(dueAt);
+    return eraseRoom(now, dueAt)
+        || eraseOldMessages(now, dueAt)
+        || eraseOldDirectMessages(now, dueAt)
+        || tables.shortenAuditLog(dueAt - AUDIT_MILLIS)
+        || forgetWhatHasEnded(dueAt)
+        || eraseOldFiles(now, dueAt)
+        || files.proceed(dueAt - DAY_MILLIS);
+  }
+
+  private boolean eraseOldFiles(Moment now, long dueAt) throws SQLException {
+    OptionalInt days = batch.retention().fileDays(batch.policy());
+    OptionalLong last =
+        days.isPresent()
+            ? files.eraseBefore(dueAt - days.getAsInt() * DAY_MILLIS)
+            : OptionalLong.empty();
+    last.ifPresent(index -> batch.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
+    return last.isPresent();
+  }
+
+  private boolean eraseMessages(Moment now) throws SQLException {
+    Optional<ErasureTables.Task> task = tables.firstTask();
+    if (task.isPresent() && tables.proceed(task.get())) {
+      reloadNames();
+      batch.historyChanged(now);
+    }
+    return task.isPresent();
+  }
+
+  /** The name is erased, too, so nothing in memory may contain it any longer. */
+  private void reloadNames() throws SQLException {
+    batch.accounts().setDeletedNames(batch.tables().accounts().loadDeletedNames());
+    batch.reloadRooms();
+  }
+
+  private boolean eraseRoom(Moment now, long dueAt) throws SQLException {
+    long days = batch.retention().deletedRoomDays(batch.policy());
+    Optional<DeletedRoomTables.Deleted> due = deletedRooms.firstBefore(dueAt - days * DAY_MILLIS);
+    if (due.isEmpty()) {
+      return false;
+    }
+    DeletedRoomTables.Deleted room = due.get();
+    boolean isLast = tables.eraseRoom(room);
+    if (isLast
+        && batch.followsPresentRules()
+        && !batch.hasRoom(room.name())
+        && deletedRooms.last(room.name()).isEmpty()) {
+      batch.tables().memberships().forgetDetachedMarkers(room.name());
+      new RoomNames(batch).liftRestrictions(room.name());
+    }
+    batch.tell(new PersonalEvent.HistoryChanged(now.index(), room.deletedIndex()));
+    return true;
+  }
+
+  private boolean eraseOldMessages(Moment now, long dueAt) throws SQLException {
+    Map<String, Long> oldest = Map.of();
+    int rest = ErasureTables.PART;
+    long last = 0;
+    for (Room room : batch.roomsByAge()) {
+      OptionalInt days = batch.retention().days(room, batch.policy());
+      if (days.isEmpty() || rest <= 0) {
+        continue;
+      }
+      if (oldest.isEmpty()) {
+        oldest = tables.oldestByRoom();
+      }
+      long before = dueAt - days.getAsInt() * DAY_MILLIS;
+      if (oldest.get(room.name()) < before) {
+        ErasureTables.Erased erased = tables.eraseOldest(room, before, rest);
+        rest -= erased.events();
+        last = Math.max(last, erased.last());
+      }
+    }
+    if (last > 0) {
+      batch.tell(new PersonalEvent.HistoryChanged(now.index(), last));
+    }
+    return last > 0;
+  }
+
+  private boolean eraseOldDirectMessages(Moment now, long dueAt) throws SQLException {
+    OptionalInt days = batch.retention().days(batch.policy());
+    OptionalLong last =
+        days.isPresent()
+            ? tables.eraseOldestDirect(dueAt - days.getAsInt() * DAY_MILLIS)
+            : OptionalLong.empty();
+    last.ifPresent(index -> batch.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
+    return last.isPresent();
+  }
+
+  /** Nodes of earlier versions search every room and ignore direct messages. */
+  private boolean eraseAsBefore(Moment now) throws SQLException {
+    for (Room room : batch.roomsByAge()) {
+      OptionalInt days = batch.retention().days(room, batch.policy());
+      OptionalLong last =
+          days.isPresent()
+              ? tables.eraseBefore(room, now.atMillis() - days.getAsInt() * DAY_MILLIS)
+              : OptionalLong.empty();
+      if (last.isPresent()) {
+        batch.tell(new PersonalEvent.HistoryChanged(now.index(), last.getAsLong()));
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Forgets sessions, restrictions, invitations and codes that have ended. */
+  private boolean forgetWhatHasEnded(long dueAt) throws SQLException {
+    Moderation moderation = batch.moderation();
+    if (moderation.restrictions().values().stream().anyMatch(r -> !r.appliesAt(dueAt))) {
+      batch.change(moderation.without(r -> !r.appliesAt(dueAt)));
+    }
+    batch.tables().moderation().forgetWhatHasEnded(dueAt);
+    tables.freeNamesDeletedBefore(dueAt - Accounts.RESERVED_AFTER_DELETION_MILLIS);
+    List<Account> expired =
+        batch
+            .accounts()
+            .all()
+            .filter(account -> account.hasExpiredSession(dueAt))
+            .sorted(Comparator.comparingLong(Account::id))
+            .limit(MAX_ACCOUNTS)
+            .toList();
+    for (Account account : expired) {
+      accountRules.save(account.withoutExpiredSessions(dueAt));
+    }
+    return !expired.isEmpty();
+  }
+
+  /** Nothing may lie in the future after the log's time was corrected. */
+  public void timeWentBack(Moment now) throws SQLException {
+    count(0, now);
+    time.confirmed(batch.countedAtMillis(now));
+    time.correct(now.atMillis());
+    batch.tables().accounts().load().forEach(batch.accounts()::put);
+    batch.change(batch.tables().moderation().load());
+    reloadNames();
+    batch.historyChanged(now);
+  }
+}

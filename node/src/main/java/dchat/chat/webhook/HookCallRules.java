@@ -1,0 +1,115 @@
+package dchat.chat.webhook;
+
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.command.ChatCommand.Chat;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.MemberCommand;
+import dchat.chat.command.MemberCommand.AsMember;
+import dchat.chat.command.MemberCommand.PostFiles;
+import dchat.chat.command.ModerationCommand.EndHookCall;
+import dchat.chat.command.ModerationCommand.PostByHook.Delivery;
+import dchat.chat.command.Role;
+import dchat.chat.command.SessionRef;
+import dchat.chat.conversation.Room;
+import dchat.chat.message.PostingRules;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The rules for messages that webhooks pass on to programs. The chat stores which ones a program
+ * hasn't answered yet, so that the next leader asks the program if this one fails.
+ */
+public final class HookCallRules {
+  /** More messages than this don't wait for one program. */
+  static final int MAX_WAITING = 100;
+
+  /** Makes all failures of a program repetitions of each other. */
+  private static final Delivery FAILURE = new Delivery("failure", "failure", "");
+
+  private final CommandBatch batch;
+  private final HookTables tables;
+  private final PostingRules posting;
+
+  public HookCallRules(CommandBatch batch, PostingRules posting) {
+    this.batch = batch;
+    this.posting = posting;
+    tables = batch.tables().hooks();
+  }
+
+  /** Notes which programs get the message that a member has just posted, if it is one. */
+  public void posted(MemberCommand command, Moment now) throws SQLException {
+    if (batch.moderation().hooks().isEmpty()) {
+      return;
+    }
+    switch (command) {
+      case AsMember(SessionRef by, Chat message) ->
+          posted(by.account(), batch.room(message.room()), message.text(), now);
+      case PostFiles post ->
+          posted(
+              post.session().account(),
+              post.conversation().room().flatMap(batch::room),
+              post.text(),
+              now);
+      default -> {
+        // Not a message in a room.
+      }
+    }
+  }
+
+  /** Bots don't call programs, and neither do guests, so that two programs can't talk forever. */
+  private void posted(long author, Optional<Room> room, String text, Moment now)
+      throws SQLException {
+    if (room.isEmpty() || batch.moderation().role(author) == Role.BOT) {
+      return;
+    }
+    for (Hook hook : batch.moderation().hooks().values()) {
+      if (hook.target().isPresent()
+          && !hook.isStopped()
+          && hook.room() == room.get().createdIndex()
+          && maySee(hook, room.get())
+          && hook.target().get().isMeantBy(text)
+          && hook.target().get().waiting().size() < MAX_WAITING) {
+        var call = new Hook.Call(now.index(), author, now.atMillis());
+        tables.save(hook, call);
+        batch.change(batch.moderation().with(hook.to(hook.target().get().with(call))));
+      }
+    }
+  }
+
+  /** The room may have become private since the webhook was made. */
+  private static boolean maySee(Hook hook, Room room) {
+    return room.isVisibleTo(
+        hook.madeBy() == 0 ? OptionalLong.empty() : OptionalLong.of(hook.madeBy()));
+  }
+
+  /** Posts the answer to a message, unless another leader was faster. */
+  public ChatResult end(EndHookCall command, Moment now) throws SQLException {
+    Optional<Hook> found = batch.moderation().hook(command.hook());
+    Optional<Hook.Call> call = found.flatMap(hook -> hook.call(command.message()));
+    if (call.isEmpty()) {
+      return new Accepted(now.index(), true);
+    }
+    Hook before = found.orElseThrow();
+    tables.delete(before, call.get());
+    Hook hook = before.to(before.target().orElseThrow().without(call.get())).usedAt(now.atMillis());
+    tables.save(hook);
+    batch.change(batch.moderation().with(hook));
+    Optional<Room> room = batch.roomMadeAt(hook.room());
+    if (room.isPresent() && !command.text().isEmpty() && !isRepeatedFailure(hook, command, now)) {
+      posting.postFromProgram(
+          new Chat(command.id(), hook.name(), command.text(), room.get().name()), now);
+      if (command.failed()) {
+        tables.delivered(hook, FAILURE, now);
+      }
+    }
+    return new Accepted(now.index(), false);
+  }
+
+  private boolean isRepeatedFailure(Hook hook, EndHookCall command, Moment now)
+      throws SQLException {
+    return command.failed() && tables.repeated(hook, FAILURE, now.atMillis()).isPresent();
+  }
+}

@@ -1,0 +1,84 @@
+package dchat.chat.webhook;
+
+import dchat.chat.Moment;
+import dchat.chat.command.ModerationCommand.PostByHook.Arrival;
+import dchat.storage.Statements;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Recognizes copies from a sender that posts every message to the URLs of several nodes. One URL
+ * may lag behind, so a copy can arrive after the next message. An equal body is taken for a copy
+ * only if all that has arrived since fits such a sender; "down, up, down" at one URL doesn't.
+ */
+record HookCopies(Statements sql) {
+  /** A node holds a request for up to six seconds during an election. */
+  private static final long WITHIN_MILLIS = 10_000;
+
+  /**
+   * A recent request.
+   *
+   * @param message the log index of the message that it has posted, or of which it was a copy
+   */
+  private record Request(long index, String host, String content, long message) {
+    boolean wasPosted() {
+      return index == message;
+    }
+  }
+
+  /** Returns the log index of the message that another URL got first. */
+  Optional<Long> original(Hook hook, String content, Arrival arrival, long atMillis)
+      throws SQLException {
+    List<Request> recent =
+        sql.list(
+            "SELECT log_index, host, content, message FROM chat_hook_arrival"
+                + " WHERE hook = ? AND alert_group = ? AND at > ? AND at <= ? ORDER BY log_index",
+            row -> new Request(row.getLong(1), row.getString(2), row.getString(3), row.getLong(4)),
+            hook.key(),
+            arrival.group(),
+            atMillis - WITHIN_MILLIS,
+            atMillis);
+    // Each URL gets each message once, and in the sender's order.
+    long reached =
+        recent.stream()
+            .filter(request -> request.host().equals(arrival.host()))
+            .mapToLong(Request::message)
+            .max()
+            .orElse(0);
+    return recent.stream()
+        .filter(request -> request.wasPosted() && request.content().equals(content))
+        .map(Request::message)
+        .filter(message -> message > reached)
+        .findFirst()
+        .filter(message -> !wasSkipped(message, recent));
+  }
+
+  /** Returns whether a URL got a later message without this one, as when URLs take turns. */
+  private static boolean wasSkipped(long message, List<Request> recent) {
+    Set<String> hosts =
+        recent.stream()
+            .filter(request -> request.message() == message)
+            .map(Request::host)
+            .collect(Collectors.toSet());
+    return recent.stream()
+        .anyMatch(later -> later.message() > message && !hosts.contains(later.host()));
+  }
+
+  void arrived(Hook hook, String content, Arrival arrival, long message, Moment now)
+      throws SQLException {
+    sql.update("DELETE FROM chat_hook_arrival WHERE at <= ?", now.atMillis() - WITHIN_MILLIS);
+    sql.update(
+        "INSERT INTO chat_hook_arrival (log_index, hook, at, host, alert_group, content, message)"
+            + " VALUES (?, ?, ?, ?, ?, ?, ?)",
+        now.index(),
+        hook.key(),
+        now.atMillis(),
+        arrival.host(),
+        arrival.group(),
+        content,
+        message);
+  }
+}

@@ -1,0 +1,2 @@
+/** The rules and tables of webhooks. {@code dchat.webhook} has their HTTP side. */
+package dchat.chat.webhook;

@@ -1,0 +1,105 @@
+package dchat.chat.push;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.chat.ChatFixture;
+import dchat.chat.People;
+import dchat.chat.command.MemberCommand.LogOut;
+import dchat.chat.command.MemberCommand.SetPush;
+import dchat.chat.command.ModerationCommand.EraseAccount;
+import dchat.chat.command.ModerationCommand.FoundPush;
+import dchat.chat.command.ModerationCommand.RecordPush;
+import dchat.chat.command.ModerationCommand.Restrict;
+import dchat.chat.command.Restriction;
+import dchat.chat.command.SessionRef;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which devices get notifications, and until when. */
+class PushRulesTest {
+  @TempDir Path folder;
+  private ChatFixture node;
+  private People people;
+
+  @BeforeEach
+  void open() {
+    node = new ChatFixture(folder.resolve("node"));
+    people = new People(node);
+    people.join("olga");
+    people.join("bob");
+  }
+
+  @AfterEach
+  void close() {
+    node.close();
+  }
+
+  private SetPush device(SessionRef session, String address) {
+    return new SetPush(session, List.of("#ops"), address, "key", "secret");
+  }
+
+  private List<String> addresses() throws Exception {
+    return node.rows("chat_push").stream().map(row -> row.split("\\|")[2]).toList();
+  }
+
+  @Test
+  void a_device_is_forgotten_with_its_session() throws Exception {
+    SessionRef laptop = people.session("bob");
+    SessionRef phone = people.signIn("bob", people.account("bob"));
+    people.accepted(device(laptop, "laptop"));
+    people.accepted(device(phone, "phone"));
+    people.accepted(device(people.session("olga"), "other"));
+    people.accepted(people.post("bob", "general", "hi"));
+    assertThat(addresses()).containsExactlyInAnyOrder("laptop", "phone", "other");
+
+    people.accepted(new LogOut(laptop));
+    assertThat(addresses()).containsExactlyInAnyOrder("phone", "other");
+    assertThat(people.answer(device(laptop, "laptop"))).isEqualTo("session-ended");
+
+    people.accepted(
+        new Restrict(
+            people.by("olga"),
+            "b1",
+            Restriction.Kind.BAN,
+            Restriction.Subject.account(people.account("bob"), "bob"),
+            Optional.empty(),
+            "",
+            0));
+    assertThat(addresses()).containsExactly("other");
+  }
+
+  @Test
+  void a_device_is_forgotten_with_its_account() throws Exception {
+    people.accepted(device(people.session("bob"), "phone"));
+    people.accepted(new EraseAccount(people.by("olga"), people.account("bob"), false));
+    assertThat(addresses()).isEmpty();
+  }
+
+  /** Somebody else may use the same browser, even if signing out has never reached a node. */
+  @Test
+  void a_device_has_one_person_and_a_session_one_device() throws Exception {
+    people.accepted(device(people.session("bob"), "phone"));
+    people.accepted(device(people.session("olga"), "phone"));
+    assertThat(node.rows("chat_push")).hasSize(1);
+    people.accepted(device(people.session("olga"), "new address"));
+    assertThat(addresses()).containsExactly("new address");
+    people.accepted(device(people.session("olga"), ""));
+    assertThat(addresses()).isEmpty();
+  }
+
+  @Test
+  void the_first_keys_stay_and_what_was_sent_never_goes_back() throws Exception {
+    people.accepted(device(people.session("bob"), "phone"));
+    people.accepted(new FoundPush("public", "private"));
+    people.accepted(new FoundPush("later", "later"));
+    people.accepted(new RecordPush(70, List.of()));
+    people.accepted(new RecordPush(60, List.of("phone", "unknown")));
+    assertThat(node.rows("chat_push_sender")).containsExactly("1|public|private|70");
+    assertThat(addresses()).isEmpty();
+  }
+}

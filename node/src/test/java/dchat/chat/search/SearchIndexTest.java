@@ -1,0 +1,248 @@
+package dchat.chat.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.chat.ChatFixture;
+import dchat.chat.People;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.ModerationCommand.AddPrivateRoom;
+import dchat.chat.command.ModerationCommand.ChangePolicy;
+import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.ModerationCommand.RestoreRoomAs;
+import dchat.chat.event.ChatEvent;
+import dchat.process.Await;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinPool;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class SearchIndexTest {
+  private static final Duration SOON = Duration.ofSeconds(20);
+
+  @TempDir Path folder;
+  private ChatFixture node;
+  private People people;
+
+  @BeforeEach
+  void open() {
+    node = fixture(folder);
+    people = new People(node);
+  }
+
+  @AfterEach
+  void close() {
+    node.close();
+  }
+
+  ChatFixture fixture(Path folder) {
+    return new ChatFixture(folder);
+  }
+
+  private SearchIndex index(Executor executor) {
+    return new SearchIndex(node.data(), node.queries, executor);
+  }
+
+  private SearchIndex complete() {
+    return complete(SOON);
+  }
+
+  private SearchIndex complete(Duration within) {
+    SearchIndex index = index(ForkJoinPool.commonPool());
+    long last = node.chat.lastAppliedIndex();
+    Await.until("everything is indexed", within, () -> index.indexedIndex() >= last);
+    return index;
+  }
+
+  private List<String> found(SearchIndex index, String words) {
+    return found(index, words, OptionalLong.empty());
+  }
+
+  private static List<String> found(SearchIndex index, String words, OptionalLong reader) {
+    return found(index, words, reader, Optional.empty());
+  }
+
+  private static List<String> found(
+      SearchIndex index, String words, OptionalLong reader, Optional<String> room) {
+    var question = new SearchIndex.Question(words, reader, room, Long.MAX_VALUE);
+    return index.search(question, 10).items().stream()
+        .map(event -> ((ChatEvent) event).text().orElseThrow())
+        .toList();
+  }
+
+  private long count(String table) {
+    try (Connection connection = node.data().search().reader().getConnection();
+        Statement statement = connection.createStatement();
+        ResultSet row = statement.executeQuery("SELECT count(*) FROM " + table)) {
+      row.next();
+      return row.getLong(1);
+    } catch (SQLException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void the_index_of_an_earlier_version_answers_until_the_new_one_is_complete() throws Exception {
+    long message = people.accepted(people.post("ann", "general", "Grüße aus Köln"));
+    addToEarlierIndex(node, message);
+    try (SearchIndex waiting = index(never -> {})) {
+      assertThat(found(waiting, "koln gru")).containsExactly("Grüße aus Köln");
+      assertThat(found(waiting, "berlin")).isEmpty();
+      assertThat(waiting.indexedIndex()).isEqualTo(message);
+      assertThat(waiting.missingSinceMillis()).isEmpty();
+    }
+    long newer = people.accepted(people.post("ann", "general", "Grüße aus Bonn"));
+    try (SearchIndex index = index(ForkJoinPool.commonPool())) {
+      Await.until("everything is indexed", SOON, () -> index.indexedIndex() == newer);
+      Await.until("the earlier index is deleted", SOON, () -> count("search_line") == 0);
+      assertThat(found(index, "GRÜSSE")).containsExactly("Grüße aus Bonn", "Grüße aus Köln");
+    }
+  }
+
+  /** Adds "Grüße aus Köln" as earlier versions did. */
+  void addToEarlierIndex(ChatFixture node, long message) throws SQLException {
+    try (Connection connection = node.data().search().writer().getConnection();
+        Statement statement = connection.createStatement()) {
+      statement.execute("INSERT INTO search_line VALUES (" + message + ", 'general', NULL, NULL)");
+      statement.execute(
+          "INSERT INTO search_word (rowid, text) VALUES (" + message + ", 'Grüße aus Köln')");
+      statement.execute("UPDATE search_progress SET log_index = " + message);
+    }
+  }
+
+  @Test
+  void words_that_were_erased_just_before_a_restart_are_removed() {
+    people.accepted(people.post("ann", "general", "old"));
+    people.accepted(new ChangePolicy(People.ADMINISTRATOR, Map.of("retention", "1d")));
+    people.now += 3L * 24 * 60 * 60_000;
+    people.accepted(people.post("ann", "general", "new"));
+    complete().close();
+    assertThat(count("search_message")).isEqualTo(2);
+
+    for (int hour = 0; hour < 4; hour++) {
+      people.accepted(new CleanUp());
+      people.now += 60 * 60_000;
+    }
+    assertThat(node.queries.eventsAfter(0, 10, OptionalLong.empty())).hasSize(1);
+    try (SearchIndex restarted = complete()) {
+      Await.until("the old word is removed", SOON, () -> count("search_message") == 1);
+      assertThat(found(restarted, "new")).containsExactly("new");
+    }
+  }
+
+  @Test
+  void a_chat_that_is_indexed_in_several_parts_can_be_searched_completely() {
+    int messages = 11_000;
+    node.commit(
+        IntStream.range(0, messages)
+            .mapToObj(i -> ChatFixture.say("m" + i, "general", "word" + i))
+            .toArray(LogCommand[]::new));
+    try (SearchIndex index = complete()) {
+      assertThat(count("search_message")).isEqualTo(messages);
+      for (String word : List.of("word0", "word4999", "word5000", "word10999")) {
+        assertThat(found(index, word)).containsExactly(word);
+      }
+    }
+  }
+
+  /** Prints how long it takes. {@code -Ddchat.many.messages=1000000} sets the size. */
+  @Test
+  void a_word_from_the_middle_of_a_sentence_is_found_in_nine_languages() {
+    record Sample(String sentence, String word) {}
+    List<Sample> samples =
+        List.of(
+            new Sample("The deployment has finished", "deploy"),
+            new Sample("Die Hauptstraße ist gesperrt", "hauptstrasse"),
+            new Sample("Наша ёлка стоит в углу", "елка"),
+            new Sample("ذَهَبَ الوَلَدُ إلى المَدرَسة", "الولد"),
+            new Sample("यह मेरी किताब है", "मेरी"),
+            new Sample("我家住在上海东边", "上海"),
+            new Sample("明日ミーティングがあります", "ミーティング"),
+            new Sample("오늘팀회의가있습니다", "회의"),
+            new Sample("ไปกินข้าวกัน", "กิน"));
+    int messages = Integer.getInteger("dchat.many.messages", 100);
+    for (int from = 0; from < messages; from += 1_000) {
+      node.commit(
+          IntStream.range(from, Math.min(from + 1_000, messages))
+              .mapToObj(
+                  i ->
+                      ChatFixture.say(
+                          "m" + i, "general", samples.get(i % samples.size()).sentence() + " " + i))
+              .toArray(LogCommand[]::new));
+    }
+    long begun = System.nanoTime();
+    try (SearchIndex index = complete(SOON.plusMillis(messages))) {
+      System.out.printf(
+          "search: %d messages indexed in %d ms%n",
+          messages, (System.nanoTime() - begun) / 1_000_000);
+      for (Sample sample : samples) {
+        long[] micros = new long[9];
+        for (int round = 0; round < micros.length; round++) {
+          begun = System.nanoTime();
+          List<String> found = found(index, sample.word());
+          micros[round] = (System.nanoTime() - begun) / 1_000;
+          assertThat(found).hasSize(10).allMatch(text -> text.startsWith(sample.sentence()));
+        }
+        Arrays.sort(micros);
+        System.out.printf("search: %s, median %d us%n", sample.word(), micros[micros.length / 2]);
+      }
+    }
+  }
+
+  @Test
+  void messages_are_found_in_a_room_that_was_restored_under_another_name() {
+    people.join("olga");
+    long plans = people.accepted(people.create("olga", "plans"));
+    int messages = 5_100;
+    node.commit(
+        IntStream.range(0, messages)
+            .mapToObj(i -> ChatFixture.say("m" + i, "plans", "word" + i))
+            .toArray(LogCommand[]::new));
+    complete().close();
+
+    people.accepted(people.delete("olga", "plans"));
+    people.accepted(new AddPrivateRoom(people.by("olga"), "plans"));
+    people.accepted(new RestoreRoomAs(people.by("olga"), plans, "plans-2"));
+    people.accepted(people.post("ann", "plans-2", "word"));
+
+    try (SearchIndex index = complete()) {
+      for (String word : List.of("word0", "word5099")) {
+        assertThat(found(index, word, OptionalLong.empty(), Optional.of("plans-2")))
+            .containsExactly(word);
+        assertThat(found(index, word)).containsExactly(word);
+      }
+      assertThat(count("search_message")).isEqualTo(messages + 1);
+    }
+  }
+
+  @Test
+  void results_are_found_behind_many_messages_that_match_only_in_part() {
+    people.join("olga");
+    people.accepted(new AddPrivateRoom(people.by("olga"), "secrets"));
+    people.accepted(people.post("ann", "general", "the quick red fox"));
+    for (int i = 0; i < 300; i++) {
+      people.accepted(people.post("olga", "secrets", "the quick red car " + i));
+      people.accepted(people.post("ann", "general", "red or quick " + i));
+    }
+    try (SearchIndex index = complete()) {
+      assertThat(found(index, "\"quick red\"")).containsExactly("the quick red fox");
+      assertThat(found(index, "\"quick red\" fox", OptionalLong.of(people.account("olga"))))
+          .containsExactly("the quick red fox");
+      assertThat(found(index, "car")).isEmpty();
+      assertThat(found(index, "car", OptionalLong.of(people.account("olga")))).hasSize(10);
+    }
+  }
+}
