@@ -8,7 +8,7 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.Once;
 import dchat.chat.command.Policy;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.SessionRef;
@@ -166,7 +166,7 @@ public final class CommandBatch {
   }
 
   /** Applies a change unless it was accepted before. */
-  ChatResult once(ModerationCommand.Once command, long index, Rule rule) throws SQLException {
+  ChatResult once(Once command, long index, Rule rule) throws SQLException {
     byte[] digest = digest(command.content());
     Optional<ChatResult> earlier = repeated(command.id(), digest);
     if (earlier.isPresent()) {

@@ -2,19 +2,19 @@ package dchat.chat;
 
 import dchat.chat.account.Account;
 import dchat.chat.account.Accounts;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatCommand.RoomDelete;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.Conversation;
-import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.MemberCommand.AsMember;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Restriction.Subject;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand;
+import dchat.chat.command.Sent;
 import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.Room;
 import dchat.chat.moderation.Moderation;
@@ -111,7 +111,7 @@ public final class Permissions {
   }
 
   /** The same for commands that need a session, which the caller checks. */
-  Optional<Reason> refusal(MemberCommand command, long atMillis) {
+  Optional<Reason> refusal(Sent.InSession command, long atMillis) {
     return areInForce() && !(command instanceof AsMember)
         ? command
             .sender()
@@ -120,7 +120,7 @@ public final class Permissions {
         : Optional.empty();
   }
 
-  private Optional<Reason> refusal(LogCommand command, Person person, long atMillis) {
+  private Optional<Reason> refusal(Sent command, Person person, long atMillis) {
     Optional<String> given = command.where().flatMap(Conversation::room);
     Optional<Room> room = given.flatMap(name -> Room.find(rooms.get(), name));
     // Bans and mutes have the present name.
@@ -145,7 +145,7 @@ public final class Permissions {
                   () ->
                       room.filter(found -> !moderates(person, found))
                           .map(found -> Reason.NOT_ALLOWED))
-              .or(() -> archived.filter(reason -> command instanceof MemberCommand.SetTopic));
+              .or(() -> archived.filter(reason -> command instanceof RoomCommand.SetTopic));
     };
   }
 

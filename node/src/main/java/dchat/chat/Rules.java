@@ -3,79 +3,33 @@ package dchat.chat;
 import dchat.chat.account.Account;
 import dchat.chat.account.AccountRules;
 import dchat.chat.account.SignInRules;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Conversation;
+import dchat.chat.command.FileCommand;
+import dchat.chat.command.ImportCommand;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.MemberCommand.AddFile;
-import dchat.chat.command.MemberCommand.AddFilePart;
-import dchat.chat.command.MemberCommand.AsMember;
-import dchat.chat.command.MemberCommand.ChangePassword;
-import dchat.chat.command.MemberCommand.DeleteAccount;
-import dchat.chat.command.MemberCommand.DeleteDirect;
-import dchat.chat.command.MemberCommand.DeleteMessage;
-import dchat.chat.command.MemberCommand.InSession;
-import dchat.chat.command.MemberCommand.KeepAlive;
-import dchat.chat.command.MemberCommand.LogIn;
-import dchat.chat.command.MemberCommand.LogOut;
-import dchat.chat.command.MemberCommand.MoveMarker;
-import dchat.chat.command.MemberCommand.MoveMarkers;
-import dchat.chat.command.MemberCommand.PasswordFailed;
-import dchat.chat.command.MemberCommand.PostFiles;
-import dchat.chat.command.MemberCommand.Register;
-import dchat.chat.command.MemberCommand.SetPicture;
-import dchat.chat.command.MemberCommand.SetPush;
-import dchat.chat.command.MemberCommand.SetTopic;
+import dchat.chat.command.MessageCommand;
+import dchat.chat.command.MessageCommand.MoveMarker;
 import dchat.chat.command.ModerationCommand;
-import dchat.chat.command.ModerationCommand.AddBot;
-import dchat.chat.command.ModerationCommand.AddHook;
-import dchat.chat.command.ModerationCommand.AddPrivateRoom;
-import dchat.chat.command.ModerationCommand.AddToRoom;
-import dchat.chat.command.ModerationCommand.AllowReset;
-import dchat.chat.command.ModerationCommand.By;
-import dchat.chat.command.ModerationCommand.ChangePolicy;
-import dchat.chat.command.ModerationCommand.ChangeRoom;
-import dchat.chat.command.ModerationCommand.CleanUp;
-import dchat.chat.command.ModerationCommand.CloseReport;
-import dchat.chat.command.ModerationCommand.ConfirmTime;
-import dchat.chat.command.ModerationCommand.EndHookCall;
-import dchat.chat.command.ModerationCommand.EndImport;
-import dchat.chat.command.ModerationCommand.EndSession;
-import dchat.chat.command.ModerationCommand.EraseAccount;
-import dchat.chat.command.ModerationCommand.EraseGuest;
-import dchat.chat.command.ModerationCommand.FoundPolicy;
-import dchat.chat.command.ModerationCommand.FoundPush;
-import dchat.chat.command.ModerationCommand.ImportMessage;
-import dchat.chat.command.ModerationCommand.ImportRoom;
-import dchat.chat.command.ModerationCommand.Invite;
-import dchat.chat.command.ModerationCommand.Lift;
 import dchat.chat.command.ModerationCommand.Note;
-import dchat.chat.command.ModerationCommand.Once;
-import dchat.chat.command.ModerationCommand.PostByHook;
-import dchat.chat.command.ModerationCommand.RecordPush;
-import dchat.chat.command.ModerationCommand.Recover;
-import dchat.chat.command.ModerationCommand.RecoverRoom;
-import dchat.chat.command.ModerationCommand.RegisterFrom;
-import dchat.chat.command.ModerationCommand.RemoveFromRoom;
-import dchat.chat.command.ModerationCommand.RemoveHook;
-import dchat.chat.command.ModerationCommand.RenewHook;
-import dchat.chat.command.ModerationCommand.Report;
-import dchat.chat.command.ModerationCommand.ResetPassword;
-import dchat.chat.command.ModerationCommand.RestoreRoom;
-import dchat.chat.command.ModerationCommand.RestoreRoomAs;
-import dchat.chat.command.ModerationCommand.Restrict;
-import dchat.chat.command.ModerationCommand.RevokeInvitation;
-import dchat.chat.command.ModerationCommand.SetDisplayName;
-import dchat.chat.command.ModerationCommand.SetRole;
-import dchat.chat.command.ModerationCommand.SignIn;
-import dchat.chat.command.ModerationCommand.SignInFailed;
+import dchat.chat.command.Once;
 import dchat.chat.command.Origin;
+import dchat.chat.command.PushCommand;
+import dchat.chat.command.RetentionCommand;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand;
+import dchat.chat.command.Sent.By;
+import dchat.chat.command.Sent.InSession;
 import dchat.chat.command.SessionRef;
+import dchat.chat.command.VerificationCommand;
+import dchat.chat.command.WebhookCommand;
 import dchat.chat.conversation.RoomMemberRules;
 import dchat.chat.conversation.RoomRules;
 import dchat.chat.file.FileRules;
@@ -140,16 +94,31 @@ final class Rules {
   }
 
   ChatResult apply(LogCommand command, Moment now) throws SQLException {
+    ChatResult result = dispatch(command, now);
+    if (result instanceof Accepted(long index, boolean replayed) && !replayed) {
+      hookCalls.posted(command, now);
+    }
+    return result;
+  }
+
+  private ChatResult dispatch(LogCommand command, Moment now) throws SQLException {
     return switch (command) {
       case ChatCommand said -> apply(said, Optional.empty(), now);
-      case MemberCommand done -> {
-        ChatResult result = apply(done, now);
-        if (result instanceof Accepted(long index, boolean replayed) && !replayed) {
-          hookCalls.posted(done, now);
-        }
-        yield result;
+      case AsMember(SessionRef session, ChatCommand said) -> {
+        accounts.using(session, now.atMillis());
+        yield apply(said, Optional.of(session), now);
       }
-      case ModerationCommand done -> apply(done, now);
+      case Once once -> batch.once(once, now.index(), change -> apply(change, now));
+      case AccountCommand account -> apply(account, now);
+      case RoomCommand room -> apply(room, now);
+      case MessageCommand message -> apply(message, now);
+      case FileCommand file -> apply(file, now);
+      case ModerationCommand moderation -> apply(moderation, now);
+      case RetentionCommand retention -> apply(retention, now);
+      case WebhookCommand webhook -> apply(webhook, now);
+      case PushCommand push -> apply(push, now);
+      case ImportCommand imported -> apply(imported, now);
+      case VerificationCommand verification -> new Accepted(now.index(), false);
     };
   }
 
@@ -167,49 +136,73 @@ final class Rules {
     };
   }
 
-  private ChatResult apply(MemberCommand command, Moment now) throws SQLException {
+  private ChatResult apply(AccountCommand command, Moment now) throws SQLException {
     return switch (command) {
-      case AsMember(SessionRef session, ChatCommand said) -> {
-        accounts.using(session, now.atMillis());
-        yield apply(said, Optional.of(session), now);
-      }
-      case Register register -> accounts.register(register, Optional.empty(), now);
-      case LogIn in -> accounts.logIn(in, Optional.empty(), now);
-      case LogOut(SessionRef session) -> accounts.logOut(session, now);
-      case KeepAlive(SessionRef session) -> accounts.keepAlive(session, now);
-      case PasswordFailed(long account) -> accounts.passwordFailed(account, now);
-      case ChangePassword change -> accounts.changePassword(change, now);
-      case DeleteAccount(SessionRef session, long passwordIndex) ->
+      case AccountCommand.Register register -> accounts.register(register, Optional.empty(), now);
+      case AccountCommand.RegisterFrom register -> signIns.register(register, now);
+      case AccountCommand.SetDisplayName set -> authorized(set, now, signIns::setDisplayName);
+      case AccountCommand.AddBot add -> authorized(add, now, signIns::addBot);
+      case AccountCommand.DeleteAccount(SessionRef session, long passwordIndex) ->
           accounts.delete(session, passwordIndex, now);
-      case SetTopic topic -> rooms.setTopic(topic, refusal(topic, now), now);
-      case MemberCommand.DirectMessage message -> posting.send(message, refusal(message, now), now);
-      case DeleteMessage delete -> by(delete, now, a -> messages.deleteMessage(delete, a, now));
-      case DeleteDirect delete ->
+      case AccountCommand.Invite invite -> authorized(invite, now, signIns::invite);
+      case AccountCommand.RevokeInvitation revoke -> authorized(revoke, now, signIns::revoke);
+      case AccountCommand.LogIn in -> accounts.logIn(in, Optional.empty(), now);
+      case AccountCommand.SignIn signIn -> signIns.signIn(signIn, now);
+      case AccountCommand.PasswordFailed(long account) -> accounts.passwordFailed(account, now);
+      case AccountCommand.SignInFailed failed -> signIns.signInFailed(failed, now);
+      case AccountCommand.KeepAlive(SessionRef session) -> accounts.keepAlive(session, now);
+      case AccountCommand.LogOut(SessionRef session) -> accounts.logOut(session, now);
+      case AccountCommand.EndSession end -> authorized(end, now, signIns::endSession);
+      case AccountCommand.ChangePassword change -> accounts.changePassword(change, now);
+      case AccountCommand.AllowReset allow -> authorized(allow, now, signIns::allowReset);
+      case AccountCommand.ResetPassword reset -> signIns.resetPassword(reset, now);
+    };
+  }
+
+  private ChatResult apply(RoomCommand command, Moment now) throws SQLException {
+    return switch (command) {
+      case RoomCommand.AddPrivateRoom add -> authorized(add, now, rooms::addPrivate);
+      case RoomCommand.SetTopic topic -> rooms.setTopic(topic, refusal(topic, now), now);
+      case RoomCommand.ChangeRoom change -> authorized(change, now, rooms::change);
+      case RoomCommand.AddToRoom add -> authorized(add, now, roomMembers::add);
+      case RoomCommand.RemoveFromRoom remove -> authorized(remove, now, roomMembers::remove);
+      case RoomCommand.RestoreRoom restore ->
+          authorized(
+              restore,
+              now,
+              (actor, c, at) -> rooms.restore(actor, OptionalLong.empty(), c.room(), at));
+      case RoomCommand.RestoreRoomAs restore ->
+          authorized(
+              restore,
+              now,
+              (actor, c, at) -> rooms.restore(actor, OptionalLong.of(c.deleted()), c.room(), at));
+      case RoomCommand.RecoverRoom lost ->
+          authorized(lost, now, (actor, c, at) -> rooms.recover(actor, c.room(), at));
+    };
+  }
+
+  private ChatResult apply(MessageCommand command, Moment now) throws SQLException {
+    return switch (command) {
+      case MessageCommand.DirectMessage message ->
+          posting.send(message, refusal(message, now), now);
+      case MessageCommand.DeleteMessage delete ->
+          by(delete, now, a -> messages.deleteMessage(delete, a, now));
+      case MessageCommand.DeleteDirect delete ->
           by(
               delete,
               now,
               a ->
                   messages.deleteDirect(
                       new Conversation.With(delete.to(), ""), delete.messageId(), a, now));
-      case MemberCommand.DeleteInGroup delete ->
+      case MessageCommand.DeleteInGroup delete ->
           by(
               delete,
               now,
               a -> messages.deleteDirect(delete.conversation(), delete.messageId(), a, now));
-      case MemberCommand.Change change -> by(change, now, a -> messages.change(change, a, now));
-      case AddFile add -> by(add, now, a -> files.add(add, a, now));
-      case AddFilePart part -> by(part, now, a -> files.addPart(part, a, now));
-      case PostFiles post -> {
-        Optional<Reason> refusal = batch.permissions().refusal(post, now.atMillis());
-        Optional<Account> author = accounts.using(post.session(), now.atMillis());
-        yield author.isEmpty()
-            ? new Rejected(Reason.SESSION_ENDED)
-            : files.post(post, author.get(), refusal, now);
-      }
-      case SetPicture picture -> by(picture, now, a -> files.setPicture(picture, a, now));
-      case SetPush push -> by(push, now, a -> pushes.set(push, now));
-      case MoveMarker move -> by(move, now, a -> messages.moveMarker(move, now.index()));
-      case MoveMarkers(List<MoveMarker> moves) -> {
+      case MessageCommand.Change change -> by(change, now, a -> messages.change(change, a, now));
+      case MessageCommand.MoveMarker move ->
+          by(move, now, a -> messages.moveMarker(move, now.index()));
+      case MessageCommand.MoveMarkers(List<MoveMarker> moves) -> {
         ChatResult result = new Accepted(now.index(), false);
         for (MoveMarker move : moves) {
           if (apply(move, now) instanceof Rejected refused) {
@@ -218,66 +211,76 @@ final class Rules {
         }
         yield result;
       }
+      case MessageCommand.Recover recover -> authorized(recover, now, posting::recover);
+    };
+  }
+
+  private ChatResult apply(FileCommand command, Moment now) throws SQLException {
+    return switch (command) {
+      case FileCommand.AddFile add -> by(add, now, a -> files.add(add, a, now));
+      case FileCommand.AddFilePart part -> by(part, now, a -> files.addPart(part, a, now));
+      case FileCommand.PostFiles post -> {
+        Optional<Reason> refusal = batch.permissions().refusal(post, now.atMillis());
+        Optional<Account> author = accounts.using(post.session(), now.atMillis());
+        yield author.isEmpty()
+            ? new Rejected(Reason.SESSION_ENDED)
+            : files.post(post, author.get(), refusal, now);
+      }
+      case FileCommand.SetPicture picture ->
+          by(picture, now, a -> files.setPicture(picture, a, now));
+      case FileCommand.ChecksumFiles checksums -> files.addChecksums(now);
     };
   }
 
   private ChatResult apply(ModerationCommand command, Moment now) throws SQLException {
     return switch (command) {
-      case By by -> authorized(by, now);
-      case FoundPolicy found -> {
+      case ModerationCommand.FoundPolicy found -> {
         erasures.count(0, now);
         yield policy.found(found, now);
       }
-      case RegisterFrom register -> signIns.register(register, now);
-      case SignIn signIn -> signIns.signIn(signIn, now);
-      case SignInFailed failed -> signIns.signInFailed(failed, now);
-      case ResetPassword reset -> signIns.resetPassword(reset, now);
-      case PostByHook post -> hooks.post(post, now);
-      case ModerationCommand.AddHookFilePart part -> hooks.addPart(part, now);
-      case EndHookCall end -> hookCalls.end(end, now);
-      case FoundPush found -> pushes.found(found, now);
-      case RecordPush sent -> pushes.record(sent, now);
-      case CleanUp cleanUp -> cleanUp(cleanUp, now);
-      case ModerationCommand.Verify verify -> new Accepted(now.index(), false);
-      case ModerationCommand.ReportHashes report -> new Accepted(now.index(), false);
-      case ModerationCommand.ChecksumFiles checksums -> files.addChecksums(now);
-      case Once once -> batch.once(once, now.index(), change -> apply(change, now));
+      case ModerationCommand.ChangePolicy change -> authorized(change, now, policy::change);
+      case ModerationCommand.SetRole role -> authorized(role, now, policy::setRole);
+      case ModerationCommand.Restrict restrict -> authorized(restrict, now, restrictions::restrict);
+      case ModerationCommand.Lift lift -> authorized(lift, now, restrictions::lift);
+      case ModerationCommand.Report report -> authorized(report, now, reports::report);
+      case ModerationCommand.CloseReport close -> authorized(close, now, reports::close);
+      case ModerationCommand.Note note -> authorized(note, now, this::note);
     };
   }
 
-  private ChatResult apply(By command, Actor actor, Moment now) throws SQLException {
+  private ChatResult apply(RetentionCommand command, Moment now) throws SQLException {
     return switch (command) {
-      case ChangePolicy change -> policy.change(actor, change, now);
-      case SetRole role -> policy.setRole(actor, role, now);
-      case AddPrivateRoom add -> rooms.addPrivate(actor, add, now);
-      case ChangeRoom change -> rooms.change(actor, change, now);
-      case AddToRoom add -> roomMembers.add(actor, add, now);
-      case RemoveFromRoom remove -> roomMembers.remove(actor, remove, now);
-      case RestoreRoom restore -> rooms.restore(actor, OptionalLong.empty(), restore.room(), now);
-      case RestoreRoomAs restore ->
-          rooms.restore(actor, OptionalLong.of(restore.deleted()), restore.room(), now);
-      case Restrict restrict -> restrictions.restrict(actor, restrict, now);
-      case Lift lift -> restrictions.lift(actor, lift, now);
-      case Report report -> reports.report(actor, report, now);
-      case CloseReport close -> reports.close(actor, close, now);
-      case Invite invite -> signIns.invite(actor, invite, now);
-      case RevokeInvitation revoke -> signIns.revoke(actor, revoke, now);
-      case SetDisplayName set -> signIns.setDisplayName(actor, set, now);
-      case AddBot add -> signIns.addBot(actor, add, now);
-      case EndSession end -> signIns.endSession(actor, end, now);
-      case AllowReset allow -> signIns.allowReset(actor, allow, now);
-      case EraseAccount erase -> erasures.erase(actor, erase, now);
-      case EraseGuest erase -> erasures.erase(actor, erase, now);
-      case ConfirmTime confirm -> erasures.confirm(actor, confirm, now);
-      case AddHook add -> hooks.add(actor, add, now);
-      case RenewHook renew -> hooks.renew(actor, renew, now);
-      case RemoveHook remove -> hooks.remove(actor, remove, now);
-      case Note note -> note(actor, note, now);
-      case Recover recover -> posting.recover(actor, recover, now);
-      case RecoverRoom lost -> rooms.recover(actor, lost.room(), now);
-      case ImportRoom room -> imports.begin(actor, room, now);
-      case ImportMessage message -> imports.add(actor, message, now);
-      case EndImport end -> imports.end(actor, end, now);
+      case RetentionCommand.EraseAccount erase -> authorized(erase, now, erasures::erase);
+      case RetentionCommand.EraseGuest erase -> authorized(erase, now, erasures::erase);
+      case RetentionCommand.CleanUp cleanUp -> cleanUp(cleanUp, now);
+      case RetentionCommand.ConfirmTime confirm -> authorized(confirm, now, erasures::confirm);
+    };
+  }
+
+  private ChatResult apply(WebhookCommand command, Moment now) throws SQLException {
+    return switch (command) {
+      case WebhookCommand.AddHook add -> authorized(add, now, hooks::add);
+      case WebhookCommand.RenewHook renew -> authorized(renew, now, hooks::renew);
+      case WebhookCommand.RemoveHook remove -> authorized(remove, now, hooks::remove);
+      case WebhookCommand.PostByHook post -> hooks.post(post, now);
+      case WebhookCommand.AddHookFilePart part -> hooks.addPart(part, now);
+      case WebhookCommand.EndHookCall end -> hookCalls.end(end, now);
+    };
+  }
+
+  private ChatResult apply(PushCommand command, Moment now) throws SQLException {
+    return switch (command) {
+      case PushCommand.SetPush push -> by(push, now, a -> pushes.set(push, now));
+      case PushCommand.FoundPush found -> pushes.found(found, now);
+      case PushCommand.RecordPush sent -> pushes.record(sent, now);
+    };
+  }
+
+  private ChatResult apply(ImportCommand command, Moment now) throws SQLException {
+    return switch (command) {
+      case ImportCommand.ImportRoom room -> authorized(room, now, imports::begin);
+      case ImportCommand.ImportMessage message -> authorized(message, now, imports::add);
+      case ImportCommand.EndImport end -> authorized(end, now, imports::end);
     };
   }
 
@@ -296,6 +299,10 @@ final class Rules {
 
   private interface Rule {
     ChatResult apply(Account sender) throws SQLException;
+  }
+
+  private interface ActorRule<C> {
+    ChatResult apply(Actor actor, C command, Moment now) throws SQLException;
   }
 
   /** Runs a rule if the sender's session lasts and the sender has the permission. */
@@ -319,13 +326,14 @@ final class Rules {
   }
 
   /** Applies a command if the sender's session lasts and the sender has the role for it. */
-  private ChatResult authorized(By command, Moment now) throws SQLException {
+  private <C extends By> ChatResult authorized(C command, Moment now, ActorRule<C> rule)
+      throws SQLException {
     Optional<Actor> actor = actor(command.origin(), now);
     if (actor.isEmpty()) {
       return new Rejected(Reason.SESSION_ENDED);
     }
     return actor.get().role().includes(command.lowestRole())
-        ? apply(command, actor.get(), now)
+        ? rule.apply(actor.get(), command, now)
         : new Rejected(Reason.NOT_ALLOWED);
   }
 

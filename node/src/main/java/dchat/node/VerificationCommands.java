@@ -1,8 +1,8 @@
 package dchat.node;
 
 import dchat.chat.command.ChatResult;
-import dchat.chat.command.ModerationCommand.ReportHashes;
-import dchat.chat.command.ModerationCommand.Verify;
+import dchat.chat.command.VerificationCommand.ReportHashes;
+import dchat.chat.command.VerificationCommand.Verify;
 import dchat.service.Consensus;
 import dchat.service.Outcome;
 import dchat.verification.VerificationLog;

@@ -6,7 +6,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.command.MemberCommand.SetPush;
+import dchat.chat.command.PushCommand.SetPush;
 import dchat.chat.push.PushHistory;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;

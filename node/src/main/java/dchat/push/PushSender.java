@@ -3,7 +3,7 @@ package dchat.push;
 import dchat.chat.ChatView;
 import dchat.chat.account.Account;
 import dchat.chat.command.Conversation;
-import dchat.chat.command.ModerationCommand.RecordPush;
+import dchat.chat.command.PushCommand.RecordPush;
 import dchat.chat.command.SessionRef;
 import dchat.chat.push.PushHistory;
 import dchat.chat.push.PushHistory.Device;

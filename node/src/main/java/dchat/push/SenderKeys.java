@@ -1,6 +1,6 @@
 package dchat.push;
 
-import dchat.chat.command.ModerationCommand.FoundPush;
+import dchat.chat.command.PushCommand.FoundPush;
 import dchat.http.message.Json;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,7 @@ import dchat.chat.ChatView;
 import dchat.chat.account.Account;
 import dchat.chat.account.Accounts;
 import dchat.chat.account.Session;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.SessionRef;
 import dchat.chat.event.PublicHistory;
 import java.time.Duration;
@@ -147,7 +146,7 @@ public final class Authenticator {
   private void recordUse(Session session, SessionRef ref) {
     if (isWorthNoting(session, ref)
         && recordedUses.tryTake(Long.toString(ref.session())).isEmpty()) {
-      consensus.submitAndForget(new MemberCommand.KeepAlive(ref));
+      consensus.submitAndForget(new AccountCommand.KeepAlive(ref));
     }
   }
 
@@ -264,7 +263,7 @@ public final class Authenticator {
   }
 
   private void recordFailure(Verified stored, String address) {
-    consensus.submitAndForget(new ModerationCommand.SignInFailed(stored.account().id(), address));
+    consensus.submitAndForget(new AccountCommand.SignInFailed(stored.account().id(), address));
   }
 
   /** Doesn't reveal whether the name exists. */

@@ -1,9 +1,9 @@
 package dchat.service;
 
 import dchat.chat.account.Account;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Restriction.Subject;
 import dchat.chat.moderation.Moderation;
@@ -64,7 +64,7 @@ final class Bans {
       Moderation moderation, LogCommand command, Optional<String> room, long atMillis) {
     return switch (command) {
       case ChatCommand guest -> explanation(moderation, isGuest(guest.user()), room, atMillis);
-      case ModerationCommand.SignIn signIn ->
+      case AccountCommand.SignIn signIn ->
           explanation(moderation, is(signIn.logIn().account()), room, atMillis);
       default ->
           command

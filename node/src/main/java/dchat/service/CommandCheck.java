@@ -2,6 +2,8 @@ package dchat.service;
 
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.Once;
+import dchat.chat.command.Sent;
 import dchat.chat.command.SharedFile;
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -58,7 +60,7 @@ public final class CommandCheck {
       return checked(command);
     } catch (Refusal refusal) {
       // No client may be waiting for these.
-      if (command instanceof LogCommand.ByNode || command instanceof ModerationCommand.Note) {
+      if (command instanceof Sent.ByNode || command instanceof ModerationCommand.Note) {
         LOG.warn(
             "{} wasn't proposed: {}", command.getClass().getSimpleName(), refusal.getMessage());
       }
@@ -96,7 +98,7 @@ public final class CommandCheck {
   private static void check(String field, Object value) {
     switch (value) {
       case String text -> string(field, text);
-      case ModerationCommand.Once once -> {
+      case Once once -> {
         components(once);
         strings(once.changed());
       }

@@ -2,12 +2,12 @@ package dchat.service;
 
 import dchat.chat.ChatView;
 import dchat.chat.command.ChatResult;
+import dchat.chat.command.FileCommand.ChecksumFiles;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.ModerationCommand;
-import dchat.chat.command.ModerationCommand.ChecksumFiles;
-import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.Policy;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.VerificationCommand;
 import dchat.raft.cluster.RaftStatus;
 import java.time.Duration;
 import java.util.Optional;
@@ -153,7 +153,7 @@ public final class Housekeeping {
     hasAddedChecksums |= hadEffect(outcome);
     if (filesHaveChecksums && hasAddedChecksums) {
       // Each node has computed them from its own bytes, which may have been wrong already.
-      submit(new ModerationCommand.Verify(false));
+      submit(new VerificationCommand.Verify(false));
     }
     return !hadEffect(outcome);
   }

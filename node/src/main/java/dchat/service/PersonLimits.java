@@ -2,10 +2,11 @@ package dchat.service;
 
 import dchat.chat.account.Account;
 import dchat.chat.command.ChatCommand;
+import dchat.chat.command.ImportCommand;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.SessionRef;
+import dchat.chat.command.WebhookCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -73,13 +74,13 @@ public final class PersonLimits {
   }
 
   private Optional<Duration> take(LogCommand command, String address) {
-    if (command instanceof ModerationCommand.ImportRoom
-        || command instanceof ModerationCommand.ImportMessage
-        || command instanceof ModerationCommand.EndImport) {
+    if (command instanceof ImportCommand.ImportRoom
+        || command instanceof ImportCommand.ImportMessage
+        || command instanceof ImportCommand.EndImport) {
       // Only owners import, and always a lot.
       return Optional.empty();
     }
-    if (command instanceof MemberCommand.MoveMarker marker) {
+    if (command instanceof MessageCommand.MoveMarker marker) {
       return generous.tryTake("reader " + marker.session().account());
     }
     Optional<String> bot = bot(command);
@@ -124,7 +125,7 @@ public final class PersonLimits {
 
   /** Returns the key of a bot or a webhook that sends this command. */
   private Optional<String> bot(LogCommand command) {
-    if (command instanceof ModerationCommand.PostByHook post) {
+    if (command instanceof WebhookCommand.PostByHook post) {
       return Optional.of("hook " + post.tokenHash());
     }
     return command

@@ -2,8 +2,8 @@ package dchat.service;
 
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand.MoveMarker;
-import dchat.chat.command.MemberCommand.MoveMarkers;
+import dchat.chat.command.MessageCommand.MoveMarker;
+import dchat.chat.command.MessageCommand.MoveMarkers;
 import dchat.chat.command.SessionRef;
 import java.time.Duration;
 import java.util.ArrayList;

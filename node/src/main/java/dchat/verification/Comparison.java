@@ -1,6 +1,6 @@
 package dchat.verification;
 
-import dchat.chat.command.ModerationCommand.ReportHashes;
+import dchat.chat.command.VerificationCommand.ReportHashes;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;

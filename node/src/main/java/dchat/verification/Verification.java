@@ -1,8 +1,8 @@
 package dchat.verification;
 
 import dchat.chat.ChatStateMachine;
-import dchat.chat.command.ModerationCommand.ReportHashes;
-import dchat.chat.command.ModerationCommand.Verify;
+import dchat.chat.command.VerificationCommand.ReportHashes;
+import dchat.chat.command.VerificationCommand.Verify;
 import dchat.chat.snapshot.TableHashes;
 import dchat.raft.StateMachine;
 import dchat.raft.cluster.RaftStatus;

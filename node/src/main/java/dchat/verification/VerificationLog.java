@@ -1,6 +1,6 @@
 package dchat.verification;
 
-import dchat.chat.command.ModerationCommand.ReportHashes;
+import dchat.chat.command.VerificationCommand.ReportHashes;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 

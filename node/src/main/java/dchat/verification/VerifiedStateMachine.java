@@ -2,8 +2,8 @@ package dchat.verification;
 
 import dchat.chat.ChatStateMachine;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.ModerationCommand.ReportHashes;
-import dchat.chat.command.ModerationCommand.Verify;
+import dchat.chat.command.VerificationCommand.ReportHashes;
+import dchat.chat.command.VerificationCommand.Verify;
 import dchat.raft.StateMachine;
 import dchat.raft.log.LogEntry;
 import java.util.ArrayList;

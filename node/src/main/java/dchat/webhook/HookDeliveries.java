@@ -4,10 +4,10 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatSyntax;
-import dchat.chat.command.ModerationCommand.PostByHook;
-import dchat.chat.command.ModerationCommand.PostByHook.Arrival;
-import dchat.chat.command.ModerationCommand.PostByHook.Delivery;
 import dchat.chat.command.Sha256;
+import dchat.chat.command.WebhookCommand.PostByHook;
+import dchat.chat.command.WebhookCommand.PostByHook.Arrival;
+import dchat.chat.command.WebhookCommand.PostByHook.Delivery;
 import dchat.chat.conversation.Room;
 import dchat.chat.webhook.Hook;
 import dchat.http.api.Context;

@@ -1,10 +1,10 @@
 package dchat.webhook;
 
 import dchat.chat.command.ChatResult;
-import dchat.chat.command.ModerationCommand.AddHookFilePart;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
 import dchat.chat.command.SharedFile;
+import dchat.chat.command.WebhookCommand.AddHookFilePart;
 import dchat.chat.file.FileHistory;
 import dchat.chat.webhook.Hook;
 import dchat.http.api.Request;

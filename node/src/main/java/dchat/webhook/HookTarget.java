@@ -1,6 +1,6 @@
 package dchat.webhook;
 
-import dchat.chat.command.ModerationCommand.AddHook.Target;
+import dchat.chat.command.WebhookCommand.AddHook.Target;
 import dchat.http.api.AllowedTargets;
 import dchat.http.message.JsonFields;
 import dchat.http.message.ProblemException;

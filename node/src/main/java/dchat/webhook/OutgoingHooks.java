@@ -1,6 +1,6 @@
 package dchat.webhook;
 
-import dchat.chat.command.ModerationCommand.EndHookCall;
+import dchat.chat.command.WebhookCommand.EndHookCall;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.Event;
 import dchat.chat.event.PersonalEvent;

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.account.Account;
 import dchat.chat.account.PersonHistory;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.SessionRef;
 import dchat.chat.event.Event;
 import dchat.chat.event.PublicHistory;
@@ -234,9 +236,9 @@ class DatabasesAgreeTest {
 
   private static void addMessages(ChatFixture node) {
     node.commit(
-        new MemberCommand.Register("r1", "eva", "phc"),
-        new MemberCommand.Register("r2", "bob", "phc"),
-        new MemberCommand.LogIn(
+        new AccountCommand.Register("r1", "eva", "phc"),
+        new AccountCommand.Register("r2", "bob", "phc"),
+        new AccountCommand.LogIn(
             "l1", 1, 1, "token1", false, 1_000_000, 1_000_000, Optional.empty()));
     SessionRef eva = new SessionRef(1, 3);
     node.commit(
@@ -250,18 +252,16 @@ class DatabasesAgreeTest {
         ChatFixture.say("7", "general", "... --- ..."),
         ChatFixture.say("8", "general", "deploy Deploy DEPLOY café cafe\u0301"),
         ChatFixture.say("10", "general", "a stroke without a letter: ships \u0338 \u0903 sail"),
-        new MemberCommand.AsMember(
-            eva, new ChatCommand.Chat("9", "eva", "deploy and regret", "general")),
-        new MemberCommand.DeleteMessage(eva, "general", "9"),
-        new MemberCommand.SendDirect("d1", eva, 2, "psst, the deploy went badly"),
-        new MemberCommand.SendDirect("d2", eva, 2, "psst, forget it"),
-        new MemberCommand.DeleteDirect(eva, 2, "d2"),
-        new MemberCommand.AsMember(
-            eva, new ChatCommand.Chat("11", "eva", "the relaese is out", "general")),
-        new MemberCommand.EditMessage(
+        new AsMember(eva, new ChatCommand.Chat("9", "eva", "deploy and regret", "general")),
+        new MessageCommand.DeleteMessage(eva, "general", "9"),
+        new MessageCommand.SendDirect("d1", eva, 2, "psst, the deploy went badly"),
+        new MessageCommand.SendDirect("d2", eva, 2, "psst, forget it"),
+        new MessageCommand.DeleteDirect(eva, 2, "d2"),
+        new AsMember(eva, new ChatCommand.Chat("11", "eva", "the relaese is out", "general")),
+        new MessageCommand.EditMessage(
             eva, new Conversation.InRoom("general"), "11", "the release is out"),
-        new MemberCommand.SendDirect("d3", eva, 2, "a secrte"),
-        new MemberCommand.EditMessage(eva, new Conversation.With(2, "bob"), "d3", "a secret"));
+        new MessageCommand.SendDirect("d3", eva, 2, "a secrte"),
+        new MessageCommand.EditMessage(eva, new Conversation.With(2, "bob"), "d3", "a secret"));
   }
 
   private static SearchIndex indexed(ChatFixture node) {

@@ -2,13 +2,16 @@ package dchat.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Restriction;
+import dchat.chat.command.RetentionCommand;
+import dchat.chat.command.RoomCommand;
 import dchat.chat.snapshot.SnapshotRows;
 import dchat.storage.SeparateConnection;
 import java.nio.file.Path;
@@ -108,7 +111,7 @@ class MonthsOfUseTest {
         people.now += HOUR / ACTIONS_PER_HOUR;
         act();
       }
-      while (people.apply(new ModerationCommand.CleanUp()) instanceof ChatResult.Accepted done
+      while (people.apply(new RetentionCommand.CleanUp()) instanceof ChatResult.Accepted done
           && !done.replayed()) {
         // Each command erases a part.
       }
@@ -143,36 +146,36 @@ class MonthsOfUseTest {
       }
       case 3 -> restrict(Restriction.Kind.MUTE, who, Optional.of(room));
       case 4 -> restrict(Restriction.Kind.BAN, any(members), Optional.of(room));
-      case 5 -> apply(new ModerationCommand.Invite(People.ADMINISTRATOR, people.id(), 3, HOUR));
+      case 5 -> apply(new AccountCommand.Invite(People.ADMINISTRATOR, people.id(), 3, HOUR));
       case 6 ->
           apply(
-              new ModerationCommand.AllowReset(
+              new AccountCommand.AllowReset(
                   People.ADMINISTRATOR, people.account(who), "hash", HOUR));
       case 7 ->
           apply(
               new ModerationCommand.Report(
                   people.by(who), people.id(), "general", message, "spam"));
-      case 8, 9 ->
-          apply(new MemberCommand.SetTopic(people.id(), people.session(who), room, "topic"));
+      case 8, 9 -> apply(new RoomCommand.SetTopic(people.id(), people.session(who), room, "topic"));
       case 10, 11 ->
-          apply(new MemberCommand.EditMessage(people.session(who), inRoom, message, "better"));
+          apply(new MessageCommand.EditMessage(people.session(who), inRoom, message, "better"));
       case 12, 13, 14 ->
-          apply(new MemberCommand.React(people.session(who), inRoom, message, "👍", true));
-      case 15 -> apply(new MemberCommand.DeleteMessage(people.session(who), "general", message));
+          apply(new MessageCommand.React(people.session(who), inRoom, message, "👍", true));
+      case 15 -> apply(new MessageCommand.DeleteMessage(people.session(who), "general", message));
       case 16, 17 -> {
         long read = people.node.chat.lastAppliedIndex();
         apply(
-            new MemberCommand.MoveMarker(people.session(who), new Conversation.InRoom(room), read));
+            new MessageCommand.MoveMarker(
+                people.session(who), new Conversation.InRoom(room), read));
       }
       case 18, 19, 20, 21, 22 -> {
         String id = people.id();
         String to = any(members);
         if (apply(
-            new MemberCommand.SendDirect(id, people.session(who), people.account(to), "hello"))) {
+            new MessageCommand.SendDirect(id, people.session(who), people.account(to), "hello"))) {
           directs.add(id);
         }
         apply(
-            new MemberCommand.EditMessage(
+            new MessageCommand.EditMessage(
                 people.session(who),
                 new Conversation.With(people.account(to), to),
                 id,
@@ -202,8 +205,8 @@ class MonthsOfUseTest {
     people.signIn(name, people.account(name));
     apply(
         names % 2 == 0
-            ? new ModerationCommand.EraseAccount(People.ADMINISTRATOR, people.account(name), true)
-            : new MemberCommand.DeleteAccount(people.session(name), people.account(name)));
+            ? new RetentionCommand.EraseAccount(People.ADMINISTRATOR, people.account(name), true)
+            : new AccountCommand.DeleteAccount(people.session(name), people.account(name)));
   }
 
   private void restrict(Restriction.Kind kind, String who, Optional<String> room) {

@@ -2,16 +2,17 @@ package dchat.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.SignIn;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand;
-import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
-import dchat.chat.command.ModerationCommand.SignIn;
 import dchat.chat.command.Origin;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.RoomCommand;
 import dchat.chat.command.SessionRef;
 import dchat.raft.log.LogEntry;
 import java.util.HashMap;
@@ -41,14 +42,14 @@ public final class People {
 
   /** Registers and signs in a member. The first one owns the chat. */
   public SessionRef join(String name) {
-    long account = accepted(new MemberCommand.Register(id(), name, "phc"));
+    long account = accepted(new AccountCommand.Register(id(), name, "phc"));
     return signIn(name, account);
   }
 
   public SessionRef signIn(String name, long account) {
     long passwordIndex = node.chat.accounts().withId(account).orElseThrow().passwordIndex();
     var logIn =
-        new MemberCommand.LogIn(
+        new AccountCommand.LogIn(
             id(),
             account,
             passwordIndex,
@@ -76,9 +77,7 @@ public final class People {
 
   /** Returns the command as sent by the member of this name, or by a guest if there is none. */
   public LogCommand as(String name, ChatCommand command) {
-    return sessions.containsKey(name)
-        ? new MemberCommand.AsMember(sessions.get(name), command)
-        : command;
+    return sessions.containsKey(name) ? new AsMember(sessions.get(name), command) : command;
   }
 
   public LogCommand post(String name, String room, String text) {
@@ -93,8 +92,8 @@ public final class People {
     return as(name, new ChatCommand.RoomDelete(id(), name, room));
   }
 
-  public ModerationCommand makePrivate(String name, String room) {
-    return new ModerationCommand.ChangeRoom(
+  public LogCommand makePrivate(String name, String room) {
+    return new RoomCommand.ChangeRoom(
         by(name), room, Optional.of(true), OptionalInt.empty(), Optional.empty(), Optional.empty());
   }
 

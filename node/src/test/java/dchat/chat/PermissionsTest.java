@@ -2,30 +2,32 @@ package dchat.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.AllowReset;
+import dchat.chat.command.AccountCommand.EndSession;
+import dchat.chat.command.AccountCommand.Invite;
+import dchat.chat.command.AccountCommand.RevokeInvitation;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand.AddToRoom;
-import dchat.chat.command.ModerationCommand.AllowReset;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
-import dchat.chat.command.ModerationCommand.ChangeRoom;
 import dchat.chat.command.ModerationCommand.CloseReport;
-import dchat.chat.command.ModerationCommand.EndSession;
-import dchat.chat.command.ModerationCommand.EraseAccount;
-import dchat.chat.command.ModerationCommand.Invite;
 import dchat.chat.command.ModerationCommand.Lift;
 import dchat.chat.command.ModerationCommand.Note;
-import dchat.chat.command.ModerationCommand.RemoveFromRoom;
 import dchat.chat.command.ModerationCommand.Report;
-import dchat.chat.command.ModerationCommand.RestoreRoom;
 import dchat.chat.command.ModerationCommand.Restrict;
-import dchat.chat.command.ModerationCommand.RevokeInvitation;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Restriction.Subject;
+import dchat.chat.command.RetentionCommand.EraseAccount;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand;
+import dchat.chat.command.RoomCommand.AddToRoom;
+import dchat.chat.command.RoomCommand.ChangeRoom;
+import dchat.chat.command.RoomCommand.RemoveFromRoom;
+import dchat.chat.command.RoomCommand.RestoreRoom;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +97,7 @@ class PermissionsTest {
       people.accepted(new SetRole(people.by("olga"), people.account("mona"), Role.MODERATOR));
       people.accepted(restrict("m", Restriction.Kind.MUTE, "muted", Optional.empty()));
       people.accepted(restrict("b", Restriction.Kind.BAN, "banned", Optional.empty()));
-      people.accepted(new MemberCommand.LogOut(people.session("out")));
+      people.accepted(new AccountCommand.LogOut(people.session("out")));
       String actual = "";
       for (String line : EXPECTED.lines().toList()) {
         String[] cells = line.split(" +");
@@ -159,19 +161,19 @@ class PermissionsTest {
       String what, String who, String room, String message, Origin origin) {
     var session = people.session(who);
     return switch (what) {
-      case "topic" -> new MemberCommand.SetTopic(people.id(), session, room, "news");
-      case "topic-general" -> new MemberCommand.SetTopic(people.id(), session, "general", "news");
+      case "topic" -> new RoomCommand.SetTopic(people.id(), session, room, "news");
+      case "topic-general" -> new RoomCommand.SetTopic(people.id(), session, "general", "news");
       case "direct" ->
-          new MemberCommand.SendDirect(people.id(), session, people.account("other"), "hi");
-      case "delete-message" -> new MemberCommand.DeleteMessage(session, room, message);
+          new MessageCommand.SendDirect(people.id(), session, people.account("other"), "hi");
+      case "delete-message" -> new MessageCommand.DeleteMessage(session, room, message);
       case "delete-in-general" -> {
         String inGeneral = people.id();
         people.accepted(
             people.as("other", new ChatCommand.Chat(inGeneral, "other", "hi", "general")));
-        yield new MemberCommand.DeleteMessage(session, "general", inGeneral);
+        yield new MessageCommand.DeleteMessage(session, "general", inGeneral);
       }
       case "read-marker" ->
-          new MemberCommand.MoveMarker(session, new Conversation.InRoom("general"), 1);
+          new MessageCommand.MoveMarker(session, new Conversation.InRoom("general"), 1);
       case "private" -> change(origin, room, Optional.of(true), OptionalInt.empty());
       case "slow-mode" -> change(origin, room, Optional.empty(), OptionalInt.of(10));
       case "invite-to-private" -> {

@@ -1,13 +1,13 @@
 package dchat.chat;
 
 import dchat.chat.account.Account;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.Conversation;
+import dchat.chat.command.FileCommand.PostFiles;
+import dchat.chat.command.ImportCommand.ImportMessage;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand.AsMember;
-import dchat.chat.command.MemberCommand.DirectMessage;
-import dchat.chat.command.MemberCommand.PostFiles;
-import dchat.chat.command.ModerationCommand.ImportMessage;
+import dchat.chat.command.MessageCommand.DirectMessage;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;

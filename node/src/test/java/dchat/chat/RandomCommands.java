@@ -1,9 +1,9 @@
 package dchat.chat;
 
+import dchat.chat.command.AccountCommand.Register;
+import dchat.chat.command.AccountCommand.SignIn;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand.Register;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
-import dchat.chat.command.ModerationCommand.SignIn;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dchat.chat;
 
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand.AsMember;
-import dchat.chat.command.ModerationCommand.Once;
+import dchat.chat.command.Once;
 import dchat.raft.log.LogEntry;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.RecordComponent;

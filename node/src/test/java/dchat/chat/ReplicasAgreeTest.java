@@ -3,7 +3,7 @@ package dchat.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.ModerationCommand.Once;
+import dchat.chat.command.Once;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;

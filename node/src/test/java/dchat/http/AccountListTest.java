@@ -3,7 +3,7 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ class AccountListTest extends HttpTest {
     JsonNode page = list("Mona", "?limit=4");
     seen.addAll(names(page));
     // People come and go while somebody reads.
-    chat.apply(new MemberCommand.DeleteAccount(chat.session("Mona"), chat.account("Mona")));
+    chat.apply(new AccountCommand.DeleteAccount(chat.session("Mona"), chat.account("Mona")));
     chat.join("anna");
     page = list("olga", "?limit=4&after=" + page.path("next").asText());
     seen.addAll(names(page));
@@ -100,7 +100,7 @@ class AccountListTest extends HttpTest {
 
   @Test
   void it_shows_who_is_here_and_when_the_others_were() {
-    chat.apply(new MemberCommand.LogOut(chat.session("carl")));
+    chat.apply(new AccountCommand.LogOut(chat.session("carl")));
     Runnable leave = node.presence.enter(chat.account("bob"));
 
     assertThat(one("Mona", "bob").path("online").asBoolean()).isTrue();

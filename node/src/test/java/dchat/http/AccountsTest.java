@@ -5,7 +5,7 @@ import static dchat.http.Person.ask;
 import static dchat.http.Person.credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.SessionRef;
 import dchat.http.HttpFixture.Reply;
 import dchat.raft.RaftActor;
@@ -148,7 +148,7 @@ class AccountsTest extends HttpTest {
         propose -> {
           node.raft = node::commit;
           node.apply(
-              new MemberCommand.LogIn(
+              new AccountCommand.LogIn(
                       "l2", ann, ann, "hash", true, 1_000_000, 1_000_000, Optional.empty())
                   .encoded());
           return node.commit(propose);
@@ -166,7 +166,7 @@ class AccountsTest extends HttpTest {
     node.raft =
         propose -> {
           node.raft = node::commit;
-          node.apply(new MemberCommand.DeleteAccount(new SessionRef(id, session), id).encoded());
+          node.apply(new AccountCommand.DeleteAccount(new SessionRef(id, session), id).encoded());
           return node.commit(propose);
         };
     assertThat(ann.say("2", "too late").code()).isEqualTo("session-ended");
@@ -281,7 +281,7 @@ class AccountsTest extends HttpTest {
       ask(strict, "POST", "/v1/accounts", credentials("ann", PASSWORD));
       long ann = strict.chat.accounts().named("ann").orElseThrow().id();
       for (int i = 0; i < 2; i++) {
-        strict.apply(new MemberCommand.PasswordFailed(ann).encoded());
+        strict.apply(new AccountCommand.PasswordFailed(ann).encoded());
       }
       assertThat(ask(strict, "POST", "/v1/session", credentials("ann", PASSWORD)).status())
           .isEqualTo(429);

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.command.MemberCommand.DeleteAccount;
+import dchat.chat.command.AccountCommand.DeleteAccount;
 import dchat.http.HttpFixture.Reply;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.ModerationCommand.PostByHook;
 import dchat.chat.command.Role;
+import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.http.HttpFixture.Reply;
 import dchat.raft.RaftActor;
 import java.net.URI;

@@ -3,7 +3,7 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.chat.command.ModerationCommand.Invite;
+import dchat.chat.command.AccountCommand.Invite;
 import dchat.raft.log.LogEntry;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,12 +3,13 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.account.Account;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand;
 import dchat.chat.command.SessionRef;
 import dchat.http.HttpFixture.Reply;
 import dchat.raft.log.LogEntry;
@@ -33,7 +34,7 @@ class LaggingNodeTest extends HttpTest {
   @Test
   void a_direct_message_reaches_a_new_account() {
     node.status.set(HttpFixture.following(1, Optional.of(HttpFixture.NODE1)));
-    applyOnReadIndex(new MemberCommand.Register("r", "bob", "phc"));
+    applyOnReadIndex(new AccountCommand.Register("r", "bob", "phc"));
     Reply reply = ann.put("/v1/dms/bob/messages/d1", "{\"text\":\"hello\"}");
     assertThat(reply.status()).as(reply.body()).isEqualTo(201);
   }
@@ -48,7 +49,7 @@ class LaggingNodeTest extends HttpTest {
                 node.chat.accounts().named("olga").orElseThrow().id(),
                 Role.OWNER)
             .encoded());
-    applyOnReadIndex(new MemberCommand.Register("r", "bob", "phc"));
+    applyOnReadIndex(new AccountCommand.Register("r", "bob", "phc"));
     assertThat(owner.put("/v1/restrictions/r1", "{\"kind\":\"mute\",\"account\":\"bob\"}").status())
         .isEqualTo(200);
   }
@@ -66,7 +67,7 @@ class LaggingNodeTest extends HttpTest {
     Person.registered(node, "bob");
     assertThat(ann.put("/v1/rooms/ops", "").status()).isEqualTo(201);
     applyOnReadIndex(
-        new ModerationCommand.ChangeRoom(
+        new RoomCommand.ChangeRoom(
             Origin.member(session(), ""),
             "ops",
             Optional.of(true),
@@ -80,7 +81,7 @@ class LaggingNodeTest extends HttpTest {
   @Test
   void a_session_that_was_used_on_another_node_stays_valid() {
     node.nowMillis += Duration.ofDays(10).toMillis();
-    applyOnReadIndex(new MemberCommand.KeepAlive(session()));
+    applyOnReadIndex(new AccountCommand.KeepAlive(session()));
     node.nowMillis += Duration.ofDays(5).toMillis();
     assertThat(ann.get("/v1/unread").status()).isEqualTo(200);
   }
@@ -88,7 +89,8 @@ class LaggingNodeTest extends HttpTest {
   @Test
   void a_password_change_can_be_retried_on_another_node() {
     applyOnReadIndex(
-        new MemberCommand.ChangePassword("k1", session(), account().id(), "phc", Optional.of("t")));
+        new AccountCommand.ChangePassword(
+            "k1", session(), account().id(), "phc", Optional.of("t")));
     Reply again =
         Person.ask(
             node,
@@ -108,7 +110,7 @@ class LaggingNodeTest extends HttpTest {
     node.raft =
         propose -> {
           node.raft = node::commit;
-          node.apply(new MemberCommand.DeleteAccount(session(), account().id()).encoded());
+          node.apply(new AccountCommand.DeleteAccount(session(), account().id()).encoded());
           return node.commit(propose);
         };
     assertThat(node.post(line("ann")).status()).as("for a guest").isEqualTo(200);
@@ -117,7 +119,7 @@ class LaggingNodeTest extends HttpTest {
     node.raft =
         propose -> {
           node.raft = node::commit;
-          node.apply(new MemberCommand.DeleteAccount(session(), account().id()).encoded());
+          node.apply(new AccountCommand.DeleteAccount(session(), account().id()).encoded());
           return node.commit(propose);
         };
     String body = Person.credentials("ann", Person.PASSWORD);

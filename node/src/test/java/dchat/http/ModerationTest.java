@@ -3,8 +3,8 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand.SignInFailed;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.SignInFailed;
 import dchat.chat.command.Role;
 import dchat.process.CapturedLog;
 import java.util.ArrayList;
@@ -277,7 +277,7 @@ class ModerationTest extends HttpTest {
 
   @Test
   void a_refusal_names_what_it_is_about() {
-    chat.apply(new MemberCommand.DeleteAccount(chat.session("bob"), chat.account("bob")));
+    chat.apply(new AccountCommand.DeleteAccount(chat.session("bob"), chat.account("bob")));
     String asBob = "{\"type\":\"chat\",\"user\":\"bob\",\"text\":\"hi\",\"room\":\"general\"}";
     HttpFixture.Reply reserved = chat.ask("guest", "POST", "/chat", asBob);
     assertProblem(reserved, 422, "reserved-name", "user");

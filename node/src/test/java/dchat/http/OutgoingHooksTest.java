@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.Role;
 import dchat.http.HttpFixture.Reply;
 import dchat.process.Await;
@@ -178,7 +178,7 @@ class OutgoingHooksTest extends HttpTest {
     assertThat(add(origin(), "staff").status()).isEqualTo(201);
     node.status.set(following(1, Optional.of(NODE1)));
     String mistake = chat.post("mona", "staff", "!deploy 200 mistake");
-    chat.apply(new MemberCommand.DeleteMessage(chat.session("mona"), "staff", mistake));
+    chat.apply(new MessageCommand.DeleteMessage(chat.session("mona"), "staff", mistake));
     chat.post("mona", "staff", "!deploy 200 done");
     node.status.set(HttpFixture.leading(2, node.chat.lastAppliedIndex()));
     Await.until(

@@ -3,9 +3,9 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.chat.command.AccountCommand.DeleteAccount;
 import dchat.chat.command.ChatCommand;
-import dchat.chat.command.MemberCommand.DeleteAccount;
-import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.Role;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,19 +1,19 @@
 package dchat.http;
 
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand;
-import dchat.chat.command.ModerationCommand.AddPrivateRoom;
-import dchat.chat.command.ModerationCommand.ChangeRoom;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand.AddPrivateRoom;
+import dchat.chat.command.RoomCommand.ChangeRoom;
 import dchat.chat.command.SessionRef;
 import dchat.service.Tokens;
 import java.util.HashMap;
@@ -45,9 +45,9 @@ final class PopulatedChat {
   }
 
   void join(String name, long sessionMillis) {
-    long account = apply(new MemberCommand.Register(id(), name, "phc"));
+    long account = apply(new AccountCommand.Register(id(), name, "phc"));
     var logIn =
-        new MemberCommand.LogIn(
+        new AccountCommand.LogIn(
             id(),
             account,
             account,
@@ -56,7 +56,7 @@ final class PopulatedChat {
             sessionMillis,
             sessionMillis,
             Optional.empty());
-    long session = apply(new ModerationCommand.SignIn(logIn, "test", "10.0.0.2"));
+    long session = apply(new AccountCommand.SignIn(logIn, "test", "10.0.0.2"));
     sessions.put(name, new SessionRef(account, session));
   }
 
@@ -85,7 +85,7 @@ final class PopulatedChat {
   }
 
   void createRoom(String name, String room) {
-    apply(new MemberCommand.AsMember(session(name), new ChatCommand.RoomAdd(id(), name, room)));
+    apply(new AsMember(session(name), new ChatCommand.RoomAdd(id(), name, room)));
   }
 
   /** Creates a room that only its creator sees. */
@@ -106,7 +106,7 @@ final class PopulatedChat {
 
   String post(String name, String room, String text) {
     String id = id();
-    apply(new MemberCommand.AsMember(session(name), new ChatCommand.Chat(id, name, text, room)));
+    apply(new AsMember(session(name), new ChatCommand.Chat(id, name, text, room)));
     return id;
   }
 

@@ -2,11 +2,11 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.command.ModerationCommand.AddToRoom;
-import dchat.chat.command.ModerationCommand.RemoveFromRoom;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand.AddToRoom;
+import dchat.chat.command.RoomCommand.RemoveFromRoom;
 import dchat.process.CapturedLog;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,11 +6,11 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.chat.command.AccountCommand.LogOut;
 import dchat.chat.command.Conversation;
-import dchat.chat.command.MemberCommand.DeleteMessage;
-import dchat.chat.command.MemberCommand.LogOut;
-import dchat.chat.command.MemberCommand.MoveMarker;
-import dchat.chat.command.MemberCommand.SendDirect;
+import dchat.chat.command.MessageCommand.DeleteMessage;
+import dchat.chat.command.MessageCommand.MoveMarker;
+import dchat.chat.command.MessageCommand.SendDirect;
 import dchat.http.HttpFixture.Reply;
 import dchat.http.api.AllowedTargets;
 import dchat.process.Await;

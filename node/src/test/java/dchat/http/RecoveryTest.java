@@ -2,7 +2,7 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.http.HttpFixture.Reply;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;

@@ -2,7 +2,7 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
 import dchat.http.web.OpenApiEndpoint;
@@ -170,7 +170,7 @@ class RoutePermissionsTest extends HttpTest {
     chat.promote("mona", Role.MODERATOR);
     chat.restrict("muted", Restriction.Kind.MUTE);
     chat.restrict("banned", Restriction.Kind.BAN);
-    chat.apply(new MemberCommand.LogOut(chat.session("out")));
+    chat.apply(new AccountCommand.LogOut(chat.session("out")));
     node.nowMillis += 60_000;
   }
 

@@ -4,7 +4,7 @@ import static dchat.http.Person.ask;
 import static dchat.http.Person.credentials;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.http.HttpFixture.Reply;
 import dchat.service.Tokens;
@@ -51,7 +51,7 @@ class SignInTest extends HttpTest {
     assertThat(register("ann", GREETING)).isEqualTo(201);
     long ann = node.chat.accounts().named("ann").orElseThrow().id();
     node.apply(
-        new MemberCommand.LogIn(
+        new AccountCommand.LogIn(
                 "l1",
                 ann,
                 ann,
@@ -151,7 +151,7 @@ class SignInTest extends HttpTest {
     Person ann = Person.registered(node, "ann");
     long account = node.chat.accounts().named("ann").orElseThrow().id();
     for (int i = 0; i < 3; i++) {
-      node.apply(new ModerationCommand.SignInFailed(account, "198.51.100.1").encoded());
+      node.apply(new AccountCommand.SignInFailed(account, "198.51.100.1").encoded());
     }
     assertThat(signIn(ann.name(), Person.PASSWORD).status()).isEqualTo(201);
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
-import dchat.chat.command.ModerationCommand.FoundPush;
+import dchat.chat.command.PushCommand.FoundPush;
 import dchat.chat.push.PushHistory.Device;
 import dchat.http.api.HttpSettings;
 import dchat.process.CapturedLog;

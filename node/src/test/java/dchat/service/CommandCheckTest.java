@@ -3,14 +3,18 @@ package dchat.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.Conversation;
+import dchat.chat.command.FileCommand;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
+import dchat.chat.command.PushCommand;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.SharedFile;
+import dchat.chat.command.WebhookCommand;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -37,21 +41,19 @@ class CommandCheckTest {
   private static Map<String, LogCommand> holding(String value) {
     return Map.of(
         "id", new ModerationCommand.Lift(ORIGIN, value),
-        "replyTo",
-            new MemberCommand.AsMember(
-                SESSION, new Chat("a", "ann", "hi", "ops", Optional.of(value))),
-        "muted", new MemberCommand.SetPush(SESSION, List.of("ops", value), "", "", ""),
+        "replyTo", new AsMember(SESSION, new Chat("a", "ann", "hi", "ops", Optional.of(value))),
+        "muted", new PushCommand.SetPush(SESSION, List.of("ops", value), "", "", ""),
         "name",
-            new MemberCommand.MoveMarkers(
-                List.of(new MemberCommand.MoveMarker(SESSION, new Conversation.InRoom(value), 1))),
+            new MessageCommand.MoveMarkers(
+                List.of(new MessageCommand.MoveMarker(SESSION, new Conversation.InRoom(value), 1))),
         "word",
-            new ModerationCommand.AddHook(
+            new WebhookCommand.AddHook(
                 ORIGIN,
                 "a",
                 "hook",
                 "ops",
                 "",
-                Optional.of(new ModerationCommand.AddHook.Target("", value))));
+                Optional.of(new WebhookCommand.AddHook.Target("", value))));
   }
 
   private static void assertRefused(Runnable check, Refusal.Reason reason, Optional<String> field) {
@@ -94,13 +96,12 @@ class CommandCheckTest {
     String id = "i".repeat(64);
     CommandCheck.encoded(new Chat(id, "ann", WIDE.repeat(16_384), "ops"));
     CommandCheck.encoded(
-        new MemberCommand.AddFilePart(
-            SESSION, id, Long.MAX_VALUE, new byte[SharedFile.PART_BYTES]));
+        new FileCommand.AddFilePart(SESSION, id, Long.MAX_VALUE, new byte[SharedFile.PART_BYTES]));
   }
 
   @Test
   void many_short_strings_can_be_too_large_together() {
-    var command = new ModerationCommand.RecordPush(1, Collections.nCopies(1_000, "a".repeat(200)));
+    var command = new PushCommand.RecordPush(1, Collections.nCopies(1_000, "a".repeat(200)));
     assertRefused(() -> CommandCheck.encoded(command), Refusal.Reason.TOO_LARGE, Optional.empty());
   }
 

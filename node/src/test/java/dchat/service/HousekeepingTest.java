@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatView;
 import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.FileCommand.ChecksumFiles;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.ModerationCommand.ChecksumFiles;
-import dchat.chat.command.ModerationCommand.CleanUp;
-import dchat.chat.command.ModerationCommand.Verify;
 import dchat.chat.command.Policy;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.VerificationCommand.Verify;
 import dchat.chat.moderation.Moderation;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;

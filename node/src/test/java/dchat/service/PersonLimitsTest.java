@@ -3,12 +3,14 @@ package dchat.service;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
+import dchat.chat.command.RoomCommand;
 import dchat.chat.command.SessionRef;
 import java.time.Duration;
 import java.util.Collections;
@@ -47,7 +49,7 @@ class PersonLimitsTest {
 
   @Test
   void a_member_is_counted_wherever_the_commands_come_from() {
-    var command = new MemberCommand.AsMember(new SessionRef(7, 8), post("ann", "hi"));
+    var command = new AsMember(new SessionRef(7, 8), post("ann", "hi"));
     limits.count(Collections.nCopies(3, command), "home");
 
     assertRefused(command, "work");
@@ -60,29 +62,28 @@ class PersonLimitsTest {
     var origin = Origin.member(session, "home");
     limits.count(
         List.of(
-            new MemberCommand.EditMessage(session, room, "m1", "hello"),
-            new MemberCommand.React(session, room, "m1", "👍", true),
+            new MessageCommand.EditMessage(session, room, "m1", "hello"),
+            new MessageCommand.React(session, room, "m1", "👍", true),
             new ModerationCommand.Report(origin, "r1", "general", "m1", "spam")),
         "home");
 
-    assertRefused(new MemberCommand.DeleteMessage(session, "general", "m1"), "home");
-    assertRefused(new ModerationCommand.AddToRoom(origin, "plans", 9), "home");
+    assertRefused(new MessageCommand.DeleteMessage(session, "general", "m1"), "home");
+    assertRefused(new RoomCommand.AddToRoom(origin, "plans", 9), "home");
     assertRefused(new ModerationCommand.Lift(origin, "r1"), "home");
   }
 
   @Test
   void reading_is_limited_less_than_writing() {
-    var read = new MemberCommand.MoveMarker(new SessionRef(7, 8), new Conversation.InRoom("a"), 1);
+    var read = new MessageCommand.MoveMarker(new SessionRef(7, 8), new Conversation.InRoom("a"), 1);
     limits.count(Collections.nCopies(30, read), "home");
 
     assertRefused(read, "home");
-    limits.count(List.of(new MemberCommand.AsMember(read.session(), post("ann", "hi"))), "home");
+    limits.count(List.of(new AsMember(read.session(), post("ann", "hi"))), "home");
   }
 
   @Test
   void a_bot_can_send_ten_times_as_much() {
-    var command =
-        new MemberCommand.AsMember(new SessionRef(BOT, 13), post("bot", "x".repeat(1_000)));
+    var command = new AsMember(new SessionRef(BOT, 13), post("bot", "x".repeat(1_000)));
     limits.count(Collections.nCopies(30, command), "home");
 
     assertRefused(command, "home");
@@ -90,7 +91,7 @@ class PersonLimitsTest {
 
   @Test
   void a_refused_list_of_a_bot_does_not_count_either() {
-    var command = new MemberCommand.AsMember(new SessionRef(BOT, 13), post("bot", "hi"));
+    var command = new AsMember(new SessionRef(BOT, 13), post("bot", "hi"));
     List<LogCommand> list = Collections.nCopies(31, command);
 
     assertThatThrownBy(() -> limits.count(list, "home")).isInstanceOf(Refusal.class);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.entry;
 
-import dchat.chat.command.ModerationCommand.ReportHashes;
+import dchat.chat.command.VerificationCommand.ReportHashes;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;

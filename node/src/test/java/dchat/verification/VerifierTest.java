@@ -2,7 +2,7 @@ package dchat.verification;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.command.ModerationCommand.ReportHashes;
+import dchat.chat.command.VerificationCommand.ReportHashes;
 import dchat.process.Await;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;

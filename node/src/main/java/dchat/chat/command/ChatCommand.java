@@ -37,6 +37,7 @@ public sealed interface ChatCommand extends LogCommand {
   @Stored(
       name = "chat",
       format = 1,
+      array = true,
       order = {"id", "user", "room", "text", "replyTo"})
   record Chat(
       String id,
@@ -62,7 +63,7 @@ public sealed interface ChatCommand extends LogCommand {
   }
 
   /** Creates a room. */
-  @Stored(name = "room_add", format = 1)
+  @Stored(name = "room_add", format = 1, array = true)
   record RoomAdd(String id, String user, String room) implements ChatCommand {
     /**
      * @throws IllegalArgumentException if a field isn't valid
@@ -78,7 +79,7 @@ public sealed interface ChatCommand extends LogCommand {
   }
 
   /** Deletes a room. */
-  @Stored(name = "room_delete", format = 1)
+  @Stored(name = "room_delete", format = 1, array = true)
   record RoomDelete(String id, String user, String room) implements ChatCommand {
     /**
      * @throws IllegalArgumentException if a field isn't valid

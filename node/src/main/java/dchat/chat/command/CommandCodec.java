@@ -4,6 +4,7 @@ import static dchat.chat.command.RecordCodec.number;
 import static dchat.chat.command.RecordCodec.require;
 import static dchat.chat.command.RecordCodec.text;
 
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.databind.ObjectReader;
@@ -14,30 +15,29 @@ import com.fasterxml.jackson.dataformat.cbor.CBORGenerator;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
+import dchat.chat.command.AccountCommand.RegisterFrom;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Conversation.Group;
 import dchat.chat.command.Conversation.InRoom;
 import dchat.chat.command.Conversation.With;
-import dchat.chat.command.MemberCommand.AsMember;
-import dchat.chat.command.MemberCommand.MoveMarker;
+import dchat.chat.command.MessageCommand.MoveMarker;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
-import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
-import dchat.chat.command.ModerationCommand.Once;
-import dchat.chat.command.ModerationCommand.RegisterFrom;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Encodes commands and results. The first byte is the format. A CBOR array with the type and the
- * fields follows, or for {@link ModerationCommand}s a CBOR object. {@link Stored} defines the type
- * and the format of each command. Journals contain commands, so these never change.
+ * fields follows, or a CBOR object. {@link Stored} defines the type and the format of each command.
+ * Journals contain commands, so these never change.
  */
 public final class CommandCodec {
   private static final int RESULT_FORMAT = 1;
@@ -49,14 +49,19 @@ public final class CommandCodec {
   private static final CBORFactory CBOR = new CBORFactory();
 
   private static final RecordCodec ARRAYS =
-      new RecordCodec(ChatCommand.class, MemberCommand.class, Converted.class);
+      new RecordCodec(
+          Stream.concat(
+                  RecordCodec.recordsOf(LogCommand.class).filter(CommandCodec::isArray),
+                  RecordCodec.recordsOf(Converted.class))
+              .toArray(Class<?>[]::new));
 
   /** The first format with files, settings for them, and display names. */
   private static final int FILES = 7;
 
-  /** The first format that contains each moderation command. */
+  /** The first format that contains each command that is an object. */
   private static final Map<Class<?>, Integer> OBJECT_FORMATS =
-      RecordCodec.recordsOf(ModerationCommand.class)
+      RecordCodec.recordsOf(LogCommand.class)
+          .filter(type -> !isArray(type))
           .collect(
               Collectors.toUnmodifiableMap(
                   type -> type, type -> type.getAnnotation(Stored.class).format()));
@@ -65,14 +70,30 @@ public final class CommandCodec {
       CBORMapper.builder()
           .addModule(new Jdk8Module())
           .addModule(new ParameterNamesModule())
+          .addMixIn(LogCommand.class, WithType.class)
+          .addMixIn(AccountCommand.Register.class, WithoutType.class)
+          .addMixIn(AccountCommand.LogIn.class, WithoutType.class)
           .registerSubtypes(
-              RecordCodec.recordsOf(ModerationCommand.class)
+              OBJECT_FORMATS.keySet().stream()
                   .map(type -> new NamedType(type, type.getAnnotation(Stored.class).name()))
                   .toArray(NamedType[]::new))
           .build();
-  private static final ObjectReader MODERATION = MAPPER.readerFor(ModerationCommand.class);
+  private static final ObjectReader OBJECTS = MAPPER.readerFor(LogCommand.class);
 
   private CommandCodec() {}
+
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+  private interface WithType {}
+
+  /** For commands that are a field of another command. */
+  @JsonTypeInfo(use = JsonTypeInfo.Id.NONE)
+  private interface WithoutType {}
+
+  /** Commands without an annotation are {@link Converted} to arrays. */
+  private static boolean isArray(Class<?> command) {
+    Stored stored = command.getAnnotation(Stored.class);
+    return stored == null || stored.array();
+  }
 
   /** Commands whose fields in the log aren't their components. */
   private sealed interface Converted {
@@ -139,16 +160,16 @@ public final class CommandCodec {
           array(2, new ReadDirect(session, partner, marker));
       case MoveMarker(SessionRef session, Group group, long marker) ->
           array(LogCommand.VERIFIED_REPLICAS, new ReadGroup(session, group, marker));
-      case MemberCommand member ->
+      case LogCommand named when OBJECT_FORMATS.containsKey(named.getClass()) -> object(named);
+      default ->
           array(
-              namesGroup(member) ? LogCommand.VERIFIED_REPLICAS : RecordCodec.formatOf(member),
-              member);
-      case ModerationCommand moderation -> object(moderation);
+              namesGroup(command) ? LogCommand.VERIFIED_REPLICAS : RecordCodec.formatOf(command),
+              command);
     };
   }
 
-  private static boolean namesGroup(MemberCommand command) {
-    return command instanceof MemberCommand.MoveMarkers(List<MoveMarker> moves)
+  private static boolean namesGroup(LogCommand command) {
+    return command instanceof MessageCommand.MoveMarkers(List<MoveMarker> moves)
         ? moves.stream().anyMatch(CommandCodec::namesGroup)
         : command.where().filter(Group.class::isInstance).isPresent();
   }
@@ -157,18 +178,18 @@ public final class CommandCodec {
     return write(format, cbor -> RecordCodec.write(cbor, fields));
   }
 
-  private static byte[] object(ModerationCommand command) {
+  private static byte[] object(LogCommand command) {
     int first = OBJECT_FORMATS.get(command.getClass());
     int format =
         switch (command) {
           case FoundPolicy found -> Math.max(first, found.rules());
           case ChangePolicy change -> Policy.isKnownBefore(change.values()) ? first : FILES;
           case RegisterFrom register -> register.displayName().isPresent() ? FILES : first;
-          case ModerationCommand.PostByHook post ->
+          case WebhookCommand.PostByHook post ->
               post.isKnownBefore() ? first : LogCommand.VERIFIED_REPLICAS;
-          case ModerationCommand.ChangeRoom change when change.renamesOrArchives() ->
+          case RoomCommand.ChangeRoom change when change.renamesOrArchives() ->
               LogCommand.VERIFIED_REPLICAS;
-          case ModerationCommand.Recover recover when recover.recipients().size() > 1 ->
+          case MessageCommand.Recover recover when recover.recipients().size() > 1 ->
               LogCommand.VERIFIED_REPLICAS;
           case CleanUp cleanUp -> Math.max(first, cleanUp.rules());
           // Only nodes that can read the change may get it.
@@ -178,7 +199,7 @@ public final class CommandCodec {
     var bytes = new ByteArrayOutputStream(256);
     bytes.write(format);
     try {
-      MAPPER.writerFor(ModerationCommand.class).writeValue(bytes, command);
+      MAPPER.writerFor(LogCommand.class).writeValue(bytes, command);
     } catch (IOException e) {
       throw new UncheckedIOException("can't happen in memory", e);
     }
@@ -186,7 +207,7 @@ public final class CommandCodec {
   }
 
   /** Returns the content of a command, whoever sent it from whatever address. */
-  static byte[] withoutOrigin(ModerationCommand.By command) {
+  static byte[] withoutOrigin(Sent.By command) {
     ObjectNode fields = MAPPER.valueToTree(command);
     fields.remove("origin");
     try {
@@ -204,7 +225,7 @@ public final class CommandCodec {
     require(format > 0 && format <= LogCommand.LATEST_FORMAT, "unknown format version");
     if (bytes.length > 1 && (bytes[1] & MAJOR_TYPE) == MAP) {
       try {
-        return MODERATION.readValue(bytes, 1, bytes.length - 1);
+        return OBJECTS.readValue(bytes, 1, bytes.length - 1);
       } catch (IOException e) {
         throw new IllegalArgumentException("not a command of this format", e);
       }

@@ -1,79 +1,33 @@
 package dchat.chat.command;
 
-import dchat.chat.command.ModerationCommand.AddBot;
-import dchat.chat.command.ModerationCommand.AddHook;
-import dchat.chat.command.ModerationCommand.AllowReset;
-import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.AccountCommand.AddBot;
+import dchat.chat.command.AccountCommand.AllowReset;
+import dchat.chat.command.AccountCommand.Invite;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
-import dchat.chat.command.ModerationCommand.Invite;
-import dchat.chat.command.ModerationCommand.Once;
-import dchat.chat.command.ModerationCommand.RenewHook;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.command.WebhookCommand.RenewHook;
 import java.util.Optional;
 
-/** A command that {@code ChatStateMachine} applies from the log. */
-public sealed interface LogCommand
-    permits ChatCommand, MemberCommand, ModerationCommand, LogCommand.ByNode {
-
-  /** What a member must be allowed to do in the conversation that a command concerns. */
-  enum Need {
-    /** Nothing. */
-    SESSION,
-    /** To see the room. */
-    READ,
-    /** To write there. */
-    WRITE,
-    /** To create the room. */
-    ADD_ROOM,
-    /** To write there and to change the room. */
-    CHANGE_ROOM
-  }
-
-  /**
-   * A command that a node sends, or a request to sign in. {@code SignInLimits} counts those, and
-   * nobody has a session yet.
-   */
-  sealed interface ByNode extends LogCommand
-      permits MemberCommand.Register,
-          MemberCommand.LogIn,
-          MemberCommand.PasswordFailed,
-          MemberCommand.MoveMarkers,
-          ModerationCommand.FoundPolicy,
-          ModerationCommand.RegisterFrom,
-          ModerationCommand.SignIn,
-          ModerationCommand.SignInFailed,
-          ModerationCommand.ResetPassword,
-          ModerationCommand.PostByHook,
-          ModerationCommand.AddHookFilePart,
-          ModerationCommand.EndHookCall,
-          ModerationCommand.FoundPush,
-          ModerationCommand.RecordPush,
-          ModerationCommand.CleanUp,
-          ModerationCommand.Verify,
-          ModerationCommand.ReportHashes,
-          ModerationCommand.ChecksumFiles {
-    @Override
-    default Optional<SessionRef> sender() {
-      return Optional.empty();
-    }
-  }
-
-  /** Returns the sender's session. Guests, administrators and nodes have none. */
-  Optional<SessionRef> sender();
-
-  /** Returns the conversation that the command concerns, if it's about one. */
-  default Optional<Conversation> where() {
-    return Optional.empty();
-  }
-
-  /** Returns what the sender must be allowed to do there. */
-  default Need needs() {
-    return where().isPresent() ? Need.WRITE : Need.SESSION;
-  }
-
-  /** Returns what the sender has written. Its length is limited. */
-  default String text() {
-    return "";
-  }
+/**
+ * A command that {@code ChatStateMachine} applies from the log. Each feature has a file of
+ * commands. The log contains the names in {@link Stored} and the names or the order of the
+ * components, so none of them may change.
+ */
+public sealed interface LogCommand extends Sent
+    permits ChatCommand,
+        AsMember,
+        Once,
+        AccountCommand,
+        RoomCommand,
+        MessageCommand,
+        FileCommand,
+        ModerationCommand,
+        RetentionCommand,
+        WebhookCommand,
+        PushCommand,
+        ImportCommand,
+        VerificationCommand {
 
   /** Returns the command's encoding in the log. */
   default byte[] encoded() {
@@ -91,18 +45,18 @@ public sealed interface LogCommand
     // The sender may have signed in again before a repetition.
     var anySession = new SessionRef(0, 0);
     return switch (this) {
-      case MemberCommand.Change change ->
+      case MessageCommand.Change change ->
           once(key, change.session(), CommandCodec.encode(RecordCodec.with(change, anySession)));
-      case MemberCommand.SetPicture change ->
+      case FileCommand.SetPicture change ->
           once(key, change.session(), CommandCodec.encode(RecordCodec.with(change, anySession)));
       // This changes the session itself, so in another session it is another change.
-      case MemberCommand.SetPush change -> once(key, change.session(), encoded());
+      case PushCommand.SetPush change -> once(key, change.session(), encoded());
       case Invite invite -> this;
       case AllowReset allow -> this;
       case AddBot add -> this;
       case AddHook add -> this;
       case RenewHook renew -> this;
-      case ModerationCommand.By change ->
+      case Sent.By change ->
           once(
               key,
               change.origin().session().orElse(anySession),
@@ -124,16 +78,16 @@ public sealed interface LogCommand
    */
   default Optional<LogCommand> earlier() {
     return switch (this) {
-      case ModerationCommand.RegisterFrom(var account, var invitation, var address, var name)
+      case AccountCommand.RegisterFrom(var account, var invitation, var address, var name)
           when name.isPresent() ->
-          Optional.of(new ModerationCommand.RegisterFrom(account, invitation, address));
-      case ModerationCommand.RegisterFrom register -> Optional.of(register.account());
-      case ModerationCommand.SignIn signIn -> Optional.of(signIn.logIn());
-      case ModerationCommand.SignInFailed failed ->
-          Optional.of(new MemberCommand.PasswordFailed(failed.account()));
-      case ModerationCommand.PostByHook post when !post.isKnownBefore() ->
+          Optional.of(new AccountCommand.RegisterFrom(account, invitation, address));
+      case AccountCommand.RegisterFrom register -> Optional.of(register.account());
+      case AccountCommand.SignIn signIn -> Optional.of(signIn.logIn());
+      case AccountCommand.SignInFailed failed ->
+          Optional.of(new AccountCommand.PasswordFailed(failed.account()));
+      case WebhookCommand.PostByHook post when !post.isKnownBefore() ->
           Optional.of(
-              new ModerationCommand.PostByHook(
+              new WebhookCommand.PostByHook(
                   post.tokenHash(), post.id(), post.user(), post.text(), post.delivery()));
       case Once once -> Optional.of(once.changed());
       case FoundPolicy found when found.rules() > 0 ->
@@ -187,12 +141,10 @@ public sealed interface LogCommand
       return "unreadable";
     }
     return switch (command) {
-      case MemberCommand.AsMember(SessionRef session, ChatCommand said) ->
+      case AsMember(SessionRef session, ChatCommand said) ->
           said.getClass().getSimpleName() + " of a member";
-      case ChatCommand said -> said.getClass().getSimpleName();
-      case MemberCommand done -> done.getClass().getSimpleName();
       case Once once -> kindOf(once.change());
-      case ModerationCommand done -> done.getClass().getSimpleName();
+      default -> command.getClass().getSimpleName();
     };
   }
 

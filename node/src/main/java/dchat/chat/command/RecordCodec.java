@@ -37,8 +37,8 @@ final class RecordCodec {
   private final Map<String, Class<?>> types = new HashMap<>();
 
   /**
-   * @param interfaces sealed interfaces of the records to read. Records without a stored name are
-   *     left out
+   * @param interfaces the records to read, or their sealed interfaces. Records without a stored
+   *     name are left out
    */
   RecordCodec(Class<?>... interfaces) {
     Arrays.stream(interfaces)

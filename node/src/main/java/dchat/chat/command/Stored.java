@@ -21,6 +21,12 @@ import java.lang.annotation.Target;
    */
   int format() default 0;
 
+  /**
+   * Whether a command is an array of its components, written by {@link RecordCodec}. Otherwise
+   * Jackson writes an object with their names, to which later versions can add fields.
+   */
+  boolean array() default false;
+
   /** The components in the stored order, if it isn't the record's. */
   String[] order() default {};
 }

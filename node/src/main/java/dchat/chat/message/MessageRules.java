@@ -8,13 +8,13 @@ import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Conversation;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.MemberCommand.DeleteMessage;
-import dchat.chat.command.MemberCommand.EditMessage;
-import dchat.chat.command.MemberCommand.MoveMarker;
-import dchat.chat.command.MemberCommand.Pin;
-import dchat.chat.command.MemberCommand.React;
-import dchat.chat.command.MemberCommand.RestrictPins;
+import dchat.chat.command.MessageCommand;
+import dchat.chat.command.MessageCommand.DeleteMessage;
+import dchat.chat.command.MessageCommand.EditMessage;
+import dchat.chat.command.MessageCommand.MoveMarker;
+import dchat.chat.command.MessageCommand.Pin;
+import dchat.chat.command.MessageCommand.React;
+import dchat.chat.command.MessageCommand.RestrictPins;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.DirectTables;
@@ -90,7 +90,7 @@ public final class MessageRules {
     return new Accepted(change.index(), false);
   }
 
-  public ChatResult change(MemberCommand.Change command, Account author, Moment now)
+  public ChatResult change(MessageCommand.Change command, Account author, Moment now)
       throws SQLException {
     return switch (command) {
       case EditMessage edit ->
@@ -115,7 +115,7 @@ public final class MessageRules {
 
   /** Runs a rule if the author of the change can see the message and it isn't deleted. */
   private ChatResult change(
-      MemberCommand.Change command, String messageId, Account author, Moment now, Rule rule)
+      MessageCommand.Change command, String messageId, Account author, Moment now, Rule rule)
       throws SQLException {
     Optional<Place> place = batch.place(command.conversation(), author.id());
     Optional<Message> message = batch.readableMessage(messageId, place, author.id());

@@ -4,9 +4,9 @@ import dchat.chat.Moment;
 import dchat.chat.account.AccountTables;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
-import dchat.chat.command.MemberCommand.SetPush;
-import dchat.chat.command.ModerationCommand.FoundPush;
-import dchat.chat.command.ModerationCommand.RecordPush;
+import dchat.chat.command.PushCommand.FoundPush;
+import dchat.chat.command.PushCommand.RecordPush;
+import dchat.chat.command.PushCommand.SetPush;
 import dchat.storage.Statements;
 import java.sql.SQLException;
 

@@ -2,16 +2,16 @@ package dchat.chat.webhook;
 
 import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.MemberCommand.AsMember;
-import dchat.chat.command.MemberCommand.PostFiles;
-import dchat.chat.command.ModerationCommand.EndHookCall;
-import dchat.chat.command.ModerationCommand.PostByHook.Delivery;
+import dchat.chat.command.FileCommand.PostFiles;
+import dchat.chat.command.LogCommand;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
+import dchat.chat.command.WebhookCommand.EndHookCall;
+import dchat.chat.command.WebhookCommand.PostByHook.Delivery;
 import dchat.chat.conversation.Room;
 import dchat.chat.message.PostingRules;
 import java.sql.SQLException;
@@ -40,7 +40,7 @@ public final class HookCallRules {
   }
 
   /** Notes which programs get the message that a member has just posted, if it is one. */
-  public void posted(MemberCommand command, Moment now) throws SQLException {
+  public void posted(LogCommand command, Moment now) throws SQLException {
     if (batch.moderation().hooks().isEmpty()) {
       return;
     }

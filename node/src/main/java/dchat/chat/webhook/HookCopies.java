@@ -1,7 +1,7 @@
 package dchat.chat.webhook;
 
 import dchat.chat.Moment;
-import dchat.chat.command.ModerationCommand.PostByHook.Arrival;
+import dchat.chat.command.WebhookCommand.PostByHook.Arrival;
 import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.List;

@@ -2,7 +2,7 @@ package dchat.chat.webhook;
 
 import dchat.chat.Moment;
 import dchat.chat.account.Account;
-import dchat.chat.command.ModerationCommand.PostByHook.Delivery;
+import dchat.chat.command.WebhookCommand.PostByHook.Delivery;
 import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.HashMap;

@@ -1,14 +1,17 @@
 package dchat.http.api;
 
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.Conversation;
+import dchat.chat.command.FileCommand;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
+import dchat.chat.command.WebhookCommand;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
@@ -125,7 +128,7 @@ public final class Proposals {
    */
   public CompletionStage<HttpResponse> submitPatiently(
       Request request,
-      ModerationCommand.PostByHook command,
+      WebhookCommand.PostByHook command,
       Function<ChatResult.Accepted, HttpResponse> accepted,
       Function<ChatResult.Reason, HttpResponse> rejected) {
     return consensus
@@ -163,7 +166,7 @@ public final class Proposals {
 
   private CompletionStage<Outcome> proposeCounted(Request request, LogCommand command) {
     boolean forward = redirects.forwards(request);
-    if (forward && command instanceof MemberCommand.MoveMarker marker) {
+    if (forward && command instanceof MessageCommand.MoveMarker marker) {
       return markers.move(marker);
     }
     if (!request.isVersioned()) {
@@ -222,14 +225,14 @@ public final class Proposals {
 
   private ChatCommand.Chat message(LogCommand command) {
     return switch (command) {
-      case MemberCommand.PostFiles post ->
+      case FileCommand.PostFiles post ->
           new ChatCommand.Chat(
               post.id(),
               services.accounts().withId(post.session().account()).orElseThrow().name(),
               "files",
               post.conversation().room().orElseThrow());
       case ChatCommand.Chat chat -> chat;
-      case MemberCommand.AsMember(var session, ChatCommand.Chat chat) -> chat;
+      case AsMember(var session, ChatCommand.Chat chat) -> chat;
       default -> throw new IllegalArgumentException("slow mode concerns only messages");
     };
   }

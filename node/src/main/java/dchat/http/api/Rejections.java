@@ -1,12 +1,16 @@
 package dchat.http.api;
 
 import dchat.chat.ChatView;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.FileCommand;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand;
+import dchat.chat.command.Sent;
 import dchat.chat.conversation.Room;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
@@ -139,27 +143,26 @@ public final class Rejections {
     return Problem.of(
         ProblemType.NOT_ALLOWED,
         switch (command) {
-          case ModerationCommand.AllowReset reset ->
+          case AccountCommand.AllowReset reset ->
               "Only moderators may do this, and only for accounts with a lower role.";
-          case ModerationCommand.By by when by.lowestRole() != Role.MEMBER ->
-              onlyFor(by.lowestRole());
-          case ModerationCommand.SetDisplayName set when set.name().isPresent() ->
+          case Sent.By by when by.lowestRole() != Role.MEMBER -> onlyFor(by.lowestRole());
+          case AccountCommand.SetDisplayName set when set.name().isPresent() ->
               "Only owners may change somebody else's display name.";
-          case ModerationCommand.SetDisplayName remove ->
+          case AccountCommand.SetDisplayName remove ->
               "Only moderators may remove somebody else's display name.";
-          case MemberCommand.SetPicture picture ->
+          case FileCommand.SetPicture picture ->
               "Only moderators may remove somebody else's picture.";
-          case ModerationCommand.RestoreRoom restore ->
+          case RoomCommand.RestoreRoom restore ->
               "Only moderators and the room's former owner may do this.";
-          case ModerationCommand.RestoreRoomAs restore ->
+          case RoomCommand.RestoreRoomAs restore ->
               "Only moderators and the room's former owner may do this.";
-          case ModerationCommand.ChangeRoom room when room.hidden().isPresent() ->
+          case RoomCommand.ChangeRoom room when room.hidden().isPresent() ->
               "Only the room's owner and owners of the chat may decide who sees it.";
-          case ModerationCommand.ChangeRoom room when room.retention().isPresent() ->
+          case RoomCommand.ChangeRoom room when room.retention().isPresent() ->
               "Only owners of the chat may keep other people's messages for a shorter time.";
-          case ModerationCommand.AddPrivateRoom add -> "Only moderators may create rooms.";
+          case RoomCommand.AddPrivateRoom add -> "Only moderators may create rooms.";
           case ChatCommand.RoomAdd add -> "Only moderators may create rooms.";
-          case MemberCommand.AsMember(var session, ChatCommand.RoomAdd add) ->
+          case AsMember(var session, ChatCommand.RoomAdd add) ->
               "Only moderators may create rooms.";
           case ModerationCommand.Restrict restrict when restrict.room().isEmpty() ->
               "Only moderators may do this, and only to people with a lower role.";

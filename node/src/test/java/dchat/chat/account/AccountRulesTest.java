@@ -7,13 +7,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dchat.chat.ChatFixture;
 import dchat.chat.ChatStorageException;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.SessionRef;
 import dchat.chat.event.ChatEvent;
@@ -88,7 +89,7 @@ class AccountRulesTest {
   @Test
   void a_repeated_registration_needs_the_same_password() {
     assertThat(apply(register("r1", "ann"))).isEqualTo(new Accepted(ann, true));
-    assertThat(apply(new MemberCommand.Register("r1", "ann", "other")))
+    assertThat(apply(new AccountCommand.Register("r1", "ann", "other")))
         .isEqualTo(new Rejected(Reason.ID_REUSED));
   }
 
@@ -99,12 +100,9 @@ class AccountRulesTest {
     assertThat(apply(new ChatCommand.Chat("2", "ANN", "a guest", "general")))
         .isEqualTo(new Rejected(Reason.NAME_REGISTERED));
     SessionRef session = logIn("l1", "t1", false);
-    accepted(apply(new MemberCommand.AsMember(session, say("3", "general", "me"))));
+    accepted(apply(new AsMember(session, say("3", "general", "me"))));
     assertThat(node.chatEvents.getLast().standing()).isEqualTo(ChatEvent.Standing.MEMBER);
-    assertThat(
-            apply(
-                new MemberCommand.AsMember(
-                    session, new ChatCommand.Chat("4", "bob", "me", "general"))))
+    assertThat(apply(new AsMember(session, new ChatCommand.Chat("4", "bob", "me", "general"))))
         .isEqualTo(new Rejected(Reason.SESSION_ENDED));
   }
 
@@ -123,9 +121,9 @@ class AccountRulesTest {
     SessionRef first = logIn("l1", "t1", false);
     assertThat(apply(login("l2", "t2", false))).isEqualTo(new Rejected(Reason.ALREADY_LOGGED_IN));
     SessionRef second = logIn("l2", "t2", true);
-    assertThat(apply(new MemberCommand.AsMember(first, say("1", "general", "old"))))
+    assertThat(apply(new AsMember(first, say("1", "general", "old"))))
         .isEqualTo(new Rejected(Reason.SESSION_ENDED));
-    accepted(apply(new MemberCommand.AsMember(second, say("2", "general", "new"))));
+    accepted(apply(new AsMember(second, say("2", "general", "new"))));
     assertThat(node.chat.accounts().withToken("t1").orElseThrow().ended().getLast().how())
         .isEqualTo(Session.End.SUPERSEDED);
   }
@@ -134,7 +132,7 @@ class AccountRulesTest {
   void a_repeated_sign_in_replaces_the_session_whose_token_may_be_lost() {
     logIn("l1", "t1", false);
     SessionRef again = logIn("l1", "t2", false);
-    accepted(apply(new MemberCommand.AsMember(again, say("1", "general", "here"))));
+    accepted(apply(new AsMember(again, say("1", "general", "here"))));
   }
 
   @Test
@@ -142,33 +140,31 @@ class AccountRulesTest {
     accepted(apply(new ModerationCommand.FoundPolicy(Map.of("sessions", "one"))));
     logIn("l1", "t1", false);
     SessionRef first = logIn("l1", "t2", false);
-    accepted(apply(new MemberCommand.AsMember(first, say("1", "general", "here"))));
+    accepted(apply(new AsMember(first, say("1", "general", "here"))));
     assertThat(apply(login("l1", "t3", true))).isEqualTo(new Rejected(Reason.ID_REUSED));
-    accepted(apply(new MemberCommand.AsMember(first, say("2", "general", "still here"))));
+    accepted(apply(new AsMember(first, say("2", "general", "still here"))));
 
     SessionRef second = logIn("l2", "t4", true);
     assertThat(apply(login("l1", "t5", true))).isEqualTo(new Rejected(Reason.ID_REUSED));
     assertThat(applyAt(T0 + 100_000, login("l2", "t6", true)))
         .as("a client that only reads")
         .isEqualTo(new Rejected(Reason.ID_REUSED));
-    accepted(
-        applyAt(
-            T0 + 100_001, new MemberCommand.AsMember(second, say("3", "general", "from there"))));
+    accepted(applyAt(T0 + 100_001, new AsMember(second, say("3", "general", "from there"))));
   }
 
   @Test
   void a_session_ends_when_idle_and_after_its_total_lifetime() {
     SessionRef session = logIn("l1", "t1", false);
     long began = T0 + node.chat.lastAppliedIndex();
-    accepted(applyAt(began + IDLE - 1, new MemberCommand.KeepAlive(session)));
-    accepted(applyAt(began + 2 * IDLE - 2, new MemberCommand.KeepAlive(session)));
-    accepted(applyAt(began + 3 * IDLE - 3, new MemberCommand.KeepAlive(session)));
-    assertThat(applyAt(began + TOTAL, new MemberCommand.KeepAlive(session)))
+    accepted(applyAt(began + IDLE - 1, new AccountCommand.KeepAlive(session)));
+    accepted(applyAt(began + 2 * IDLE - 2, new AccountCommand.KeepAlive(session)));
+    accepted(applyAt(began + 3 * IDLE - 3, new AccountCommand.KeepAlive(session)));
+    assertThat(applyAt(began + TOTAL, new AccountCommand.KeepAlive(session)))
         .isEqualTo(new Rejected(Reason.SESSION_ENDED));
 
     SessionRef next =
         new SessionRef(ann, accepted(applyAt(began + TOTAL + 1, login("l2", "t2", false))));
-    assertThat(applyAt(began + TOTAL + 1 + IDLE, new MemberCommand.KeepAlive(next)))
+    assertThat(applyAt(began + TOTAL + 1 + IDLE, new AccountCommand.KeepAlive(next)))
         .isEqualTo(new Rejected(Reason.SESSION_ENDED));
   }
 
@@ -178,22 +174,22 @@ class AccountRulesTest {
     long at = T0 + node.chat.lastAppliedIndex();
     for (int i = 1; i < 8; i++) {
       at += IDLE / 3;
-      accepted(applyAt(at, new MemberCommand.AsMember(session, say("m" + i, "general", "hi"))));
+      accepted(applyAt(at, new AsMember(session, say("m" + i, "general", "hi"))));
     }
   }
 
   @Test
   void a_password_change_ends_the_session_and_invalidates_the_old_password() {
     SessionRef session = logIn("l1", "t1", false);
-    var change = new MemberCommand.ChangePassword("c1", session, ann, "phc2", Optional.of("t3"));
+    var change = new AccountCommand.ChangePassword("c1", session, ann, "phc2", Optional.of("t3"));
     long changed = accepted(apply(change));
-    assertThat(apply(new MemberCommand.AsMember(session, say("m1", "general", "stolen"))))
+    assertThat(apply(new AsMember(session, say("m1", "general", "stolen"))))
         .isEqualTo(new Rejected(Reason.SESSION_ENDED));
     session = new SessionRef(ann, changed);
-    accepted(apply(new MemberCommand.AsMember(session, say("m2", "general", "mine"))));
+    accepted(apply(new AsMember(session, say("m2", "general", "mine"))));
     assertThat(apply(change)).isEqualTo(new Accepted(changed, true));
     assertThat(apply(login("l2", "t2", true))).isEqualTo(new Rejected(Reason.BAD_CREDENTIALS));
-    assertThat(apply(new MemberCommand.DeleteAccount(session, ann)))
+    assertThat(apply(new AccountCommand.DeleteAccount(session, ann)))
         .isEqualTo(new Rejected(Reason.BAD_CREDENTIALS));
     assertThat(node.queries.password(ann)).contains("phc2");
   }
@@ -202,17 +198,18 @@ class AccountRulesTest {
   @Test
   void a_password_change_without_a_new_session_keeps_the_old_one() {
     SessionRef session = logIn("l1", "t1", false);
-    accepted(apply(new MemberCommand.ChangePassword("c1", session, ann, "phc2", Optional.empty())));
-    accepted(apply(new MemberCommand.AsMember(session, say("m1", "general", "still here"))));
+    accepted(
+        apply(new AccountCommand.ChangePassword("c1", session, ann, "phc2", Optional.empty())));
+    accepted(apply(new AsMember(session, say("m1", "general", "still here"))));
     assertThat(node.queries.password(ann)).contains("phc2");
   }
 
   @Test
   void a_deleted_account_cannot_post_and_its_messages_stay_marked() throws Exception {
     SessionRef session = logIn("l1", "t1", false);
-    accepted(apply(new MemberCommand.AsMember(session, say("1", "general", "farewell"))));
-    accepted(apply(new MemberCommand.DeleteAccount(session, ann)));
-    assertThat(apply(new MemberCommand.AsMember(session, say("2", "general", "boo"))))
+    accepted(apply(new AsMember(session, say("1", "general", "farewell"))));
+    accepted(apply(new AccountCommand.DeleteAccount(session, ann)));
+    assertThat(apply(new AsMember(session, say("2", "general", "boo"))))
         .isEqualTo(new Rejected(Reason.SESSION_ENDED));
     assertThat(events().getFirst().standing()).isEqualTo(ChatEvent.Standing.GONE);
     assertThat(node.rows("chat_password")).isEmpty();
@@ -223,7 +220,7 @@ class AccountRulesTest {
     assertThat(events().getFirst().standing())
         .as("the message doesn't belong to the name's next owner")
         .isEqualTo(ChatEvent.Standing.GONE);
-    assertThat(apply(new MemberCommand.AsMember(session, say("3", "general", "boo"))))
+    assertThat(apply(new AsMember(session, say("3", "general", "boo"))))
         .isEqualTo(new Rejected(Reason.SESSION_ENDED));
   }
 
@@ -231,7 +228,7 @@ class AccountRulesTest {
   void accounts_and_sessions_survive_a_restart() {
     logIn("l1", "t1", false);
     logIn("l2", "t2", true);
-    apply(new MemberCommand.PasswordFailed(ann));
+    apply(new AccountCommand.PasswordFailed(ann));
     Account before = node.chat.accounts().named("ann").orElseThrow();
     node.reopen();
     assertThat(node.chat.accounts().named("ann")).contains(before);
@@ -256,12 +253,12 @@ class AccountRulesTest {
     assertThat(node.chat.accounts().named("bob")).isPresent();
   }
 
-  private static MemberCommand.Register register(String id, String name) {
-    return new MemberCommand.Register(id, name, "phc of " + name);
+  private static AccountCommand.Register register(String id, String name) {
+    return new AccountCommand.Register(id, name, "phc of " + name);
   }
 
-  private MemberCommand.LogIn login(String id, String token, boolean takeover) {
-    return new MemberCommand.LogIn(id, ann, ann, token, takeover, IDLE, TOTAL, Optional.empty());
+  private AccountCommand.LogIn login(String id, String token, boolean takeover) {
+    return new AccountCommand.LogIn(id, ann, ann, token, takeover, IDLE, TOTAL, Optional.empty());
   }
 
   private SessionRef logIn(String id, String token, boolean takeover) {

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.MemberCommand.DeleteAccount;
-import dchat.chat.command.ModerationCommand.EraseAccount;
-import dchat.chat.command.ModerationCommand.RegisterFrom;
-import dchat.chat.command.ModerationCommand.SetDisplayName;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.DeleteAccount;
+import dchat.chat.command.AccountCommand.RegisterFrom;
+import dchat.chat.command.AccountCommand.SetDisplayName;
 import dchat.chat.command.ModerationCommand.SetRole;
+import dchat.chat.command.RetentionCommand.EraseAccount;
 import dchat.chat.command.Role;
 import dchat.chat.event.PersonalEvent;
 import java.nio.file.Path;
@@ -108,7 +108,7 @@ class DisplayNamesTest {
 
   @Test
   void a_newcomer_gets_the_name_together_with_the_account() {
-    var account = new MemberCommand.Register(people.id(), "anna", "phc");
+    var account = new AccountCommand.Register(people.id(), "anna", "phc");
     people.accepted(
         new RegisterFrom(account, Optional.empty(), "10.0.0.3", Optional.of("Anna Schmidt")));
 

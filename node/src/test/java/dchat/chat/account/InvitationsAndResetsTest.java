@@ -4,16 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand.AllowReset;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.AllowReset;
+import dchat.chat.command.AccountCommand.Invite;
+import dchat.chat.command.AccountCommand.RegisterFrom;
+import dchat.chat.command.AccountCommand.ResetPassword;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
-import dchat.chat.command.ModerationCommand.EraseAccount;
-import dchat.chat.command.ModerationCommand.Invite;
-import dchat.chat.command.ModerationCommand.RegisterFrom;
-import dchat.chat.command.ModerationCommand.ResetPassword;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Restriction;
+import dchat.chat.command.RetentionCommand.EraseAccount;
 import dchat.chat.command.Role;
 import dchat.chat.conversation.Room;
 import java.nio.file.Path;
@@ -59,7 +59,7 @@ class InvitationsAndResetsTest {
   private String register(String name, String code) {
     return people.answer(
         new RegisterFrom(
-            new MemberCommand.Register(people.id(), name, "phc"), Optional.of(code), "10.0.0.3"));
+            new AccountCommand.Register(people.id(), name, "phc"), Optional.of(code), "10.0.0.3"));
   }
 
   private String reset(String code) {
@@ -85,7 +85,7 @@ class InvitationsAndResetsTest {
           people.accepted(new EraseAccount(people.by("olga"), people.account("mia"), false));
       case "leaves" ->
           people.accepted(
-              new MemberCommand.DeleteAccount(people.session("mia"), people.account("mia")));
+              new AccountCommand.DeleteAccount(people.session("mia"), people.account("mia")));
       default -> throw new IllegalArgumentException(how);
     }
   }

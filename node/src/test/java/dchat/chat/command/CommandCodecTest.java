@@ -3,75 +3,73 @@ package dchat.chat.command;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dchat.chat.command.AccountCommand.AddBot;
+import dchat.chat.command.AccountCommand.AllowReset;
+import dchat.chat.command.AccountCommand.ChangePassword;
+import dchat.chat.command.AccountCommand.DeleteAccount;
+import dchat.chat.command.AccountCommand.EndSession;
+import dchat.chat.command.AccountCommand.Invite;
+import dchat.chat.command.AccountCommand.KeepAlive;
+import dchat.chat.command.AccountCommand.LogIn;
+import dchat.chat.command.AccountCommand.LogOut;
+import dchat.chat.command.AccountCommand.PasswordFailed;
+import dchat.chat.command.AccountCommand.Register;
+import dchat.chat.command.AccountCommand.RegisterFrom;
+import dchat.chat.command.AccountCommand.ResetPassword;
+import dchat.chat.command.AccountCommand.RevokeInvitation;
+import dchat.chat.command.AccountCommand.SetDisplayName;
+import dchat.chat.command.AccountCommand.SignIn;
+import dchat.chat.command.AccountCommand.SignInFailed;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatCommand.RoomAdd;
 import dchat.chat.command.ChatCommand.RoomDelete;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
-import dchat.chat.command.MemberCommand.AddFile;
-import dchat.chat.command.MemberCommand.AddFilePart;
-import dchat.chat.command.MemberCommand.AsMember;
-import dchat.chat.command.MemberCommand.ChangePassword;
-import dchat.chat.command.MemberCommand.DeleteAccount;
-import dchat.chat.command.MemberCommand.DeleteDirect;
-import dchat.chat.command.MemberCommand.DeleteMessage;
-import dchat.chat.command.MemberCommand.EditMessage;
-import dchat.chat.command.MemberCommand.KeepAlive;
-import dchat.chat.command.MemberCommand.LogIn;
-import dchat.chat.command.MemberCommand.LogOut;
-import dchat.chat.command.MemberCommand.MoveMarker;
-import dchat.chat.command.MemberCommand.MoveMarkers;
-import dchat.chat.command.MemberCommand.PasswordFailed;
-import dchat.chat.command.MemberCommand.Pin;
-import dchat.chat.command.MemberCommand.PostFiles;
-import dchat.chat.command.MemberCommand.React;
-import dchat.chat.command.MemberCommand.Register;
-import dchat.chat.command.MemberCommand.RestrictPins;
-import dchat.chat.command.MemberCommand.SendDirect;
-import dchat.chat.command.MemberCommand.SetPicture;
-import dchat.chat.command.MemberCommand.SetPush;
-import dchat.chat.command.MemberCommand.SetTopic;
-import dchat.chat.command.ModerationCommand.AddBot;
-import dchat.chat.command.ModerationCommand.AddHook;
-import dchat.chat.command.ModerationCommand.AddPrivateRoom;
-import dchat.chat.command.ModerationCommand.AddToRoom;
-import dchat.chat.command.ModerationCommand.AllowReset;
+import dchat.chat.command.FileCommand.AddFile;
+import dchat.chat.command.FileCommand.AddFilePart;
+import dchat.chat.command.FileCommand.PostFiles;
+import dchat.chat.command.FileCommand.SetPicture;
+import dchat.chat.command.ImportCommand.EndImport;
+import dchat.chat.command.ImportCommand.ImportMessage;
+import dchat.chat.command.ImportCommand.ImportRoom;
+import dchat.chat.command.MessageCommand.DeleteDirect;
+import dchat.chat.command.MessageCommand.DeleteMessage;
+import dchat.chat.command.MessageCommand.EditMessage;
+import dchat.chat.command.MessageCommand.MoveMarker;
+import dchat.chat.command.MessageCommand.MoveMarkers;
+import dchat.chat.command.MessageCommand.Pin;
+import dchat.chat.command.MessageCommand.React;
+import dchat.chat.command.MessageCommand.Recover;
+import dchat.chat.command.MessageCommand.RestrictPins;
+import dchat.chat.command.MessageCommand.SendDirect;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
-import dchat.chat.command.ModerationCommand.ChangeRoom;
-import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.CloseReport;
-import dchat.chat.command.ModerationCommand.EndHookCall;
-import dchat.chat.command.ModerationCommand.EndImport;
-import dchat.chat.command.ModerationCommand.EndSession;
-import dchat.chat.command.ModerationCommand.EraseAccount;
-import dchat.chat.command.ModerationCommand.EraseGuest;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
-import dchat.chat.command.ModerationCommand.FoundPush;
-import dchat.chat.command.ModerationCommand.ImportMessage;
-import dchat.chat.command.ModerationCommand.ImportRoom;
-import dchat.chat.command.ModerationCommand.Invite;
 import dchat.chat.command.ModerationCommand.Lift;
 import dchat.chat.command.ModerationCommand.Note;
-import dchat.chat.command.ModerationCommand.Once;
-import dchat.chat.command.ModerationCommand.PostByHook;
-import dchat.chat.command.ModerationCommand.RecordPush;
-import dchat.chat.command.ModerationCommand.Recover;
-import dchat.chat.command.ModerationCommand.RecoverRoom;
-import dchat.chat.command.ModerationCommand.RegisterFrom;
-import dchat.chat.command.ModerationCommand.RemoveFromRoom;
-import dchat.chat.command.ModerationCommand.RemoveHook;
-import dchat.chat.command.ModerationCommand.RenewHook;
 import dchat.chat.command.ModerationCommand.Report;
-import dchat.chat.command.ModerationCommand.ResetPassword;
-import dchat.chat.command.ModerationCommand.RestoreRoom;
-import dchat.chat.command.ModerationCommand.RestoreRoomAs;
 import dchat.chat.command.ModerationCommand.Restrict;
-import dchat.chat.command.ModerationCommand.RevokeInvitation;
-import dchat.chat.command.ModerationCommand.SetDisplayName;
 import dchat.chat.command.ModerationCommand.SetRole;
-import dchat.chat.command.ModerationCommand.SignIn;
-import dchat.chat.command.ModerationCommand.SignInFailed;
+import dchat.chat.command.PushCommand.FoundPush;
+import dchat.chat.command.PushCommand.RecordPush;
+import dchat.chat.command.PushCommand.SetPush;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.RetentionCommand.EraseAccount;
+import dchat.chat.command.RetentionCommand.EraseGuest;
+import dchat.chat.command.RoomCommand.AddPrivateRoom;
+import dchat.chat.command.RoomCommand.AddToRoom;
+import dchat.chat.command.RoomCommand.ChangeRoom;
+import dchat.chat.command.RoomCommand.RecoverRoom;
+import dchat.chat.command.RoomCommand.RemoveFromRoom;
+import dchat.chat.command.RoomCommand.RestoreRoom;
+import dchat.chat.command.RoomCommand.RestoreRoomAs;
+import dchat.chat.command.RoomCommand.SetTopic;
+import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.command.WebhookCommand.EndHookCall;
+import dchat.chat.command.WebhookCommand.PostByHook;
+import dchat.chat.command.WebhookCommand.RemoveHook;
+import dchat.chat.command.WebhookCommand.RenewHook;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -218,7 +216,7 @@ class CommandCodecTest {
         new CleanUp(0),
         new CleanUp(6),
         new CleanUp(8, 60_000),
-        new ModerationCommand.ConfirmTime(ADMINISTRATOR, 1_700_000_000_000L),
+        new RetentionCommand.ConfirmTime(ADMINISTRATOR, 1_700_000_000_000L),
         new AddFile(ANN, new SharedFile("f1", "a cat.png", "image/png", 300_000, 640, 480)),
         new AddFilePart(ANN, "f1", 2, new byte[] {1, -1, 0}),
         new PostFiles(ANN, "m1", ROOM, List.of("f1", "f2"), "look", Optional.of("m0")),
@@ -301,7 +299,7 @@ class CommandCodecTest {
             PostByHook.Delivery.of("12ef"),
             Optional.of(new PostByHook.Arrival("34", "56")),
             Optional.of("f1")),
-        new ModerationCommand.AddHookFilePart(
+        new WebhookCommand.AddHookFilePart(
             "ab".repeat(32),
             new SharedFile("f1", "message.txt", "text/plain", 2, 0, 0),
             0,
@@ -309,15 +307,15 @@ class CommandCodecTest {
         new EndHookCall("deploy", 255, "m2", "deployed", false),
         new SetPush(ANN, List.of("#ops", "@bob"), "https://push.example.org/a1", "BCVx", "BTBZ"),
         new FoundPush("BP4z", "yfWP"),
-        new ModerationCommand.Verify(true),
-        new ModerationCommand.ReportHashes(
+        new VerificationCommand.Verify(true),
+        new VerificationCommand.ReportHashes(
             70_000, "node1", "26", true, Map.of("chat_room", "00ff")),
-        new ModerationCommand.ChecksumFiles(),
-        new MemberCommand.SendToGroup("d1", ANN, GROUP, "hi", Optional.of("d0")),
-        new MemberCommand.DeleteInGroup(ANN, GROUP, "d1"),
+        new FileCommand.ChecksumFiles(),
+        new MessageCommand.SendToGroup("d1", ANN, GROUP, "hi", Optional.of("d0")),
+        new MessageCommand.DeleteInGroup(ANN, GROUP, "d1"),
         new EditMessage(ANN, GROUP, "d1", "no"),
         new MoveMarker(ANN, GROUP, 255),
-        new MemberCommand.MoveMarkers(List.of(new MoveMarker(ANN, GROUP, 255))),
+        new MessageCommand.MoveMarkers(List.of(new MoveMarker(ANN, GROUP, 255))),
         new ChangeRoom(
             MEMBER,
             "ops",

@@ -2,10 +2,9 @@ package dchat.chat.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.chat.command.MemberCommand.EditMessage;
-import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.MessageCommand.EditMessage;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
-import dchat.chat.command.ModerationCommand.Once;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +21,7 @@ class OnceTest {
   }
 
   private static LogCommand slowDown(Origin origin) {
-    return new ModerationCommand.ChangeRoom(
+    return new RoomCommand.ChangeRoom(
         origin, "general", Optional.empty(), OptionalInt.of(5), Optional.empty(), Optional.empty());
   }
 
@@ -40,7 +39,7 @@ class OnceTest {
   /** Otherwise a node of the version before would apply the entry without the change in it. */
   @Test
   void a_newer_change_also_needs_its_own_format() {
-    var pin = new MemberCommand.Pin(new SessionRef(3, 4), GENERAL, "m1", true);
+    var pin = new MessageCommand.Pin(new SessionRef(3, 4), GENERAL, "m1", true);
     assertThat(pin.encoded()[0]).isEqualTo((byte) 7);
     assertThat(pin.once(KEY).encoded()[0]).isEqualTo((byte) 7);
   }
@@ -61,7 +60,7 @@ class OnceTest {
   }
 
   private static LogCommand endPush(long session) {
-    return new MemberCommand.SetPush(new SessionRef(3, session), List.of(), "", "", "");
+    return new PushCommand.SetPush(new SessionRef(3, session), List.of(), "", "", "");
   }
 
   private static List<String> idAndContent(LogCommand change) {

@@ -4,24 +4,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.MemberCommand.EditMessage;
-import dchat.chat.command.MemberCommand.SetTopic;
-import dchat.chat.command.ModerationCommand.AddPrivateRoom;
-import dchat.chat.command.ModerationCommand.AddToRoom;
-import dchat.chat.command.ModerationCommand.ChangeRoom;
-import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.MessageCommand.EditMessage;
 import dchat.chat.command.ModerationCommand.Lift;
-import dchat.chat.command.ModerationCommand.RemoveFromRoom;
-import dchat.chat.command.ModerationCommand.RestoreRoom;
-import dchat.chat.command.ModerationCommand.RestoreRoomAs;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Restriction;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand;
+import dchat.chat.command.RoomCommand.AddPrivateRoom;
+import dchat.chat.command.RoomCommand.AddToRoom;
+import dchat.chat.command.RoomCommand.ChangeRoom;
+import dchat.chat.command.RoomCommand.RemoveFromRoom;
+import dchat.chat.command.RoomCommand.RestoreRoom;
+import dchat.chat.command.RoomCommand.RestoreRoomAs;
+import dchat.chat.command.RoomCommand.SetTopic;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest.Direction;
@@ -67,7 +68,7 @@ class GovernedRoomsTest {
 
   private void deleteAccount(String name) {
     long password = node.chat.accounts().withId(people.account(name)).orElseThrow().passwordIndex();
-    people.accepted(new MemberCommand.DeleteAccount(people.session(name), password));
+    people.accepted(new AccountCommand.DeleteAccount(people.session(name), password));
   }
 
   private void leave(String name) {
@@ -345,8 +346,7 @@ class GovernedRoomsTest {
   @Test
   void only_the_present_topic_can_be_read() {
     for (String topic : List.of("my password", "Plans", "Plans for May")) {
-      people.accepted(
-          new MemberCommand.SetTopic(people.id(), people.session("ann"), "plans", topic));
+      people.accepted(new RoomCommand.SetTopic(people.id(), people.session("ann"), "plans", topic));
     }
 
     assertThat(node.queries.eventsAfter(0, 100, OptionalLong.empty()))

@@ -3,9 +3,9 @@ package dchat.chat.conversation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
 import dchat.chat.search.SearchIndex;
@@ -42,7 +42,7 @@ class LargeRoomTest {
     try (var node = new ChatFixture(folder.resolve("chat"));
         var data = DataFolder.open(folder.resolve("search"), new Identity("node0", "test"));
         var threads = Executors.newSingleThreadExecutor()) {
-      node.commit(new MemberCommand.Register("r1", "zoe", "phc"));
+      node.commit(new AccountCommand.Register("r1", "zoe", "phc"));
       for (int from = 0; from < MESSAGES; from += BATCH) {
         LogCommand[] batch = new LogCommand[BATCH];
         for (int i = 0; i < BATCH; i++) {

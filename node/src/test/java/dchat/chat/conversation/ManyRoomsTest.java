@@ -9,7 +9,7 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
-import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
 import java.nio.file.Path;

@@ -4,17 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.AllowReset;
+import dchat.chat.command.AccountCommand.ResetPassword;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand.AddPrivateRoom;
-import dchat.chat.command.ModerationCommand.AddToRoom;
-import dchat.chat.command.ModerationCommand.AllowReset;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
-import dchat.chat.command.ModerationCommand.ChangeRoom;
-import dchat.chat.command.ModerationCommand.CleanUp;
-import dchat.chat.command.ModerationCommand.ResetPassword;
-import dchat.chat.command.ModerationCommand.RestoreRoom;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.RoomCommand.AddPrivateRoom;
+import dchat.chat.command.RoomCommand.AddToRoom;
+import dchat.chat.command.RoomCommand.ChangeRoom;
+import dchat.chat.command.RoomCommand.RestoreRoom;
 import dchat.chat.event.PersonalEvent;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,7 +52,7 @@ class RoomRulesTest {
 
   private void deleteAccount(String name) {
     long password = node.chat.accounts().withId(people.account(name)).orElseThrow().passwordIndex();
-    people.accepted(new MemberCommand.DeleteAccount(people.session(name), password));
+    people.accepted(new AccountCommand.DeleteAccount(people.session(name), password));
   }
 
   @ParameterizedTest
@@ -109,12 +110,13 @@ class RoomRulesTest {
     String message = people.id();
     people.accepted(people.as("ann", new ChatCommand.Chat(message, "ann", "secret", "plans")));
     people.accepted(people.delete("ann", "plans"));
-    var delete = new MemberCommand.DeleteMessage(people.session("ann"), "plans", message);
+    var delete = new MessageCommand.DeleteMessage(people.session("ann"), "plans", message);
     assertThat(people.answer(delete)).isEqualTo("unknown-message");
 
     people.accepted(people.create("bob", "plans"));
     assertThat(
-            people.answer(new MemberCommand.DeleteMessage(people.session("bob"), "plans", message)))
+            people.answer(
+                new MessageCommand.DeleteMessage(people.session("bob"), "plans", message)))
         .as("by the owner of a new room with the same name")
         .isEqualTo("unknown-message");
   }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
+import dchat.chat.command.AccountCommand.LogOut;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Conversation;
-import dchat.chat.command.MemberCommand.LogOut;
-import dchat.chat.command.MemberCommand.MoveMarker;
-import dchat.chat.command.MemberCommand.MoveMarkers;
+import dchat.chat.command.MessageCommand.MoveMarker;
+import dchat.chat.command.MessageCommand.MoveMarkers;
 import dchat.chat.event.PersonalEvent.MarkerMoved;
 import java.nio.file.Path;
 import java.util.Arrays;

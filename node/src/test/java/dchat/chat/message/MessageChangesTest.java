@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
 import dchat.chat.Page;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
@@ -11,13 +13,14 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.MemberCommand.EditMessage;
-import dchat.chat.command.MemberCommand.Pin;
-import dchat.chat.command.MemberCommand.React;
-import dchat.chat.command.MemberCommand.RestrictPins;
+import dchat.chat.command.MessageCommand;
+import dchat.chat.command.MessageCommand.EditMessage;
+import dchat.chat.command.MessageCommand.Pin;
+import dchat.chat.command.MessageCommand.React;
+import dchat.chat.command.MessageCommand.RestrictPins;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
+import dchat.chat.command.RetentionCommand;
 import dchat.chat.command.SessionRef;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.Event;
@@ -54,7 +57,7 @@ class MessageChangesTest {
     withAnn = new Conversation.With(ann.account(), "ann");
     withBob = new Conversation.With(bob.account(), "bob");
     accepted(post(ann, "m1", "first"));
-    accepted(apply(new MemberCommand.SendDirect("d1", ann, bob.account(), "psst")));
+    accepted(apply(new MessageCommand.SendDirect("d1", ann, bob.account(), "psst")));
   }
 
   @AfterEach
@@ -75,7 +78,7 @@ class MessageChangesTest {
     accepted(apply(new EditMessage(ann, GENERAL, "m1", "1st")));
     assertThat(quote("m2")).contains(new MessageDetails.Quote("m1", "ann", Optional.of("1st")));
 
-    accepted(apply(new MemberCommand.DeleteMessage(ann, "general", "m1")));
+    accepted(apply(new MessageCommand.DeleteMessage(ann, "general", "m1")));
     assertThat(quote("m2")).contains(new MessageDetails.Quote("m1", "ann", Optional.empty()));
   }
 
@@ -226,8 +229,8 @@ class MessageChangesTest {
     accepted(apply(new React(bob, GENERAL, "m1", "👍", true)));
     accepted(apply(new EditMessage(ann, withBob, "d1", "secret")));
     accepted(apply(new React(bob, withAnn, "d1", "👍", true)));
-    accepted(apply(new MemberCommand.DeleteMessage(ann, "general", "m1")));
-    accepted(apply(new MemberCommand.DeleteDirect(ann, bob.account(), "d1")));
+    accepted(apply(new MessageCommand.DeleteMessage(ann, "general", "m1")));
+    accepted(apply(new MessageCommand.DeleteDirect(ann, bob.account(), "d1")));
 
     for (String table : SnapshotRows.TABLES) {
       assertThat(node.rows(table))
@@ -250,7 +253,7 @@ class MessageChangesTest {
   @Test
   void direct_messages_have_replies_edits_and_reactions() {
     accepted(
-        apply(new MemberCommand.SendDirect("d2", bob, ann.account(), "what?", Optional.of("d1"))));
+        apply(new MessageCommand.SendDirect("d2", bob, ann.account(), "what?", Optional.of("d1"))));
     accepted(apply(new EditMessage(ann, withBob, "d1", "pssst")));
     accepted(apply(new React(ann, withBob, "d2", "🤫", true)));
 
@@ -328,16 +331,16 @@ class MessageChangesTest {
   void a_pin_goes_with_its_message() throws Exception {
     accepted(apply(new Pin(bob, GENERAL, "m1", true)));
     accepted(apply(new Pin(bob, withAnn, "d1", true)));
-    accepted(apply(new MemberCommand.DeleteMessage(ann, "general", "m1")));
-    accepted(apply(new MemberCommand.DeleteDirect(ann, bob.account(), "d1")));
+    accepted(apply(new MessageCommand.DeleteMessage(ann, "general", "m1")));
+    accepted(apply(new MessageCommand.DeleteDirect(ann, bob.account(), "d1")));
     assertThat(node.rows("chat_mark")).isEmpty();
 
     accepted(post(ann, "m2", "second"));
     accepted(apply(new Pin(bob, GENERAL, "m2", true)));
     var administrator = Origin.administrator("127.0.0.1");
-    accepted(apply(new ModerationCommand.EraseAccount(administrator, ann.account(), true)));
+    accepted(apply(new RetentionCommand.EraseAccount(administrator, ann.account(), true)));
     for (int part = 0; part < 5; part++) {
-      apply(new ModerationCommand.CleanUp());
+      apply(new RetentionCommand.CleanUp());
     }
     assertThat(node.rows("chat_event")).noneMatch(row -> row.contains("second"));
     assertThat(node.rows("chat_mark")).isEmpty();
@@ -387,15 +390,15 @@ class MessageChangesTest {
     accepted(post(ann, "m4", "secret"));
     accepted(reply(bob, "m5", "oh", "m4"));
     accepted(apply(new EditMessage(ann, GENERAL, "m4", "hidden")));
-    accepted(apply(new MemberCommand.DeleteMessage(ann, "general", "m4")));
-    accepted(apply(new MemberCommand.SendDirect("d2", ann, bob.account(), "whisper")));
+    accepted(apply(new MessageCommand.DeleteMessage(ann, "general", "m4")));
+    accepted(apply(new MessageCommand.SendDirect("d2", ann, bob.account(), "whisper")));
     accepted(apply(new EditMessage(ann, withBob, "d2", "a whisper")));
 
     OptionalLong reader = OptionalLong.of(bob.account());
     assertThat(feed.after(start, 100, reader).join().frames())
         .isEqualTo(node.queries.eventsAfter(start, 100, reader));
 
-    accepted(apply(new MemberCommand.DeleteDirect(ann, bob.account(), "d2")));
+    accepted(apply(new MessageCommand.DeleteDirect(ann, bob.account(), "d2")));
     assertThat(feed.after(start, 100, reader).join().frames())
         .noneMatch(event -> event.toString().matches(".*(secret|whisper).*"));
   }
@@ -422,12 +425,12 @@ class MessageChangesTest {
   }
 
   private SessionRef member(String name) {
-    long account = accepted(apply(new MemberCommand.Register("r" + name, name, "phc")));
+    long account = accepted(apply(new AccountCommand.Register("r" + name, name, "phc")));
     return new SessionRef(
         account,
         accepted(
             apply(
-                new MemberCommand.LogIn(
+                new AccountCommand.LogIn(
                     "l" + name,
                     account,
                     account,
@@ -450,8 +453,8 @@ class MessageChangesTest {
     return node.chat.accounts().withId(who.account()).orElseThrow().name();
   }
 
-  private static MemberCommand as(SessionRef who, ChatCommand command) {
-    return new MemberCommand.AsMember(who, command);
+  private static LogCommand as(SessionRef who, ChatCommand command) {
+    return new AsMember(who, command);
   }
 
   private ChatResult apply(LogCommand command) {

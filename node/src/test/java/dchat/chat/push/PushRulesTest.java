@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
-import dchat.chat.command.MemberCommand.LogOut;
-import dchat.chat.command.MemberCommand.SetPush;
-import dchat.chat.command.ModerationCommand.EraseAccount;
-import dchat.chat.command.ModerationCommand.FoundPush;
-import dchat.chat.command.ModerationCommand.RecordPush;
+import dchat.chat.command.AccountCommand.LogOut;
 import dchat.chat.command.ModerationCommand.Restrict;
+import dchat.chat.command.PushCommand.FoundPush;
+import dchat.chat.command.PushCommand.RecordPush;
+import dchat.chat.command.PushCommand.SetPush;
 import dchat.chat.command.Restriction;
+import dchat.chat.command.RetentionCommand.EraseAccount;
 import dchat.chat.command.SessionRef;
 import java.nio.file.Path;
 import java.util.List;

@@ -5,26 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.chat.ChatFixture;
 import dchat.chat.ChatView;
 import dchat.chat.People;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.AllowReset;
+import dchat.chat.command.AccountCommand.DeleteAccount;
+import dchat.chat.command.AccountCommand.Invite;
+import dchat.chat.command.AccountCommand.ResetPassword;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.Conversation;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.MemberCommand.DeleteAccount;
-import dchat.chat.command.MemberCommand.EditMessage;
-import dchat.chat.command.MemberCommand.SetTopic;
-import dchat.chat.command.ModerationCommand.AllowReset;
-import dchat.chat.command.ModerationCommand.ChangeRoom;
-import dchat.chat.command.ModerationCommand.CleanUp;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.MessageCommand;
+import dchat.chat.command.MessageCommand.EditMessage;
 import dchat.chat.command.ModerationCommand.CloseReport;
-import dchat.chat.command.ModerationCommand.EraseAccount;
-import dchat.chat.command.ModerationCommand.EraseGuest;
-import dchat.chat.command.ModerationCommand.Invite;
 import dchat.chat.command.ModerationCommand.Report;
-import dchat.chat.command.ModerationCommand.ResetPassword;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Restriction;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.RetentionCommand.EraseAccount;
+import dchat.chat.command.RetentionCommand.EraseGuest;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand.ChangeRoom;
+import dchat.chat.command.RoomCommand.SetTopic;
 import dchat.chat.snapshot.SnapshotRows;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -102,7 +104,7 @@ class ErasedPeopleTest {
             "m1",
             "other words of fred"));
     people.accepted(
-        new MemberCommand.SendDirect(
+        new MessageCommand.SendDirect(
             "d1", people.session("fred"), people.account("olga"), "fred writes"));
     people.accepted(new Report(people.by("olga"), "r1", "general", "m1", "rude"));
     people.accepted(people.as("olga", new ChatCommand.Chat("m2", "olga", "hello", "general")));
@@ -213,8 +215,8 @@ class ErasedPeopleTest {
     assertThat(node.rows("chat_reserved_name")).isEmpty();
   }
 
-  private MemberCommand registerFred() {
-    return new MemberCommand.Register(people.id(), "Fred", "phc");
+  private LogCommand registerFred() {
+    return new AccountCommand.Register(people.id(), "Fred", "phc");
   }
 
   private String owner(String room) {

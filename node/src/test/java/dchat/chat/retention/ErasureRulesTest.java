@@ -5,32 +5,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.chat.ChatFixture;
 import dchat.chat.ChatView;
 import dchat.chat.People;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.AllowReset;
+import dchat.chat.command.AccountCommand.Invite;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.Conversation;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.MemberCommand.AddFile;
-import dchat.chat.command.MemberCommand.EditMessage;
-import dchat.chat.command.MemberCommand.React;
-import dchat.chat.command.MemberCommand.SendDirect;
-import dchat.chat.command.MemberCommand.SetPush;
-import dchat.chat.command.ModerationCommand.AddHook;
-import dchat.chat.command.ModerationCommand.AllowReset;
+import dchat.chat.command.FileCommand.AddFile;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.MessageCommand;
+import dchat.chat.command.MessageCommand.EditMessage;
+import dchat.chat.command.MessageCommand.React;
+import dchat.chat.command.MessageCommand.SendDirect;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
-import dchat.chat.command.ModerationCommand.ChangeRoom;
-import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.CloseReport;
-import dchat.chat.command.ModerationCommand.EraseAccount;
-import dchat.chat.command.ModerationCommand.Invite;
 import dchat.chat.command.ModerationCommand.Lift;
 import dchat.chat.command.ModerationCommand.Note;
-import dchat.chat.command.ModerationCommand.PostByHook;
 import dchat.chat.command.ModerationCommand.Report;
-import dchat.chat.command.ModerationCommand.RestoreRoom;
 import dchat.chat.command.ModerationCommand.Restrict;
+import dchat.chat.command.PushCommand.SetPush;
 import dchat.chat.command.Restriction;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.RetentionCommand.EraseAccount;
+import dchat.chat.command.RoomCommand;
+import dchat.chat.command.RoomCommand.ChangeRoom;
+import dchat.chat.command.RoomCommand.RestoreRoom;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.SharedFile;
+import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.EventFeed;
 import dchat.chat.search.SearchIndex;
@@ -76,12 +79,12 @@ class ErasureRulesTest {
     node.close();
   }
 
-  private MemberCommand deleteAnn() {
-    return new MemberCommand.DeleteAccount(people.session("ann"), people.account("ann"));
+  private LogCommand deleteAnn() {
+    return new AccountCommand.DeleteAccount(people.session("ann"), people.account("ann"));
   }
 
-  private MemberCommand registerAnn() {
-    return new MemberCommand.Register(people.id(), "Ann", "phc");
+  private LogCommand registerAnn() {
+    return new AccountCommand.Register(people.id(), "Ann", "phc");
   }
 
   /** Cleans up until the time is confirmed and everything due is erased. */
@@ -408,7 +411,7 @@ class ErasureRulesTest {
     var plans = new Conversation.InRoom("plans");
     people.accepted(new EditMessage(people.session("ann"), plans, message, "hello"));
     people.accepted(new Report(people.by("olga"), "r1", "plans", message, "spam"));
-    people.accepted(new MemberCommand.MoveMarker(people.session("ann"), plans, 1_000));
+    people.accepted(new MessageCommand.MoveMarker(people.session("ann"), plans, 1_000));
     people.accepted(people.makePrivate("ann", "plans"));
     people.accepted(people.delete("ann", "plans"));
     people.now += 40 * DAY;
@@ -430,8 +433,8 @@ class ErasureRulesTest {
     }
   }
 
-  private MemberCommand.SetTopic topic(String text) {
-    return new MemberCommand.SetTopic(people.id(), people.session("ann"), "plans", text);
+  private RoomCommand.SetTopic topic(String text) {
+    return new RoomCommand.SetTopic(people.id(), people.session("ann"), "plans", text);
   }
 
   @Test

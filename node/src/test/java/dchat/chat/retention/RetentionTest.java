@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
 import dchat.chat.command.ChatResult;
-import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
-import dchat.chat.command.ModerationCommand.ChangeRoom;
-import dchat.chat.command.ModerationCommand.CleanUp;
-import dchat.chat.command.ModerationCommand.RestoreRoom;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Origin;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand.ChangeRoom;
+import dchat.chat.command.RoomCommand.RestoreRoom;
 import dchat.chat.event.ChatEvent;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,7 +68,7 @@ class RetentionTest {
     return people.by(name);
   }
 
-  private static ModerationCommand policy(String setting, String value) {
+  private static LogCommand policy(String setting, String value) {
     return new ChangePolicy(People.ADMINISTRATOR, Map.of(setting, value));
   }
 

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dchat.chat.ChatFixture;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,9 +39,9 @@ class BackupFileTest {
     target = new ChatFixture(folder.resolve("target"));
     file = folder.resolve("chat.backup");
     source.commit(
-        ChatFixture.add("r1", "ops"), new MemberCommand.Register("a1", "carol", "$argon2id$..."));
+        ChatFixture.add("r1", "ops"), new AccountCommand.Register("a1", "carol", "$argon2id$..."));
     source.commit(
-        new MemberCommand.LogIn(
+        new AccountCommand.LogIn(
             "s1", 2, 2, "token", false, 1_000_000, 1_000_000, Optional.empty()));
     source.commit(
         IntStream.range(0, LINES)

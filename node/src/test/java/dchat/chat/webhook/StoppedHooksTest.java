@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand.AddBot;
-import dchat.chat.command.ModerationCommand.AddHook;
-import dchat.chat.command.ModerationCommand.CleanUp;
-import dchat.chat.command.ModerationCommand.EraseAccount;
-import dchat.chat.command.ModerationCommand.PostByHook;
-import dchat.chat.command.ModerationCommand.RemoveHook;
-import dchat.chat.command.ModerationCommand.RenewHook;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.AddBot;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Restriction;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.RetentionCommand.EraseAccount;
 import dchat.chat.command.Role;
+import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.command.WebhookCommand.PostByHook;
+import dchat.chat.command.WebhookCommand.RemoveHook;
+import dchat.chat.command.WebhookCommand.RenewHook;
 import dchat.chat.moderation.Moderation;
 import java.nio.file.Path;
 import java.util.List;
@@ -95,7 +95,7 @@ class StoppedHooksTest {
                   "",
                   0);
           case "erased" -> new EraseAccount(people.by("olga"), mona, true);
-          default -> new MemberCommand.DeleteAccount(people.session("mona"), mona);
+          default -> new AccountCommand.DeleteAccount(people.session("mona"), mona);
         });
     assertThat(post("first")).isEqualTo("unknown-hook");
     assertThat(post("")).isEqualTo("unknown-hook");

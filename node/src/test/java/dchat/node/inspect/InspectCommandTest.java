@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
 import dchat.chat.event.Event;
 import dchat.node.config.CommandRunner;
 import dchat.raft.log.LogEntry;
@@ -81,7 +81,7 @@ class InspectCommandTest {
     try (var chat = new ChatStateMachine(data.chat().writer(), data.chat().reader(), noListener)) {
       List<LogCommand> commands =
           List.of(
-              new MemberCommand.Register("r1", "ann", "$argon2id$v=19$m=8,t=1,p=1$AA$AA"),
+              new AccountCommand.Register("r1", "ann", "$argon2id$v=19$m=8,t=1,p=1$AA$AA"),
               new ChatCommand.Chat("1", "bob", "hel\nlo", "general"));
       List<LogEntry> entries = new ArrayList<>();
       for (LogCommand command : commands) {

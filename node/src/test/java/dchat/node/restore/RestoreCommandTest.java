@@ -4,15 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatListener;
 import dchat.chat.ChatStateMachine;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.AddBot;
+import dchat.chat.command.AccountCommand.AllowReset;
+import dchat.chat.command.AccountCommand.Invite;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand.AddBot;
-import dchat.chat.command.ModerationCommand.AddHook;
-import dchat.chat.command.ModerationCommand.AllowReset;
-import dchat.chat.command.ModerationCommand.CleanUp;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
-import dchat.chat.command.ModerationCommand.Invite;
 import dchat.chat.command.Origin;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.WebhookCommand.AddHook;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.snapshot.Backup;
 import dchat.chat.webhook.Hook;
@@ -268,7 +268,7 @@ class RestoreCommandTest {
     Path file =
         backupOf(
             new FoundPolicy(Map.of("registration", "open")),
-            new MemberCommand.Register("r1", "ann", "phc"),
+            new AccountCommand.Register("r1", "ann", "phc"),
             new Invite(ADMINISTRATOR, "code1", 1, 1_000_000),
             new Invite(ADMINISTRATOR, "code2", 5, 1_000_000),
             new AllowReset(ADMINISTRATOR, 2, "hash", 1_000_000));
@@ -293,8 +293,8 @@ class RestoreCommandTest {
   private Path backupWithTokens() throws Exception {
     return backupOf(
         new FoundPolicy(Map.of()),
-        new MemberCommand.Register("r1", "ann", "phc"),
-        new MemberCommand.LogIn("s1", 2, 2, "of-ann", false, 999_999, 999_999, Optional.empty()),
+        new AccountCommand.Register("r1", "ann", "phc"),
+        new AccountCommand.LogIn("s1", 2, 2, "of-ann", false, 999_999, 999_999, Optional.empty()),
         new AddHook(ADMINISTRATOR, "h1", "alerts", "general", "of-hook", Optional.empty()),
         new AddBot(ADMINISTRATOR, "b1", "deploy", "phc", "of-bot", 999_999));
   }

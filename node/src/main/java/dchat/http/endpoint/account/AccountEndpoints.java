@@ -9,10 +9,9 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.Account;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatSyntax;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.Role;
 import dchat.chat.moderation.Moderation;
@@ -115,8 +114,8 @@ public final class AccountEndpoints extends Endpoint {
             phc ->
                 proposals.submit(
                     request,
-                    new ModerationCommand.RegisterFrom(
-                        new MemberCommand.Register(id, name, phc),
+                    new AccountCommand.RegisterFrom(
+                        new AccountCommand.Register(id, name, phc),
                         invitation,
                         request.addressName(),
                         displayName),
@@ -252,7 +251,7 @@ public final class AccountEndpoints extends Endpoint {
                     .hash(next, id, member.name())
                     .thenApply(
                         phc ->
-                            new MemberCommand.ChangePassword(
+                            new AccountCommand.ChangePassword(
                                 id,
                                 member.session(),
                                 account.passwordIndex(),
@@ -289,7 +288,7 @@ public final class AccountEndpoints extends Endpoint {
             account ->
                 proposals.submit(
                     request,
-                    new MemberCommand.DeleteAccount(member.session(), account.passwordIndex()),
+                    new AccountCommand.DeleteAccount(member.session(), account.passwordIndex()),
                     member.name(),
                     Responses::ok));
   }

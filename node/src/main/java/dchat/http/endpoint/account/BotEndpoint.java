@@ -2,9 +2,9 @@ package dchat.http.endpoint.account;
 
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 
+import dchat.chat.command.AccountCommand.AddBot;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.ModerationCommand.AddBot;
 import dchat.chat.command.Role;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;

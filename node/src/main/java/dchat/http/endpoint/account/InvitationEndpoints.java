@@ -8,9 +8,9 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Page;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.RevokeInvitation;
 import dchat.chat.command.ChatResult;
-import dchat.chat.command.ModerationCommand;
-import dchat.chat.command.ModerationCommand.RevokeInvitation;
 import dchat.chat.command.Role;
 import dchat.chat.moderation.ModerationHistory;
 import dchat.chat.moderation.ModerationHistory.Invitation;
@@ -130,7 +130,7 @@ public final class InvitationEndpoints extends Endpoint {
               String code = tokens.shortCode();
               return proposals.submit(
                   request,
-                  new ModerationCommand.Invite(by.origin(), code, (int) uses, valid.toMillis()),
+                  new AccountCommand.Invite(by.origin(), code, (int) uses, valid.toMillis()),
                   accepted ->
                       Json.response(
                               Json.object()

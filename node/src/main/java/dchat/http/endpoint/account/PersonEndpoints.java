@@ -15,8 +15,9 @@ import dchat.chat.account.PersonHistory.Person;
 import dchat.chat.account.PersonHistory.Reaction;
 import dchat.chat.account.PersonHistory.Written;
 import dchat.chat.account.Session;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.ChatResult.Reason;
-import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.RetentionCommand;
 import dchat.chat.command.Role;
 import dchat.chat.moderation.ModerationHistory.AuditEntry;
 import dchat.http.api.Authority;
@@ -84,7 +85,7 @@ public final class PersonEndpoints extends Endpoint {
             person ->
                 proposals.submit(
                     request,
-                    new ModerationCommand.AllowReset(
+                    new AccountCommand.AllowReset(
                         by.origin(),
                         person.account(),
                         Tokens.hash(code),
@@ -123,7 +124,7 @@ public final class PersonEndpoints extends Endpoint {
         .hash(password, id, name)
         .thenApplyAsync(
             phc ->
-                new ModerationCommand.ResetPassword(
+                new AccountCommand.ResetPassword(
                     id,
                     person(name).map(Person::account).orElse(0L),
                     Tokens.hash(code),
@@ -260,8 +261,8 @@ public final class PersonEndpoints extends Endpoint {
               return proposals.submit(
                   request,
                   person.account() == 0
-                      ? new ModerationCommand.EraseGuest(by.origin(), person.name())
-                      : new ModerationCommand.EraseAccount(
+                      ? new RetentionCommand.EraseGuest(by.origin(), person.name())
+                      : new RetentionCommand.EraseAccount(
                           by.origin(), person.account(), messages.equals("erase")),
                   name,
                   Responses::ok);

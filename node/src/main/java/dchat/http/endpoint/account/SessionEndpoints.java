@@ -8,8 +8,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.Session;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.AccountCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.Role;
 import dchat.chat.message.ConversationHistory;
@@ -118,7 +117,7 @@ public final class SessionEndpoints extends Endpoint {
     String token = tokens.next();
     Lifetime lifetime = lifetime(verified.account().id());
     var command =
-        new MemberCommand.LogIn(
+        new AccountCommand.LogIn(
             given.id(),
             verified.account().id(),
             verified.account().passwordIndex(),
@@ -132,7 +131,7 @@ public final class SessionEndpoints extends Endpoint {
             unread ->
                 proposals.submit(
                     request,
-                    new ModerationCommand.SignIn(command, given.device(), request.addressName()),
+                    new AccountCommand.SignIn(command, given.device(), request.addressName()),
                     given.name(),
                     accepted ->
                         Json.response(
@@ -148,7 +147,7 @@ public final class SessionEndpoints extends Endpoint {
 
   private CompletionStage<HttpResponse> signOut(Request request, Caller member) {
     return proposals.submit(
-        request, new MemberCommand.LogOut(member.session()), member.name(), Responses::ok);
+        request, new AccountCommand.LogOut(member.session()), member.name(), Responses::ok);
   }
 
   private CompletionStage<HttpResponse> list(Request request, Caller member) {
@@ -180,7 +179,7 @@ public final class SessionEndpoints extends Endpoint {
                 () -> ProblemType.INVALID_ID.exception("id", "A session's id is a number."));
     return proposals.submit(
         request,
-        new ModerationCommand.EndSession(
+        new AccountCommand.EndSession(
             Origin.member(member.session(), request.addressName()), session),
         id,
         Responses::ok);

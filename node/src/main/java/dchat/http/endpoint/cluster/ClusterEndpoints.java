@@ -6,7 +6,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.VerificationCommand;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
@@ -56,7 +56,7 @@ public final class ClusterEndpoints extends Endpoint {
             none ->
                 proposals.submit(
                     request,
-                    new ModerationCommand.Verify(true, true),
+                    new VerificationCommand.Verify(true, true),
                     "the verification",
                     accepted ->
                         Json.response(

@@ -6,9 +6,10 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.command.ChatResult;
-import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.RequestIds;
+import dchat.chat.command.RoomCommand;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
@@ -79,7 +80,7 @@ public final class RecoveryEndpoint extends Endpoint {
               // The chat may have a message that is longer than new ones may be.
               int maxLength = isPreview ? Integer.MAX_VALUE : settings.maxTextLength();
               var message =
-                  new ModerationCommand.Recover(
+                  new MessageCommand.Recover(
                       Origin.administrator(request.addressName()),
                       id,
                       fields.name("user"),
@@ -101,14 +102,14 @@ public final class RecoveryEndpoint extends Endpoint {
             });
   }
 
-  private static void requireConversation(ModerationCommand.Recover message) {
+  private static void requireConversation(MessageCommand.Recover message) {
     if (message.room().isPresent() == message.recipient().isPresent()) {
       throw JsonFields.missing("room");
     }
   }
 
   /** Tells whether the chat has the message, without posting it. */
-  private CompletionStage<HttpResponse> preview(ModerationCommand.Recover message) {
+  private CompletionStage<HttpResponse> preview(MessageCommand.Recover message) {
     Optional<String> from = message.recipient().map(to -> message.user());
     return answerFromDatabase(() -> Json.object().put("known", isKnown(message.id(), from)));
   }
@@ -129,7 +130,7 @@ public final class RecoveryEndpoint extends Endpoint {
 
   /** A missing room needs a command of its own, because a log entry has at most one event. */
   private CompletionStage<HttpResponse> postWithRoom(
-      Request request, ModerationCommand.Recover message) {
+      Request request, MessageCommand.Recover message) {
     Optional<String> missing = message.room().filter(room -> services.room(room).isEmpty());
     if (missing.isEmpty() || message.hidden()) {
       return post(request, message);
@@ -137,7 +138,7 @@ public final class RecoveryEndpoint extends Endpoint {
     return proposals
         .submit(
             request,
-            new ModerationCommand.RecoverRoom(message.origin(), missing.get()),
+            new RoomCommand.RecoverRoom(message.origin(), missing.get()),
             accepted -> Json.response(Json.object()),
             reason -> rejected(reason, message))
         .thenCompose(
@@ -147,7 +148,7 @@ public final class RecoveryEndpoint extends Endpoint {
                     : CompletableFuture.completedFuture(created));
   }
 
-  private CompletionStage<HttpResponse> post(Request request, ModerationCommand.Recover message) {
+  private CompletionStage<HttpResponse> post(Request request, MessageCommand.Recover message) {
     return proposals.submit(
         request,
         message,
@@ -157,7 +158,7 @@ public final class RecoveryEndpoint extends Endpoint {
         reason -> rejected(reason, message));
   }
 
-  private HttpResponse rejected(ChatResult.Reason reason, ModerationCommand.Recover message) {
+  private HttpResponse rejected(ChatResult.Reason reason, MessageCommand.Recover message) {
     String where = message.room().or(message::recipient).orElse("");
     Problem problem =
         switch (reason) {
@@ -173,7 +174,7 @@ public final class RecoveryEndpoint extends Endpoint {
     return problem.response();
   }
 
-  private static Problem unknownRoom(String room, ModerationCommand.Recover message) {
+  private static Problem unknownRoom(String room, MessageCommand.Recover message) {
     String detail =
         message.hidden()
             ? "There is no private room %s with only its former members (%s). One of them has to create it."

@@ -5,11 +5,11 @@ import static org.apache.pekko.http.javadsl.server.Directives.get;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
 import dchat.http.api.Api;
 import dchat.http.api.Context;
 import dchat.http.api.Proposals;
@@ -106,7 +106,7 @@ public final class ChatEndpoint {
               "You are signed in as " + caller.get().name() + ".")
           .asException();
     }
-    return new MemberCommand.AsMember(caller.get().session(), command);
+    return new AsMember(caller.get().session(), command);
   }
 
   private static ObjectNode body(ChatCommand command, ChatResult.Accepted accepted) {

@@ -7,11 +7,13 @@ import static org.apache.pekko.http.javadsl.server.Directives.patch;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import dchat.chat.Page;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Conversation;
+import dchat.chat.command.FileCommand;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
 import dchat.chat.event.ChatEvent;
@@ -66,7 +68,7 @@ public final class ConversationEndpoints extends Endpoint {
   private record NewMessage(String text, Optional<String> replyTo, List<String> files) {
     static NewMessage of(Request request, int maxLength) {
       JsonFields fields = await(request.fields("text", "replyTo", "files"));
-      List<String> files = fields.ids("files", MemberCommand.PostFiles.MAX_FILES);
+      List<String> files = fields.ids("files", FileCommand.PostFiles.MAX_FILES);
       String text =
           files.isEmpty() ? fields.text("text", maxLength) : fields.optionalText("text", maxLength);
       return new NewMessage(text, fields.id("replyTo"), files);
@@ -206,7 +208,7 @@ public final class ConversationEndpoints extends Endpoint {
     return await(
         proposals.submit(
             request,
-            new MemberCommand.MoveMarker(member.session(), where, index),
+            new MessageCommand.MoveMarker(member.session(), where, index),
             name,
             Responses::ok));
   }
@@ -230,7 +232,7 @@ public final class ConversationEndpoints extends Endpoint {
     LogCommand command;
     if (!message.files().isEmpty()) {
       command =
-          new MemberCommand.PostFiles(
+          new FileCommand.PostFiles(
               call.session(),
               call.id(),
               call.where(),
@@ -239,13 +241,13 @@ public final class ConversationEndpoints extends Endpoint {
               message.replyTo());
     } else if (call.where() instanceof Conversation.InRoom(String room)) {
       command =
-          new MemberCommand.AsMember(
+          new AsMember(
               call.session(),
               new ChatCommand.Chat(
                   call.id(), call.member().name(), message.text(), room, message.replyTo()));
     } else {
       command =
-          MemberCommand.DirectMessage.of(
+          MessageCommand.DirectMessage.of(
               call.id(), call.session(), call.where(), message.text(), message.replyTo());
     }
     return await(
@@ -256,7 +258,7 @@ public final class ConversationEndpoints extends Endpoint {
   private HttpResponse edit(MessageCall call) {
     String text = await(call.request().fields("text")).text("text", settings.maxTextLength());
     return submit(
-        call, new MemberCommand.EditMessage(call.session(), call.where(), call.id(), text));
+        call, new MessageCommand.EditMessage(call.session(), call.where(), call.id(), text));
   }
 
   private HttpResponse remove(MessageCall call) {
@@ -264,22 +266,22 @@ public final class ConversationEndpoints extends Endpoint {
         call,
         switch (call.where()) {
           case Conversation.InRoom room ->
-              new MemberCommand.DeleteMessage(call.session(), room.name(), call.id());
+              new MessageCommand.DeleteMessage(call.session(), room.name(), call.id());
           case Conversation.With one ->
-              new MemberCommand.DeleteDirect(call.session(), one.partner(), call.id());
+              new MessageCommand.DeleteDirect(call.session(), one.partner(), call.id());
           case Conversation.Group group ->
-              new MemberCommand.DeleteInGroup(call.session(), group, call.id());
+              new MessageCommand.DeleteInGroup(call.session(), group, call.id());
         });
   }
 
   private HttpResponse pin(MessageCall call, boolean pinned) {
-    return submit(call, new MemberCommand.Pin(call.session(), call.where(), call.id(), pinned));
+    return submit(call, new MessageCommand.Pin(call.session(), call.where(), call.id(), pinned));
   }
 
   private HttpResponse react(MessageCall call, String emoji, boolean added) {
     return submit(
         call,
-        new MemberCommand.React(
+        new MessageCommand.React(
             call.session(), call.where(), call.id(), Valid.emoji("emoji", emoji), added));
   }
 

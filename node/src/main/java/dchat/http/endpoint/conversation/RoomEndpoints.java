@@ -7,13 +7,14 @@ import static org.apache.pekko.http.javadsl.server.Directives.patch;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import dchat.chat.ChatView;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
-import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.Origin;
+import dchat.chat.command.RoomCommand;
 import dchat.chat.conversation.Room;
 import dchat.chat.message.ConversationHistory;
 import dchat.http.api.Consistency;
@@ -129,10 +130,9 @@ public final class RoomEndpoints extends Endpoint {
     boolean hidden = await(request.optionalFields("private")).flag("private");
     LogCommand command =
         hidden
-            ? new ModerationCommand.AddPrivateRoom(
+            ? new RoomCommand.AddPrivateRoom(
                 Origin.member(member.session(), request.addressName()), room)
-            : new MemberCommand.AsMember(
-                member.session(), new ChatCommand.RoomAdd(id, member.name(), room));
+            : new AsMember(member.session(), new ChatCommand.RoomAdd(id, member.name(), room));
     return await(
         proposals.submit(
             request,
@@ -165,8 +165,7 @@ public final class RoomEndpoints extends Endpoint {
     String room = Valid.name("room", name);
     var deletion = new ChatCommand.RoomDelete(request.idempotencyKey(), member.name(), room);
     return await(
-        proposals.submit(
-            request, new MemberCommand.AsMember(member.session(), deletion), room, Responses::ok));
+        proposals.submit(request, new AsMember(member.session(), deletion), room, Responses::ok));
   }
 
   private HttpResponse setTopic(Request request, Caller member, String name) {
@@ -177,7 +176,7 @@ public final class RoomEndpoints extends Endpoint {
     return await(
         proposals.submit(
             request,
-            new MemberCommand.SetTopic(id, member.session(), room, topic),
+            new RoomCommand.SetTopic(id, member.session(), room, topic),
             room,
             Responses::ok));
   }
@@ -186,7 +185,8 @@ public final class RoomEndpoints extends Endpoint {
     String room = Valid.name("room", name);
     boolean restricted = await(request.fields("restricted")).requiredFlag("restricted");
     var command =
-        new MemberCommand.RestrictPins(member.session(), new Conversation.InRoom(room), restricted);
+        new MessageCommand.RestrictPins(
+            member.session(), new Conversation.InRoom(room), restricted);
     return await(proposals.submit(request, command, room, Responses::ok));
   }
 
@@ -197,7 +197,7 @@ public final class RoomEndpoints extends Endpoint {
     boolean restricted =
         await(
             lookups.inDatabase(
-                () -> history.isMarked(account, room, MemberCommand.RestrictPins.MARK),
+                () -> history.isMarked(account, room, MessageCommand.RestrictPins.MARK),
                 lookups.unknownRoom(room, account)));
     return Json.response(new Pinning(restricted));
   }

@@ -11,9 +11,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dchat.chat.account.Account;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand;
 import dchat.chat.conversation.DeletedRooms;
 import dchat.chat.conversation.Room;
 import dchat.http.api.Authority;
@@ -88,7 +88,7 @@ public final class RoomSettingEndpoints extends Endpoint {
       throw JsonFields.wrongType("private", "sent in another request than name and archived");
     }
     var command =
-        new ModerationCommand.ChangeRoom(
+        new RoomCommand.ChangeRoom(
             by.origin(),
             room,
             fields.optionalFlag("private"),
@@ -102,7 +102,7 @@ public final class RoomSettingEndpoints extends Endpoint {
             request, command, Responses::ok, reason -> rejection(reason, command).response()));
   }
 
-  private static Problem rejection(Reason reason, ModerationCommand.ChangeRoom command) {
+  private static Problem rejection(Reason reason, RoomCommand.ChangeRoom command) {
     return switch (reason) {
       case UNKNOWN_ACCOUNT ->
           Problem.ofField(
@@ -186,7 +186,7 @@ public final class RoomSettingEndpoints extends Endpoint {
   }
 
   private HttpResponse add(Request request, Authority by, String room, String name) {
-    var command = new ModerationCommand.AddToRoom(by.origin(), room, memberOf(room, name));
+    var command = new RoomCommand.AddToRoom(by.origin(), room, memberOf(room, name));
     Problem banned = Problem.of(ProblemType.BANNED, name + " is banned. Lift the ban first.");
     return await(
         proposals.submit(
@@ -197,7 +197,7 @@ public final class RoomSettingEndpoints extends Endpoint {
   }
 
   private HttpResponse remove(Request request, Authority by, String room, String name) {
-    var command = new ModerationCommand.RemoveFromRoom(by.origin(), room, memberOf(room, name));
+    var command = new RoomCommand.RemoveFromRoom(by.origin(), room, memberOf(room, name));
     return await(proposals.submit(request, command, room, Responses::ok));
   }
 
@@ -222,8 +222,8 @@ public final class RoomSettingEndpoints extends Endpoint {
     JsonFields fields = await(request.optionalFields("id"));
     LogCommand command =
         fields.has("id")
-            ? new ModerationCommand.RestoreRoomAs(by.origin(), fields.number("id"), room)
-            : new ModerationCommand.RestoreRoom(by.origin(), room);
+            ? new RoomCommand.RestoreRoomAs(by.origin(), fields.number("id"), room)
+            : new RoomCommand.RestoreRoom(by.origin(), room);
     return await(proposals.submit(request, command, room, Responses::ok));
   }
 }

@@ -1,11 +1,12 @@
 package dchat.http.endpoint.conversation;
 
 import dchat.chat.account.Account;
+import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.conversation.Room;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
@@ -40,9 +41,7 @@ final class TypingNotices {
     String user = reader.map(Caller::name).orElseGet(() -> guest(guest));
     var message = new ChatCommand.Chat(Request.newId(), user, "...", room.name());
     LogCommand command =
-        reader
-            .<LogCommand>map(member -> new MemberCommand.AsMember(member.session(), message))
-            .orElse(message);
+        reader.<LogCommand>map(member -> new AsMember(member.session(), message)).orElse(message);
     if (!room.isArchived() && mayPublish(request, command)) {
       services
           .presence()
@@ -78,7 +77,7 @@ final class TypingNotices {
         Conversation.among(partners, member.id()).participants(member.name());
     if (mayPublish(
         request,
-        MemberCommand.DirectMessage.of(
+        MessageCommand.DirectMessage.of(
             Request.newId(), member.session(), where, "...", Optional.empty()))) {
       for (Conversation.With to : partners) {
         services

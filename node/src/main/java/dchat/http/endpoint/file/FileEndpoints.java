@@ -7,7 +7,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 import static org.apache.pekko.http.javadsl.server.Directives.withoutRequestTimeout;
 
 import dchat.chat.command.ChatResult.Reason;
-import dchat.chat.command.MemberCommand.AddFile;
+import dchat.chat.command.FileCommand.AddFile;
 import dchat.chat.command.SharedFile;
 import dchat.chat.file.DamagedFileException;
 import dchat.chat.file.FileHistory;

@@ -1,9 +1,9 @@
 package dchat.http.endpoint.file;
 
 import dchat.chat.command.ChatResult;
+import dchat.chat.command.FileCommand.AddFile;
+import dchat.chat.command.FileCommand.AddFilePart;
 import dchat.chat.command.LogCommand;
-import dchat.chat.command.MemberCommand.AddFile;
-import dchat.chat.command.MemberCommand.AddFilePart;
 import dchat.chat.command.SharedFile;
 import dchat.chat.file.CheckedFiles;
 import dchat.chat.file.FileHistory;

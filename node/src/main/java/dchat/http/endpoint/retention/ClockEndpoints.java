@@ -6,7 +6,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.ChatView;
-import dchat.chat.command.ModerationCommand.ConfirmTime;
+import dchat.chat.command.RetentionCommand.ConfirmTime;
 import dchat.chat.command.Role;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
