@@ -51,10 +51,10 @@ final class WebFiles {
   private static final String EMOJI = "emoji.txt";
 
   /**
-   * Comments with their own lines, which browsers don't need. The lines stay, for error messages.
+   * Comments, types and indentation, which browsers don't need. The lines stay, for error messages.
    */
-  private static final Pattern COMMENTS =
-      Pattern.compile("(?m)^[ \t]*(?:/\\*\\*[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/|//.*)[ \t]*$");
+  private static final Pattern UNNEEDED =
+      Pattern.compile("(?m)^ *//.*|^ +|/\\*\\*\\s[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/ ?");
 
   private static final Map<String, ContentType> TYPES =
       Map.of(
@@ -93,7 +93,7 @@ final class WebFiles {
     String style =
         STYLES.stream().map(name -> text(read(FOLDER + name))).collect(Collectors.joining());
     String page = text(read(FOLDER + "index.html"));
-    String worker = text(read(FOLDER + "worker.js"));
+    String worker = text(script("worker.js"));
     byte[] emoji = read(FOLDER + EMOJI);
     List.of(style, page, worker).forEach(part -> all.update(bytes(part)));
     all.update(emoji);
@@ -170,7 +170,7 @@ final class WebFiles {
 
   private static byte[] script(String name) {
     return bytes(
-        COMMENTS
+        UNNEEDED
             .matcher(text(read(FOLDER + name)))
             .replaceAll(comment -> comment.group().replaceAll(".", "")));
   }
