@@ -17,6 +17,8 @@ test('an archived room leaves the list once nobody looks at it, and comes back',
   assert.match(obstacle(there, '#ops'), /#ops is archived/);
   const left = after(there, open('#general'), { type: 'page', chat: '#ops', place: 'latest', lines: [] });
   assert.deepEqual(listed(left), ['#general']);
+  const byCommand = after(there, typed('/join general', '#ops'), open('#general'), typed('', '#ops'));
+  assert.deepEqual(listed(byCommand), ['#general']);
   const [back] = receive(left, archived(false));
   assert.deepEqual([listed(back), obstacle(back, '#ops')], [['#general', '#ops'], '']);
 });

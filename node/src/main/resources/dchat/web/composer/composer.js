@@ -14,7 +14,7 @@ import { Suggestions, choiceOf, nameChoice } from './suggestions.js';
 import { oneLine, writable } from '../messages/text.js';
 import { MembersOnly, Welcome } from '../page/welcome.js';
 import { attachedTo, draftOf, obstacle } from './writing.js';
-import { GENERAL } from '../state/conversation.js';
+import { isGroup, GENERAL } from '../state/conversation.js';
 import { MAIN, inputId } from '../state/panes.js';
 /** @import { Key } from '../state/conversation.js' */
 
@@ -48,7 +48,7 @@ export class Composer extends Component {
       return h('footer', { class: 'composer' }, h('p', null, 'Direct messages need an account. ',
         h('button', { onClick: () => actions.dialog({ kind: 'register', name: model.me?.name }) }, 'Create one')));
     }
-    const label = chat.archived ? 'Archived: only commands such as /unarchive' : `Write to ${titleOf(model, chat)}`;
+    const label = chat.archived ? 'This room is archived' : `Write to ${isGroup(chat) ? 'the group' : titleOf(model, chat)}`;
     const { text, about } = draftIn(this.props);
     const files = attachedTo(model, chat.key, pane.id);
     const typing = Object.keys(chat.typing).filter((name) => model.now - chat.typing[name] < TYPING).map((name) => shownName(model, name));

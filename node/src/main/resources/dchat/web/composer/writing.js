@@ -71,6 +71,16 @@ export function lost(model, key, gone) {
   return { ...model, chats };
 }
 
+/** A pane has left a conversation, which may be gone or archived. @param {Model} model @param {Key} key @returns {Model} */
+export function withoutLeft(model, key) {
+  const left = isOpen(model, key) ? null : model.chats[key];
+  if ((left?.gone || left?.archived) && !hasText(model, left.key)) {
+    const { [left.key]: gone, ...chats } = model.chats;
+    return { ...model, chats };
+  }
+  return !left || left.unread > 0 ? model : withChat(model, left.key, { newAfter: null });
+}
+
 /** @param {Key} key */
 export const goneWords = (key, { kind, name } = conversationOf(key)) =>
   kind === 'room' ? `${key} was deleted, or you can’t see it any more.` : `${name} has no account any more.`;
@@ -134,8 +144,9 @@ const queued = (model, line) => {
 
 /** @type {Record<string, (model: Model, message: any) => Model | Result>} */
 export const WRITING = {
+  /** A slash command is removed from the input after it has led elsewhere. */
   draft: (model, { pane, chat, text }) => [
-    withDraft(model, chat, pane, { ...draftOf(model, chat, pane), text }),
+    withoutLeft(withDraft(model, chat, pane, { ...draftOf(model, chat, pane), text }), chat),
     [{ do: 'check' }, ...(text && !obstacle(model, chat) && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat }] : [])],
   ],
 

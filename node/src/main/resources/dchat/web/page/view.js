@@ -63,7 +63,7 @@ function Header({ model, actions, chat }) {
     : isGroup(chat) || notes ? { kind: 'group', chat: conversationOf(chat.key) } : { kind: 'person', name, member: true });
   const wanted = model.me?.token && actions.rules() && !chat.archived ? 'Set a topic' : '';
   const words = chat.kind === 'room' ? chat.topic || wanted : `Only ${notes ? 'you' : isGroup(chat) ? `the ${chat.people.length + 1} of you` : 'you two'} can read this.`;
-  return h('header', { class: 'top' },
+  return h('header', { class: isGroup(chat) ? 'top of-group' : 'top' },
     h('button', { class: 'quiet menu', 'aria-label': 'Conversations', onClick: () => actions.set({ drawer: true }) }, icon('menu')),
     h('h1', null, chat.archived ? icon('archive') : chat.private && icon('lock'), h('bdi', { title: name }, titleOf(model, chat))),
     words ? h('button', { class: 'topic', title: words, onClick: about }, words) : h('span', { class: 'topic' }),

@@ -5,7 +5,7 @@ import { h } from '../preact.js';
 import { NAME, accountFor, titleOf } from '../accounts/directory.js';
 import { NAME_HINT, submitTo } from './forms.js';
 import { roleOf } from '../state/model.js';
-import { isNotes } from '../state/conversation.js';
+import { isGroup, isNotes } from '../state/conversation.js';
 
 /** @param {{actions: any}} props */
 export const MembersOnly = ({ actions }) =>
@@ -30,6 +30,7 @@ function emptyWords(model, chat) {
   if (chat.archived) return `${chat.key} has no messages.`;
   if (chat.kind === 'room') return `Nobody has written in ${chat.key} yet. The first message is yours.`;
   if (isNotes(chat, model.me?.name)) return 'Keep notes, links and files here. Nobody else sees them.';
+  if (isGroup(chat)) return `This is the beginning of your conversation with ${titleOf(model, chat)}.`;
   return `You and ${titleOf(model, chat)} haven’t written to each other yet.`;
 }
 

@@ -3,9 +3,9 @@
 
 import { onEvent, withoutKnown } from './events.js';
 import { MOST_LINES, aboutRoom, chatOf, isWatching, withChat, withoutPast } from './model.js';
-import { WRITING, hasText, lost, withoutPassed } from '../composer/writing.js';
+import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.js';
 import { GENERAL, conversationOf, directKey, isGroup, roomKey } from './conversation.js';
-import { MAIN, isOpen, turned, withPane } from './panes.js';
+import { MAIN, turned, withPane } from './panes.js';
 import { followRenames, presentKey, withNameTaken } from '../rooms/renaming.js';
 import { roomFound, roomMissing } from '../rooms/archiving.js';
 
@@ -181,16 +181,6 @@ const HANDLERS = {
 
 /** @param {import('./conversation.js').Conversation} conversation */
 const missingWords = ({ kind, key, name }) => (kind === 'room' ? `There is no room ${key}.` : `There is no account ${name}.`);
-
-/** A pane has left a conversation, which may be gone or archived. @param {Model} model @param {import('./conversation.js').Key} key @returns {Model} */
-function withoutLeft(model, key) {
-  const left = isOpen(model, key) ? null : model.chats[key];
-  if ((left?.gone || left?.archived) && !hasText(model, left.key)) {
-    const { [left.key]: gone, ...chats } = model.chats;
-    return { ...model, chats };
-  }
-  return !left || left.unread > 0 ? model : withChat(model, left.key, { newAfter: null });
-}
 
 /** Whatever the reader sees now is read. @param {Model} model @returns {Result} */
 function seen(model) {
