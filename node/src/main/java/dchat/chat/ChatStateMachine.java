@@ -207,7 +207,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
     }
     LogEntry last = entries.getLast();
     if (batch.highestFormat() > formatInUse) {
-      open.moderation().saveHighestFormat(batch.highestFormat());
+      open.saveHighestFormat(batch.highestFormat());
     }
     open.setApplied(last.index(), last.term(), atMillis);
     open.commit();
@@ -370,7 +370,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   /** Loads everything that is kept in memory besides the view. */
   private void load(ChatTables open) throws SQLException {
     accounts.reset(open.accounts().load(), open.accounts().loadDeletedNames());
-    formatInUse = Math.max(LogCommand.FIRST_FORMATS, open.moderation().highestFormat());
+    formatInUse = Math.max(LogCommand.FIRST_FORMATS, open.highestFormat());
     appliedAtMillis = open.appliedAtMillis();
     unverifiedCopy = open.snapshots().isUnverifiedCopy();
   }

@@ -1,6 +1,7 @@
 package dchat.chat;
 
 import dchat.chat.account.AccountTables;
+import dchat.chat.account.CodeTables;
 import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.DeletedRoomTables;
 import dchat.chat.conversation.DirectTables;
@@ -115,6 +116,20 @@ public final class ChatTables implements AutoCloseable {
     return sql.first("SELECT applied_at FROM chat_applied", row -> row.getLong(1)).orElseThrow();
   }
 
+  /**
+   * Returns the highest format of the commands applied so far; 0 if all were of the oldest formats.
+   */
+  int highestFormat() throws SQLException {
+    return sql.first("SELECT highest FROM chat_format", row -> row.getInt(1)).orElse(0);
+  }
+
+  void saveHighestFormat(int format) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_format (only_row, highest) VALUES (1, ?)"
+            + " ON CONFLICT (only_row) DO UPDATE SET highest = excluded.highest",
+        format);
+  }
+
   /** The record of an accepted command. */
   record AcceptedCommand(long index, byte[] digest) {}
 
@@ -201,6 +216,10 @@ public final class ChatTables implements AutoCloseable {
     return new AccountTables(sql);
   }
 
+  public CodeTables codes() {
+    return new CodeTables(sql);
+  }
+
   public MessageTables messages() {
     return new MessageTables(sql);
   }
@@ -231,7 +250,7 @@ public final class ChatTables implements AutoCloseable {
     return new HookTables(sql);
   }
 
-  /** The tables of policy, roles, restrictions and codes. */
+  /** The tables of policy, roles and restrictions. */
   public ModerationTables moderation() {
     return new ModerationTables(sql);
   }

@@ -33,6 +33,7 @@ public final class AccountRules {
 
   private final CommandBatch batch;
   private final AccountTables tables;
+  private final CodeTables codes;
   private final ModerationTables moderationTables;
   private final RoomMemberRules roomMembers;
 
@@ -40,6 +41,7 @@ public final class AccountRules {
     this.batch = batch;
     this.roomMembers = roomMembers;
     tables = batch.tables().accounts();
+    codes = batch.tables().codes();
     moderationTables = batch.tables().moderation();
   }
 
@@ -59,8 +61,7 @@ public final class AccountRules {
             : permissions.toRegister(register.name(), now.atMillis());
     if (obstacle.isEmpty()
         && needsInvitation
-        && (invitation.isEmpty()
-            || !moderationTables.isInvitationValid(invitation.get(), now.atMillis()))) {
+        && (invitation.isEmpty() || !codes.isInvitationValid(invitation.get(), now.atMillis()))) {
       obstacle = Optional.of(Reason.INVITATION_INVALID);
     }
     return batch.once(
@@ -79,7 +80,7 @@ public final class AccountRules {
             permissions.change(permissions.moderation().with(now.index(), Role.OWNER));
           }
           if (needsInvitation) {
-            moderationTables.useInvitation(invitation.orElseThrow());
+            codes.useInvitation(invitation.orElseThrow());
           }
         });
   }
@@ -280,7 +281,7 @@ public final class AccountRules {
   /** Ends a code that was made before the account changed, because its maker knows it. */
   public void revokeReset(long account) throws SQLException {
     if (batch.followsPresentRules()) {
-      moderationTables.forgetReset(account);
+      codes.forgetReset(account);
     }
   }
 

@@ -21,7 +21,6 @@ import dchat.chat.command.RequestIds;
 import dchat.chat.command.Role;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.moderation.AuditLog;
-import dchat.chat.moderation.ModerationTables;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -29,7 +28,7 @@ import java.util.function.Predicate;
 /** The rules for invitations, for registering and signing in, and for lost passwords. */
 public final class SignInRules {
   private final CommandBatch batch;
-  private final ModerationTables tables;
+  private final CodeTables tables;
   private final AccountTables accountTables;
   private final PreparedAccess preparedAccess;
   private final AccountRules accountRules;
@@ -37,7 +36,7 @@ public final class SignInRules {
   public SignInRules(CommandBatch batch, AccountRules accountRules) {
     this.batch = batch;
     this.accountRules = accountRules;
-    tables = batch.tables().moderation();
+    tables = batch.tables().codes();
     accountTables = batch.tables().accounts();
     preparedAccess = new PreparedAccess(batch);
   }
@@ -151,7 +150,7 @@ public final class SignInRules {
                 ofThisRequest);
     accountRules.save(bot);
     accountTables.setPassword(bot.id(), command.phc());
-    tables.save(bot.id(), Role.BOT);
+    batch.tables().moderation().save(bot.id(), Role.BOT);
     batch.change(batch.moderation().with(bot.id(), Role.BOT));
     batch.tell(new PersonalEvent.SessionsChanged(now.index(), bot.id()));
     if (earlier.isEmpty()) {

@@ -45,7 +45,6 @@ public final class ImportRules {
   private final CommandBatch batch;
   private final ChatTables tables;
   private final MessageTables messages;
-  private final ImportTables imports;
   private final RoomRules rooms;
 
   public ImportRules(CommandBatch batch, RoomRules rooms) {
@@ -53,7 +52,6 @@ public final class ImportRules {
     this.rooms = rooms;
     tables = batch.tables();
     messages = tables.messages();
-    imports = new ImportTables(tables.sql());
   }
 
   public ChatResult begin(Actor actor, ImportRoom command, Moment now) throws SQLException {
@@ -64,7 +62,7 @@ public final class ImportRules {
       return new Accepted(now.index(), true);
     }
     // Everyone who moves to a new chat wants to find the old messages in general.
-    boolean isGeneral = command.room().equals(Room.GENERAL) && !imports.generalHasMessages();
+    boolean isGeneral = command.room().equals(Room.GENERAL) && !messages.generalHasMessages();
     Optional<Reason> obstacle =
         isGeneral ? Optional.empty() : batch.permissions().toNameRoom(command.room());
     if (obstacle.isPresent()) {
@@ -133,10 +131,10 @@ public final class ImportRules {
             () -> insert(command, room.orElseThrow(), author, now));
     // A message that was deleted since stays empty.
     if (result instanceof Accepted(long index, boolean replayed)
-        && (!replayed || imports.isThere(index))) {
+        && (!replayed || messages.isThere(index))) {
       if (replayed) {
         if (author.isPresent()) {
-          imports.assign(index, author.get());
+          messages.assign(index, author.get());
         }
         react(index, command.reactions(), now);
       }
@@ -197,7 +195,7 @@ public final class ImportRules {
       messages.refer(index, answered.get());
     }
     if (command.editedAtMillis() > 0) {
-      imports.edited(index, Math.min(command.editedAtMillis(), now.atMillis()));
+      messages.edited(index, Math.min(command.editedAtMillis(), now.atMillis()));
     }
     react(index, command.reactions(), now);
   }

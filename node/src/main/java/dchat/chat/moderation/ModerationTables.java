@@ -1,6 +1,5 @@
 package dchat.chat.moderation;
 
-import dchat.chat.Moment;
 import dchat.chat.account.Account;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Restriction;
@@ -15,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Writes policy, roles, restrictions and codes, in the transaction of its connection. */
+/** Writes policy, roles and restrictions, in the transaction of its connection. */
 public record ModerationTables(Statements sql) {
 
   /** Reads the part that is kept in memory. */
@@ -109,83 +108,14 @@ public record ModerationTables(Statements sql) {
         member.id());
   }
 
-  /** Deletes restrictions, invitations and codes that had ended at this time. */
+  /** Deletes restrictions that had ended at this time. */
   public void forgetWhatHasEnded(long millis) throws SQLException {
     sql.update("DELETE FROM chat_restriction WHERE until_at <= ?", millis);
     sql.update(
         "DELETE FROM chat_restriction_start WHERE id NOT IN (SELECT id FROM chat_restriction)");
-    sql.update("DELETE FROM chat_invitation WHERE expires_at <= ?", millis);
-    sql.update("DELETE FROM chat_reset WHERE expires_at <= ?", millis);
   }
 
   public void delete(Restriction restriction) throws SQLException {
     sql.update("DELETE FROM chat_restriction WHERE id = ?", restriction.id());
-  }
-
-  // --- invitations and codes
-
-  public boolean invite(String code, String by, int uses, long expiresAt, Moment now)
-      throws SQLException {
-    return sql.update(
-            "INSERT INTO chat_invitation (code, made_by, made_at, uses_left, expires_at)"
-                + " VALUES (?, ?, ?, ?, ?) ON CONFLICT (code) DO NOTHING",
-            code,
-            by,
-            now.atMillis(),
-            uses,
-            expiresAt)
-        == 1;
-  }
-
-  public boolean revokeInvitation(String code) throws SQLException {
-    return sql.update("DELETE FROM chat_invitation WHERE code = ?", code) == 1;
-  }
-
-  public boolean isInvitationValid(String code, long atMillis) throws SQLException {
-    return sql.exists(
-        "SELECT 1 FROM chat_invitation WHERE code = ? AND uses_left > 0 AND expires_at > ?",
-        code,
-        atMillis);
-  }
-
-  public void useInvitation(String code) throws SQLException {
-    sql.update("UPDATE chat_invitation SET uses_left = uses_left - 1 WHERE code = ?", code);
-  }
-
-  public void allowReset(long account, String codeHash, long expiresAt) throws SQLException {
-    forgetReset(account);
-    sql.update(
-        "INSERT INTO chat_reset (account, code_hash, expires_at) VALUES (?, ?, ?)",
-        account,
-        codeHash,
-        expiresAt);
-  }
-
-  public boolean isResetAllowed(long account, String codeHash, long atMillis) throws SQLException {
-    return sql.exists(
-        "SELECT 1 FROM chat_reset WHERE account = ? AND code_hash = ? AND expires_at > ?",
-        account,
-        codeHash,
-        atMillis);
-  }
-
-  public void forgetReset(long account) throws SQLException {
-    sql.update("DELETE FROM chat_reset WHERE account = ?", account);
-  }
-
-  // --- formats
-
-  /**
-   * Returns the highest format of the commands applied so far; 0 if all were of the oldest formats.
-   */
-  public int highestFormat() throws SQLException {
-    return sql.first("SELECT highest FROM chat_format", row -> row.getInt(1)).orElse(0);
-  }
-
-  public void saveHighestFormat(int format) throws SQLException {
-    sql.update(
-        "INSERT INTO chat_format (only_row, highest) VALUES (1, ?)"
-            + " ON CONFLICT (only_row) DO UPDATE SET highest = excluded.highest",
-        format);
   }
 }

@@ -278,6 +278,7 @@ public final class ErasureRules {
       batch.change(moderation.without(r -> !r.appliesAt(dueAt)));
     }
     batch.tables().moderation().forgetWhatHasEnded(dueAt);
+    batch.tables().codes().deleteExpired(dueAt);
     tables.freeNamesDeletedBefore(dueAt - Accounts.RESERVED_AFTER_DELETION_MILLIS);
     List<Account> expired =
         batch

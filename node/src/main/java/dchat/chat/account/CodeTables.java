@@ -1,0 +1,63 @@
+package dchat.chat.account;
+
+import dchat.chat.Moment;
+import dchat.storage.Statements;
+import java.sql.SQLException;
+
+/** Writes invitations and the codes that reset passwords, in the transaction of its connection. */
+public record CodeTables(Statements sql) {
+
+  boolean invite(String code, String by, int uses, long expiresAt, Moment now) throws SQLException {
+    return sql.update(
+            "INSERT INTO chat_invitation (code, made_by, made_at, uses_left, expires_at)"
+                + " VALUES (?, ?, ?, ?, ?) ON CONFLICT (code) DO NOTHING",
+            code,
+            by,
+            now.atMillis(),
+            uses,
+            expiresAt)
+        == 1;
+  }
+
+  boolean revokeInvitation(String code) throws SQLException {
+    return sql.update("DELETE FROM chat_invitation WHERE code = ?", code) == 1;
+  }
+
+  boolean isInvitationValid(String code, long atMillis) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM chat_invitation WHERE code = ? AND uses_left > 0 AND expires_at > ?",
+        code,
+        atMillis);
+  }
+
+  void useInvitation(String code) throws SQLException {
+    sql.update("UPDATE chat_invitation SET uses_left = uses_left - 1 WHERE code = ?", code);
+  }
+
+  void allowReset(long account, String codeHash, long expiresAt) throws SQLException {
+    forgetReset(account);
+    sql.update(
+        "INSERT INTO chat_reset (account, code_hash, expires_at) VALUES (?, ?, ?)",
+        account,
+        codeHash,
+        expiresAt);
+  }
+
+  boolean isResetAllowed(long account, String codeHash, long atMillis) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM chat_reset WHERE account = ? AND code_hash = ? AND expires_at > ?",
+        account,
+        codeHash,
+        atMillis);
+  }
+
+  void forgetReset(long account) throws SQLException {
+    sql.update("DELETE FROM chat_reset WHERE account = ?", account);
+  }
+
+  /** Deletes the codes that had expired at this time. */
+  public void deleteExpired(long millis) throws SQLException {
+    sql.update("DELETE FROM chat_invitation WHERE expires_at <= ?", millis);
+    sql.update("DELETE FROM chat_reset WHERE expires_at <= ?", millis);
+  }
+}
