@@ -13,6 +13,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import dchat.raft.RaftActor;
 import java.util.List;
@@ -63,7 +64,7 @@ class ArchitectureTest {
           "dchat.slack");
 
   /** The state machine and its features are one layer, because they share each transaction. */
-  private static final List<String> CHAT =
+  static final List<String> CHAT =
       List.of(
           "dchat.chat",
           "dchat.chat.account",
@@ -77,6 +78,8 @@ class ArchitectureTest {
           "dchat.chat.retention",
           "dchat.chat.snapshot",
           "dchat.chat.webhook");
+
+  @ArchTest static final ArchTests walls_inside_the_chat = ArchTests.in(ChatWalls.class);
 
   @ArchTest
   static void each_package_uses_only_those_below_it(JavaClasses classes) {
