@@ -2,9 +2,13 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dchat.http.HttpFixture.Reply;
+import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A member who uses the API with a session. */
 record Person(HttpFixture node, String name, String token) {
@@ -52,6 +56,31 @@ record Person(HttpFixture node, String name, String token) {
 
   Reply delete(String path) {
     return ask("DELETE", path, "");
+  }
+
+  Reply write(String conversation, String id, String text) {
+    return put(conversation + "/messages/" + id, "{\"text\":\"" + text + "\"}");
+  }
+
+  /** Returns the values of a field, wherever it is in the answer. */
+  List<String> values(String path, String field) {
+    Reply answer = get(path);
+    assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+    return answer.json().findValuesAsText(field);
+  }
+
+  /** Returns the events after an index, as a stream that resumes there gets them. */
+  List<JsonNode> eventsAfter(long index) throws IOException {
+    try (EventReader stream =
+        node.events("/v1/events?follow=false&after=" + index, "Authorization", "Bearer " + token)) {
+      List<JsonNode> events = new ArrayList<>();
+      for (var event = stream.nextChange();
+          !event.type().equals("end");
+          event = stream.nextChange()) {
+        events.add(event.data());
+      }
+      return events;
+    }
   }
 
   Reply say(String id, String text) {

@@ -60,6 +60,12 @@ final class PopulatedChat {
     sessions.put(name, new SessionRef(account, session));
   }
 
+  /** Registers and signs in somebody who sends requests. */
+  Person person(String name) {
+    join(name);
+    return new Person(node, name, "token-" + name);
+  }
+
   long account(String name) {
     return sessions.get(name).account();
   }

@@ -11,6 +11,8 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.MessageCommand.DeleteMessage;
 import dchat.chat.command.MessageCommand.MoveMarker;
 import dchat.chat.command.MessageCommand.SendDirect;
+import dchat.chat.command.Origin;
+import dchat.chat.command.RoomCommand;
 import dchat.http.HttpFixture.Reply;
 import dchat.http.api.AllowedTargets;
 import dchat.process.Await;
@@ -23,6 +25,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -109,6 +112,27 @@ class PushTest extends HttpTest {
             .orElseThrow();
     assertThat(mention.path("chat").asText()).isEqualTo("#ops");
     assertThat(mention.path("user").asText()).isEqualTo("ann");
+  }
+
+  @Test
+  void a_group_notifies_under_its_own_name_and_a_renamed_room_stays_muted() throws Exception {
+    subscribe("bob", "phone", "#ops");
+    chat.apply(
+        new RoomCommand.ChangeRoom(
+            Origin.member(chat.session("olga"), ""),
+            "ops",
+            Optional.empty(),
+            OptionalInt.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("sre"),
+            Optional.empty()));
+    chat.post("ann", "sre", "@bob muted");
+    chat.ask("ann", "PUT", "/v1/dms/bob,olga/messages/d1", "{\"text\":\"lunch?\"}");
+
+    assertThat(textsUpTo("phone", "lunch?")).containsExactly("lunch?");
+    assertThat(service.notifications("phone").getFirst().path("chat").asText())
+        .isEqualTo("@ann,olga");
   }
 
   @Test

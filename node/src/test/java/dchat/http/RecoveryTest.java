@@ -70,6 +70,10 @@ class RecoveryTest extends HttpTest {
     assertThat(recover("d1", message).json().path("known").asBoolean()).isTrue();
     assertThat(node.get("/messages").body()).doesNotContain("psst");
     assertProblem(recover("d2", message.replace("bob", "nobody")), 404, "unknown-account");
+
+    Person carl = chat.person("carl");
+    assertThat(recover("d3", message.replace("bob", "bob,carl")).status()).isEqualTo(200);
+    assertThat(carl.values("/v1/dms/ann,bob/messages", "text")).containsExactly("psst");
   }
 
   @Test

@@ -107,6 +107,19 @@ class LogRetentionTest extends ReplicaTest {
     assertThat(bytes).isLessThanOrEqualTo(MAX_BYTES);
   }
 
+  @Test
+  void a_peer_of_an_earlier_version_gets_no_snapshot_and_is_asked_to_upgrade() {
+    var replica = replicaWith(SETTINGS, 3);
+    long term = replica.becomeLeaderWithCommit();
+    commitUntilCompacted(replica, term, 1);
+
+    replica.accepted(B, term, 0, 0, 1);
+    replica.tell(new PeerMessage.AppendRejected(ReplicaFixture.header(B, term), 1, 0, 1));
+
+    assertThat(replica.settle().warnings()).anyMatch(warning -> warning.endsWith("upgrade b."));
+    replica.expectNone(PeerMessage.InstallSnapshot.class);
+  }
+
   /** Starts to send B, which is in contact and has no data, a snapshot of everything applied. */
   private long beginSnapshot(ReplicaFixture replica, long term) {
     long index = replica.status.get().appliedIndex();

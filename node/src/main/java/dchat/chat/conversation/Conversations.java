@@ -45,7 +45,7 @@ public final class Conversations {
   public static String participantsOf(String conversation) {
     return "CASE WHEN "
         + conversation
-        + " < 0 THEN (SELECT string_agg(a.id || ' ' || a.name, ',')"
+        + " < 0 THEN (SELECT string_agg(a.id || ' ' || a.name, ',' ORDER BY a.id)"
         + " FROM chat_membership p JOIN chat_account a ON a.id = p.account WHERE p.conversation = "
         + conversation
         + ") END";

@@ -306,7 +306,7 @@ class MessageChangesTest {
         .containsExactly("d1");
     assertThat(node.queries.eventsAfter(0, 100, OptionalLong.of(bob.account())))
         .as("resuming gives the events that were announced")
-        .contains(node.events.getLast());
+        .contains(unwrapped(node.events).getLast());
 
     accepted(apply(new Pin(ann, GENERAL, "m1", false)));
     assertThat(message("m1").details().marks()).isEmpty();
@@ -395,7 +395,7 @@ class MessageChangesTest {
     accepted(apply(new EditMessage(ann, withBob, "d2", "a whisper")));
 
     OptionalLong reader = OptionalLong.of(bob.account());
-    assertThat(feed.after(start, 100, reader).join().frames())
+    assertThat(unwrapped(feed.after(start, 100, reader).join().frames()))
         .isEqualTo(node.queries.eventsAfter(start, 100, reader));
 
     accepted(apply(new MessageCommand.DeleteDirect(ann, bob.account(), "d2")));

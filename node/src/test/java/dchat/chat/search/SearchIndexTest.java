@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
+import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.MessageCommand;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
 import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.RoomCommand;
 import dchat.chat.command.RoomCommand.AddPrivateRoom;
 import dchat.chat.command.RoomCommand.RestoreRoomAs;
 import dchat.chat.event.ChatEvent;
@@ -21,10 +24,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +96,51 @@ class SearchIndexTest {
       return row.getLong(1);
     } catch (SQLException e) {
       throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void a_renamed_room_is_searched_under_both_names_whoever_takes_the_former_one() {
+    people.join("ann");
+    people.accepted(people.create("ann", "ops"));
+    people.accepted(people.post("ann", "ops", "deploy done"));
+    complete().close();
+    people.accepted(
+        new RoomCommand.ChangeRoom(
+            people.by("ann"),
+            "ops",
+            Optional.empty(),
+            OptionalInt.empty(),
+            Optional.empty(),
+            Optional.empty(),
+            Optional.of("sre"),
+            Optional.empty()));
+    try (SearchIndex index = complete()) {
+      assertThat(found(index, "deploy", OptionalLong.empty(), Optional.of("sre"))).hasSize(1);
+      assertThat(found(index, "deploy", OptionalLong.empty(), Optional.of("ops"))).hasSize(1);
+    }
+    people.accepted(new AddPrivateRoom(people.by("ann"), "ops"));
+    try (SearchIndex index = complete()) {
+      assertThat(found(index, "deploy")).containsExactly("deploy done");
+    }
+  }
+
+  @Test
+  void every_participant_of_a_group_finds_its_messages_and_nobody_else() {
+    List.of("ann", "bob", "carl", "dora").forEach(people::join);
+    var others =
+        new Conversation.Group(
+            List.of(
+                new Conversation.With(people.account("bob"), "bob"),
+                new Conversation.With(people.account("carl"), "carl")));
+    people.accepted(
+        new MessageCommand.SendToGroup(
+            "d1", people.session("ann"), others, "lunch", Optional.empty()));
+    try (SearchIndex index = complete()) {
+      assertThat(
+              Stream.of("ann", "bob", "carl", "dora")
+                  .map(name -> found(index, "lunch", OptionalLong.of(people.account(name))).size()))
+          .containsExactly(1, 1, 1, 0);
     }
   }
 
