@@ -124,6 +124,8 @@ public final class InputLine {
               + ": "
               + recalling.found().map(Sanitizer::line).orElse("");
       case Mode.NewRoom n -> "new room> ";
+      case Mode.Picking(long index) when model.chat().currentRoom().isArchived() ->
+          hasFiles(model, index) ? "s save, o open, d delete, Esc " : "j k, d delete, Esc ";
       case Mode.Picking(long index) when hasFiles(model, index) ->
           layout.isNarrow() ? "s save, o open, Esc " : "s save, o open, r e d p, 1-6 +, Esc ";
       case Mode.Picking p ->

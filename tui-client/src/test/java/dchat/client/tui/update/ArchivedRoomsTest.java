@@ -97,7 +97,7 @@ class ArchivedRoomsTest {
         .send(new Msg.Searched("fish", new Outcome.Done<>(new SearchResults(List.of(hit)))));
     c.press(Key.Name.ENTER).found(found("old", true));
     assertThat(c.commands).contains(new Cmd.GetPart(old, new Part.Around(7)));
-    assertThat(c.screen()).contains("ARCHIVED, read-only");
+    assertThat(c.screen()).contains("ARCHIVED, read-only", "j k, d delete, Esc");
     c.press(Key.Name.ESCAPE).enter("/join ops");
     assertThat(c.listed()).doesNotContain("old");
   }
