@@ -72,6 +72,7 @@ class ArchitectureTest {
           "dchat.chat.event",
           "dchat.chat.file",
           "dchat.chat.imports",
+          "dchat.chat.legacy",
           "dchat.chat.message",
           "dchat.chat.moderation",
           "dchat.chat.push",

@@ -97,7 +97,9 @@ final class ChatWalls {
           "message", Set.of("conversation", "file"),
           "moderation", Set.of("message", "webhook"),
           "imports", Set.of("conversation", "message", "file"),
-          "webhook", Set.of("file"));
+          "webhook", Set.of("file"),
+          // Overrides steps of the rules of these features.
+          "legacy", Set.of("conversation", "message", "file", "retention"));
 
   /** The only ways to a write from outside of the replicated chat. */
   private static final Set<String> ENTRANCES =

@@ -195,7 +195,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
     long atMillis = appliedAtMillis;
     for (LogEntry entry : entries) {
       var now = new Moment(entry.index(), entry.timestampMillis());
-      if (LogTime.wentBack(atMillis, now.atMillis()) && batch.followsPresentRules()) {
+      if (LogTime.wentBack(atMillis, now.atMillis()) && batch.ruleSet().correctsTime()) {
         if (new LogTime(open.sql()).followsBack(atMillis, now.atMillis())) {
           rules.timeWentBack(now);
         } else {
@@ -203,6 +203,10 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
         }
       }
       atMillis = now.atMillis();
+      if (entry.kind() == LogEntry.Kind.COMMAND
+          && batch.reaches(LogCommand.formatOf(entry.payload()))) {
+        rules = new Rules(batch);
+      }
       results.add(apply(entry, now, batch, rules, failing));
     }
     LogEntry last = entries.getLast();
@@ -233,7 +237,6 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
       throw new ChatStorageException(
           "entry " + entry.index() + " was written by a newer version of DChat: upgrade this node");
     }
-    batch.reaches(LogCommand.formatOf(entry.payload()));
     if (failing.contains(entry.index())) {
       return MALFORMED;
     }

@@ -50,8 +50,9 @@ public final class CommandBatch {
   private Map<String, Room> rooms;
   private boolean roomsAreCopied;
   private final Accounts.Draft accounts;
-  private final Permissions permissions;
-  private final Retention retention;
+  private RuleSet ruleSet;
+  private Permissions permissions;
+  private Retention retention;
   private int highestFormat;
   private Optional<CountedTime> countedTime;
 
@@ -60,13 +61,22 @@ public final class CommandBatch {
    */
   CommandBatch(ChatTables tables, ChatView view, Accounts.Draft accounts, int highestFormat) {
     this.tables = tables;
-    reaches(highestFormat);
+    this.highestFormat = highestFormat;
     this.rooms = view.rooms();
     this.accounts = accounts;
     countedTime = view.countedTime();
-    permissions =
-        new Permissions(accounts, () -> rooms, view.moderation(), this::followsPresentRules);
-    retention = new Retention(tables.sql(), this::followsPresentRules);
+    chooseRules(view.moderation());
+  }
+
+  private void chooseRules(Moderation moderation) {
+    ruleSet = RuleSet.of(highestFormat);
+    permissions = ruleSet.permissions(accounts, () -> rooms, moderation);
+    retention = ruleSet.retention(tables.sql());
+    tables.checkValues(ruleSet.checksValues());
+  }
+
+  RuleSet ruleSet() {
+    return ruleSet;
   }
 
   public ChatTables tables() {
@@ -116,24 +126,18 @@ public final class CommandBatch {
         now.atMillis(), countedTime.map(CountedTime::countedAtMillis).orElse(Long.MAX_VALUE));
   }
 
-  /** Records the format of the next command. */
-  void reaches(int format) {
-    highestFormat = Math.max(highestFormat, format);
-    tables.checkValues(hasVerifiedReplicas());
+  /** Records the format of the next command, and returns whether it is the first of its kind. */
+  boolean reaches(int format) {
+    boolean isNew = format > highestFormat;
+    if (isNew) {
+      highestFormat = format;
+      chooseRules(moderation());
+    }
+    return isNew;
   }
 
   int highestFormat() {
     return highestFormat;
-  }
-
-  /** Returns whether the present rules apply, see {@link LogCommand#PRESENT_RULES}. */
-  public boolean followsPresentRules() {
-    return highestFormat >= LogCommand.PRESENT_RULES;
-  }
-
-  /** Returns whether the rules of 0.4.0 apply, see {@link LogCommand#VERIFIED_REPLICAS}. */
-  public boolean hasVerifiedReplicas() {
-    return highestFormat >= LogCommand.VERIFIED_REPLICAS;
   }
 
   // --- repeated commands
@@ -239,11 +243,7 @@ public final class CommandBatch {
 
   /** Records a change of a room by a moderation command. */
   public void addEvent(ChatEvent event, Actor actor) throws SQLException {
-    addEvent(
-        event,
-        followsPresentRules()
-            ? actor.account().map(account -> new SessionRef(account.id(), 0))
-            : Optional.empty());
+    addEvent(event, ruleSet.author(actor));
   }
 
   public void audit(Actor actor, AuditLog.Act act, Moment now) throws SQLException {

@@ -21,31 +21,22 @@ import dchat.chat.moderation.Moderation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
  * Decides who may do what, within one batch. Until the log contains a policy, everything is
  * allowed, because nodes of the previous version decide that way.
  */
-public final class Permissions {
+public class Permissions {
   private final Accounts.Draft accounts;
   private final Supplier<Map<String, Room>> rooms;
-  private final BooleanSupplier followsPresentRules;
   private Moderation moderation;
 
-  /**
-   * @param followsPresentRules see {@link CommandBatch#followsPresentRules}
-   */
-  Permissions(
-      Accounts.Draft accounts,
-      Supplier<Map<String, Room>> rooms,
-      Moderation moderation,
-      BooleanSupplier followsPresentRules) {
+  public Permissions(
+      Accounts.Draft accounts, Supplier<Map<String, Room>> rooms, Moderation moderation) {
     this.accounts = accounts;
     this.rooms = rooms;
     this.moderation = moderation;
-    this.followsPresentRules = followsPresentRules;
   }
 
   /**
@@ -214,12 +205,10 @@ public final class Permissions {
    * because people would mistake one room for the other.
    */
   public Optional<Reason> toNameRoom(String name) {
-    if (rooms.get().containsKey(name)) {
-      return Optional.of(Reason.ROOM_EXISTS);
-    }
-    if (!followsPresentRules.getAsBoolean()) {
-      return Optional.empty();
-    }
+    return rooms.get().containsKey(name) ? Optional.of(Reason.ROOM_EXISTS) : confusion(name);
+  }
+
+  protected Optional<Reason> confusion(String name) {
     if (ChatSyntax.isDotSegment(name)) {
       return Optional.of(Reason.NAME_RESERVED);
     }
@@ -263,7 +252,11 @@ public final class Permissions {
   public boolean isReserved(String name, long atMillis) {
     return accounts.isReserved(name, atMillis)
         || moderation.hook(name).isPresent()
-        || name.equalsIgnoreCase("me") && followsPresentRules.getAsBoolean();
+        || isPartOfPaths(name);
+  }
+
+  protected boolean isPartOfPaths(String name) {
+    return name.equalsIgnoreCase("me");
   }
 
   public boolean isBanned(Account account, long atMillis) {

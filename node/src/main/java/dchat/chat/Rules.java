@@ -71,17 +71,18 @@ final class Rules {
 
   Rules(CommandBatch batch) {
     this.batch = batch;
-    posting = new PostingRules(batch);
+    RuleSet version = batch.ruleSet();
+    posting = version.posting(batch);
     messages = new MessageRules(batch);
-    files = new FileRules(batch, posting);
-    roomMembers = new RoomMemberRules(batch);
-    rooms = new RoomRules(batch, roomMembers);
-    accounts = new AccountRules(batch, roomMembers);
-    signIns = new SignInRules(batch, accounts);
+    files = version.files(batch, posting);
+    roomMembers = version.roomMembers(batch);
+    rooms = version.rooms(batch, roomMembers, version.visibility(batch));
+    accounts = version.accounts(batch, roomMembers);
+    signIns = version.signIns(batch, accounts);
     policy = new PolicyRules(batch, accounts);
-    restrictions = new RestrictionRules(batch, signIns, roomMembers);
-    reports = new ReportRules(batch);
-    erasures = new ErasureRules(batch, accounts, policy);
+    restrictions = version.restrictions(batch, signIns, roomMembers);
+    reports = version.reports(batch);
+    erasures = version.erasures(batch, accounts, policy);
     imports = new ImportRules(batch, rooms);
     hooks = new HookRules(batch, posting);
     hookCalls = new HookCallRules(batch, posting);

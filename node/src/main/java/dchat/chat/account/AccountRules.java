@@ -27,7 +27,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** The rules of accounts and sessions. */
-public final class AccountRules {
+public class AccountRules {
   /** The count of wrong passwords starts again after this time without one. */
   private static final long FAILURES_FORGOTTEN_AFTER_MILLIS = 15 * 60_000;
 
@@ -89,8 +89,8 @@ public final class AccountRules {
    * Gives a guest who registers the rooms created under the same name. While guests can write, any
    * of them could use that name, so this gives nobody else's rights away.
    */
-  private void takeRoomsOfGuest(Account registered) throws SQLException {
-    if (!batch.followsPresentRules() || !batch.policy().guestsMayWrite()) {
+  protected void takeRoomsOfGuest(Account registered) throws SQLException {
+    if (!batch.policy().guestsMayWrite()) {
       return;
     }
     for (Room room : batch.roomsByAge()) {
@@ -111,11 +111,9 @@ public final class AccountRules {
     return batch.accounts().named(name).or(() -> lookalike(name)).isPresent();
   }
 
-  private Optional<Account> lookalike(String name) {
+  protected Optional<Account> lookalike(String name) {
     String look = ChatSyntax.look(name);
-    return batch.followsPresentRules()
-        ? batch.accounts().all().filter(a -> ChatSyntax.look(a.name()).equals(look)).findAny()
-        : Optional.empty();
+    return batch.accounts().all().filter(a -> ChatSyntax.look(a.name()).equals(look)).findAny();
   }
 
   /**
@@ -135,7 +133,7 @@ public final class AccountRules {
     if (batch.permissions().isBanned(account, now.atMillis())) {
       return new Rejected(Reason.BANNED);
     }
-    if (batch.followsPresentRules() && isLateCopy(in, account, now.atMillis())) {
+    if (isLateCopy(in, account, now.atMillis())) {
       return new Rejected(Reason.ID_REUSED);
     }
     boolean many = device.isPresent() && batch.policy().allowsManySessions();
@@ -160,9 +158,7 @@ public final class AccountRules {
                 in.totalMillis(),
                 device),
             many ? isSurplus(account, in.id(), device, now) : all -> true));
-    if (batch.followsPresentRules()) {
-      batch.remember(RequestIds.signIn(account.id(), in.id()), now.index());
-    }
+    rememberRequest(in, now);
     batch.tell(new PersonalEvent.SessionsChanged(now.index(), account.id()));
     return new Accepted(now.index(), false);
   }
@@ -171,10 +167,14 @@ public final class AccountRules {
    * Returns whether the client already has the session that this request has started. Then the copy
    * must not replace that session.
    */
-  private boolean isLateCopy(LogIn in, Account account, long atMillis) throws SQLException {
+  protected boolean isLateCopy(LogIn in, Account account, long atMillis) throws SQLException {
     return batch.accepted(RequestIds.signIn(account.id(), in.id())).isPresent()
         && account.sessions().stream()
             .noneMatch(s -> s.requestId().equals(in.id()) && s.mayBeUnknown(atMillis));
+  }
+
+  protected void rememberRequest(LogIn in, Moment now) throws SQLException {
+    batch.remember(RequestIds.signIn(in.account(), in.id()), now.index());
   }
 
   /**
@@ -187,9 +187,7 @@ public final class AccountRules {
     long countedAt = batch.countedAtMillis(now);
     Predicate<Session> over = s -> s.requestId().equals(requestId) || !s.livesAt(countedAt);
     Comparator<Session> livingFirst = Comparator.comparing(s -> !s.livesAt(now.atMillis()));
-    Comparator<Session> sameDevice =
-        Comparator.comparing(
-            s -> batch.followsPresentRules() && name(device).equals(name(s.device())));
+    Comparator<Session> sameDevice = Comparator.comparing(s -> isSameDevice(device, s.device()));
     Set<Long> kept =
         account.sessions().stream()
             .filter(over.negate())
@@ -204,6 +202,10 @@ public final class AccountRules {
             .map(Session::index)
             .collect(Collectors.toSet());
     return session -> !kept.contains(session.index());
+  }
+
+  protected boolean isSameDevice(Optional<Session.Device> one, Optional<Session.Device> other) {
+    return name(one).equals(name(other));
   }
 
   private static String name(Optional<Session.Device> device) {
@@ -280,16 +282,12 @@ public final class AccountRules {
 
   /** Ends a code that was made before the account changed, because its maker knows it. */
   public void revokeReset(long account) throws SQLException {
-    if (batch.followsPresentRules()) {
-      codes.forgetReset(account);
-    }
+    codes.forgetReset(account);
   }
 
   /** Ends what an account has prepared for others, see {@link PreparedAccess}. */
   public void revokePreparedAccess(Account maker) throws SQLException {
-    if (batch.followsPresentRules()) {
-      new PreparedAccess(batch).revokeAllFrom(maker);
-    }
+    new PreparedAccess(batch).revokeAllFrom(maker);
   }
 
   public void delete(Account leaving, Moment now) throws SQLException {
@@ -344,11 +342,15 @@ public final class AccountRules {
         batch.account(session.account()).filter(a -> a.isSession(session, atMillis));
     if (account
         .flatMap(a -> a.session(session, atMillis))
-        .filter(s -> s.isWorthNoting(atMillis) || s.isUnused() && batch.followsPresentRules())
+        .filter(s -> s.isWorthNoting(atMillis) || isFirstUse(s))
         .isPresent()) {
       save(account.get().usedAt(session, atMillis));
     }
     return account;
+  }
+
+  protected boolean isFirstUse(Session session) {
+    return session.isUnused();
   }
 
   /** Sets or removes the name that others see. */

@@ -26,7 +26,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The rules for invitations, for registering and signing in, and for lost passwords. */
-public final class SignInRules {
+public class SignInRules {
   private final CommandBatch batch;
   private final CodeTables tables;
   private final AccountTables accountTables;
@@ -42,7 +42,7 @@ public final class SignInRules {
   }
 
   public ChatResult invite(Actor actor, Invite command, Moment now) throws SQLException {
-    if (batch.followsPresentRules() && batch.policy().isRegistrationClosed()) {
+    if (refusesInvitations()) {
       return new Rejected(Reason.REGISTRATION_CLOSED);
     }
     long expiresAt = now.atMillis() + command.validMillis();
@@ -51,6 +51,10 @@ public final class SignInRules {
       batch.audit(actor, AuditLog.Act.of("invite", "for " + command.uses() + " people"), now);
     }
     return new Accepted(now.index(), !isNew);
+  }
+
+  protected boolean refusesInvitations() {
+    return batch.policy().isRegistrationClosed();
   }
 
   public ChatResult revoke(Actor actor, RevokeInvitation command, Moment now) throws SQLException {
@@ -64,12 +68,7 @@ public final class SignInRules {
   public ChatResult register(RegisterFrom command, Moment now) throws SQLException {
     // Using it up makes it invalid.
     String inviter =
-        command.invitation().isPresent() && batch.followsPresentRules()
-            ? preparedAccess
-                .inviter(command.invitation().get(), now.atMillis())
-                .map(name -> "invited by " + name)
-                .orElse("")
-            : "";
+        command.invitation().isPresent() ? inviter(command.invitation().get(), now) : "";
     ChatResult result = accountRules.register(command.account(), command.invitation(), now);
     record(result, now.index(), "register", inviter, command.address(), now);
     if (command.displayName().isPresent()
@@ -79,6 +78,14 @@ public final class SignInRules {
       accountRules.setDisplayName(registered, command.displayName(), index);
     }
     return result;
+  }
+
+  /** Returns the reason for the audit log. */
+  protected String inviter(String invitation, Moment now) throws SQLException {
+    return preparedAccess
+        .inviter(invitation, now.atMillis())
+        .map(name -> "invited by " + name)
+        .orElse("");
   }
 
   /**
@@ -249,7 +256,7 @@ public final class SignInRules {
 
   public ChatResult allowReset(Actor actor, AllowReset command, Moment now) throws SQLException {
     Optional<Account> account = batch.account(command.account());
-    if (account.isEmpty() && batch.followsPresentRules()) {
+    if (account.isEmpty()) {
       account = restorable(command.account(), now);
       if (account.isPresent() && !actor.role().includes(Role.OWNER)) {
         return new Rejected(Reason.NOT_ALLOWED);
@@ -272,7 +279,7 @@ public final class SignInRules {
   }
 
   /** Returns a deleted account that comes back if its owner sets a new password. */
-  private Optional<Account> restorable(long id, Moment now) throws SQLException {
+  protected Optional<Account> restorable(long id, Moment now) throws SQLException {
     return accountTables.restorable(id, now.atMillis());
   }
 
@@ -282,10 +289,7 @@ public final class SignInRules {
    */
   public ChatResult resetPassword(ResetPassword command, Moment now) throws SQLException {
     Optional<Account> living = batch.account(command.account());
-    Optional<Account> account =
-        living.isEmpty() && batch.followsPresentRules()
-            ? restorable(command.account(), now)
-            : living;
+    Optional<Account> account = living.isEmpty() ? restorable(command.account(), now) : living;
     boolean allowed =
         account.isPresent()
             && tables.isResetAllowed(command.account(), command.codeHash(), now.atMillis());
@@ -299,9 +303,8 @@ public final class SignInRules {
             accountTables.restore(account.orElseThrow());
             batch.accounts().setDeletedNames(accountTables.loadDeletedNames());
           }
-          Session.End how =
-              batch.followsPresentRules() ? Session.End.PASSWORD_RESET : Session.End.LOGGED_OUT;
-          Account signedOut = account.orElseThrow().without(all -> true, how);
+
+          Account signedOut = account.orElseThrow().without(all -> true, endByReset());
           accountRules.save(signedOut.withPasswordOf(now.index()).withFailures(0, now.atMillis()));
           accountTables.setPassword(command.account(), command.phc());
           tables.forgetReset(command.account());
@@ -311,5 +314,9 @@ public final class SignInRules {
               AuditLog.Act.on(account.get(), "new-password", "with a reset code"),
               now);
         });
+  }
+
+  protected Session.End endByReset() {
+    return Session.End.PASSWORD_RESET;
   }
 }

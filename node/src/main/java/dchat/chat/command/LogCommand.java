@@ -109,12 +109,8 @@ public sealed interface LogCommand extends Sent
   /** The format of 0.4.0. Rules and tables that 0.3.0 lacks apply from its first command on. */
   int VERIFIED_REPLICAS = 8;
 
-  /**
-   * The format that brings the present rules. While nodes of earlier versions may apply the same
-   * entries, all replicas have to follow the earlier rules. A command of this format proves that
-   * every node was upgraded, so from there on the present rules apply to all commands.
-   */
-  int PRESENT_RULES = 6;
+  /** The first format of 0.3.0. Its rules apply from its first command on. */
+  int RULES_OF_0_3_0 = 6;
 
   /** The highest format that every version can read. */
   int FIRST_FORMATS = 3;

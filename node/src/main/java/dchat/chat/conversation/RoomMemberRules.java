@@ -17,12 +17,13 @@ import dchat.chat.event.PersonalEvent;
 import dchat.chat.moderation.AuditLog;
 import java.sql.SQLException;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
 /** The rules for the members and the owner of a private room. */
-public final class RoomMemberRules {
+public class RoomMemberRules {
   /** Only bans without an end apply at this moment. */
   private static final Moment END_OF_TIME = new Moment(Long.MAX_VALUE, Long.MAX_VALUE);
 
@@ -39,13 +40,11 @@ public final class RoomMemberRules {
   /** Everyone with an account who has written in a room stays there when it becomes private. */
   Set<Long> ofHidden(Actor actor, Room room, Moment now) throws SQLException {
     Set<Long> members = new HashSet<>();
-    if (batch.followsPresentRules()) {
-      for (long participant : tables.participants(room)) {
-        batch
-            .account(participant)
-            .filter(account -> !isBannedFrom(room, account, now))
-            .ifPresent(account -> members.add(account.id()));
-      }
+    for (long participant : participants(room)) {
+      batch
+          .account(participant)
+          .filter(account -> !isBannedFrom(room, account, now))
+          .ifPresent(account -> members.add(account.id()));
     }
     actor.account().ifPresent(account -> members.add(account.id()));
     room.owner()
@@ -53,6 +52,10 @@ public final class RoomMemberRules {
         .filter(owner -> owner.isPresent() && batch.account(owner.getAsLong()).isPresent())
         .ifPresent(owner -> members.add(owner.getAsLong()));
     return members;
+  }
+
+  protected List<Long> participants(Room room) throws SQLException {
+    return tables.participants(room);
   }
 
   public ChatResult add(Actor actor, AddToRoom command, Moment now) throws SQLException {
@@ -137,8 +140,7 @@ public final class RoomMemberRules {
     if (!isMember(room, account)) {
       return;
     }
-    if (batch.followsPresentRules() && room.settings().members().orElseThrow().size() == 1) {
-      // The last member can restore the room, so remember who it was.
+    if (keepsLastMember(room)) {
       batch.tables().deletedRooms().delete(room, now.index(), now.atMillis());
       batch.forget(room);
     } else {
@@ -146,6 +148,11 @@ public final class RoomMemberRules {
       withoutMember(room, account, now);
     }
     tell(ChatEvent.Type.ROOM_DELETE, actor, room, account, now);
+  }
+
+  /** The last member can restore the room, so remember who it was. */
+  protected boolean keepsLastMember(Room room) {
+    return room.settings().members().orElseThrow().size() == 1;
   }
 
   private void withoutMember(Room room, long account, Moment now) throws SQLException {
@@ -164,8 +171,8 @@ public final class RoomMemberRules {
    * any more or is banned for good. Otherwise nobody could govern it, because not even moderators
    * see it.
    */
-  void handOver(Room room, Moment now) throws SQLException {
-    if (!room.isPrivate() || !batch.followsPresentRules()) {
+  protected void handOver(Room room, Moment now) throws SQLException {
+    if (!room.isPrivate()) {
       return;
     }
     boolean isGoverned =
@@ -205,16 +212,16 @@ public final class RoomMemberRules {
 
   /** Removes a deleted account from all private rooms, including deleted ones. */
   public void leaveAll(long account, Moment now) throws SQLException {
-    if (batch.followsPresentRules()) {
-      memberships.removeFromSharedRooms(account);
-    } else {
-      memberships.removeFromRooms(account);
-    }
+    forgetMemberships(account);
     for (Room room : batch.roomsByAge()) {
       if (isMember(room, account)) {
         withoutMember(room, account, now);
       }
     }
+  }
+
+  protected void forgetMemberships(long account) throws SQLException {
+    memberships.removeFromSharedRooms(account);
   }
 
   /** Notifies one account that a private room has appeared or disappeared. */

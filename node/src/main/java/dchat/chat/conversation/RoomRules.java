@@ -30,19 +30,19 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** The rules for creating, changing and deleting rooms. */
-public final class RoomRules {
+public class RoomRules {
   private final CommandBatch batch;
   private final RoomTables tables;
   private final RoomVisibility visibility;
   private final RoomMemberRules memberRules;
   private final RoomNames names;
 
-  public RoomRules(CommandBatch batch, RoomMemberRules memberRules) {
+  public RoomRules(CommandBatch batch, RoomMemberRules memberRules, RoomVisibility visibility) {
     this.batch = batch;
     this.memberRules = memberRules;
     tables = batch.tables().rooms();
     names = new RoomNames(batch);
-    visibility = new RoomVisibility(batch, names);
+    this.visibility = visibility;
   }
 
   /** Sets the creation time of {@code general}. Called for the first log entry. */
@@ -159,10 +159,7 @@ public final class RoomRules {
         now.index(),
         () -> {
           Room changed = batch.room(command.room()).orElseThrow().about(command.topic());
-          if (batch.followsPresentRules()) {
-            tables.forgetTopics(changed);
-            batch.historyChanged(now);
-          }
+          forgetTopics(changed, now);
           tables.setTopic(changed);
           batch.change(changed);
           batch.addEvent(
@@ -177,6 +174,11 @@ public final class RoomRules {
                   ChatEvent.Standing.MEMBER),
               Optional.of(command.session()));
         });
+  }
+
+  protected void forgetTopics(Room room, Moment now) throws SQLException {
+    tables.forgetTopics(room);
+    batch.historyChanged(now);
   }
 
   /**
@@ -257,14 +259,7 @@ public final class RoomRules {
     Room room = found.get();
     boolean hides = command.hidden().orElse(false) && !room.isPrivate();
     boolean reveals = toPublic && room.isPrivate();
-    boolean allowed =
-        (hides || reveals) && batch.followsPresentRules()
-            ? visibility.governs(actor, room)
-            : batch.permissions().moderates(actor, room);
-    // Otherwise a moderator could hide any room.
-    boolean takesOver =
-        command.owner().filter(actor::is).isPresent() && !visibility.governs(actor, room);
-    if (!allowed || takesOver && batch.followsPresentRules()) {
+    if (!mayChange(actor, room, command, hides || reveals)) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     Optional<Account> newOwner = command.owner().flatMap(batch::account);
@@ -317,11 +312,25 @@ public final class RoomRules {
               ChatEvent.Type.ROOM_CHANGE, actor, changed, changes(room, changed), now),
           actor);
     }
-    // A room that was public isn't secret, and others have to learn who has hidden it.
-    boolean isSecret = !hides || !batch.followsPresentRules();
+
     batch.audit(
-        actor, AuditLog.Act.of("room", summary(room, command)).in(isSecret ? changed : room), now);
+        actor,
+        AuditLog.Act.of("room", summary(room, command))
+            .in(hides ? audienceOfHiding(room, changed) : changed),
+        now);
     return new Accepted(now.index(), false);
+  }
+
+  protected boolean mayChange(Actor actor, Room room, ChangeRoom command, boolean changesReaders) {
+    boolean governs = visibility.governs(actor, room);
+    // Otherwise a moderator could hide any room.
+    boolean takesOver = command.owner().filter(actor::is).isPresent() && !governs;
+    return (changesReaders ? governs : batch.permissions().moderates(actor, room)) && !takesOver;
+  }
+
+  /** A room that was public isn't secret, and others have to learn who has hidden it. */
+  protected Room audienceOfHiding(Room before, Room after) {
+    return before;
   }
 
   /** Returns the changes that clients have to act on, as a JSON object. Names need no escaping. */
@@ -340,14 +349,13 @@ public final class RoomRules {
    * Returns whether a public room contains messages from a time when it was private. If it became
    * private again, its new members could read them.
    */
-  private boolean hasSecrets(Room room) throws SQLException {
-    return batch.followsPresentRules() && tables.hasSecrets(room);
+  protected boolean hasSecrets(Room room) throws SQLException {
+    return tables.hasSecrets(room);
   }
 
   /** Only owners of the chat may decide that other people's messages are erased earlier. */
-  private boolean erasesOthersMessages(Actor actor, Room before, Room after) throws SQLException {
-    if (!batch.followsPresentRules()
-        || actor.role().includes(Role.OWNER)
+  protected boolean erasesOthersMessages(Actor actor, Room before, Room after) throws SQLException {
+    if (actor.role().includes(Role.OWNER)
         || !Retention.isShortened(before, after, batch.policy())) {
       return false;
     }

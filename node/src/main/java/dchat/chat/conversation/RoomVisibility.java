@@ -18,16 +18,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /** The rules for hiding rooms and for undoing that: private rooms and deleted ones. */
-public final class RoomVisibility {
+public class RoomVisibility {
   private final CommandBatch batch;
   private final RoomTables tables;
   private final DeletedRoomTables deletedRooms;
   private final MembershipTables memberships;
   private final RoomNames names;
 
-  RoomVisibility(CommandBatch batch, RoomNames names) {
+  public RoomVisibility(CommandBatch batch) {
     this.batch = batch;
-    this.names = names;
+    names = new RoomNames(batch);
     deletedRooms = batch.tables().deletedRooms();
     memberships = batch.tables().memberships();
     tables = batch.tables().rooms();
@@ -47,12 +47,9 @@ public final class RoomVisibility {
    * Finds a private room that this person can make public again, because it was public before.
    * Owners of the chat can do that even if they don't see the room.
    */
-  Optional<Room> revealable(Actor actor, String name) throws SQLException {
+  protected Optional<Room> revealable(Actor actor, String name) throws SQLException {
     Optional<Room> room =
-        batch
-            .room(name)
-            .filter(found -> found.isPrivate() && batch.followsPresentRules())
-            .filter(found -> governs(actor, found));
+        batch.room(name).filter(Room::isPrivate).filter(found -> governs(actor, found));
     return room.isPresent() && tables.hiddenSince(room.get().createdIndex()).isPresent()
         ? room
         : Optional.empty();
@@ -61,10 +58,7 @@ public final class RoomVisibility {
   /** Makes a room private. For non-members, it looks deleted. */
   void hide(Actor actor, Room room, Moment now) throws SQLException {
     Set<Long> members = room.settings().members().orElseThrow();
-    if (batch.followsPresentRules()) {
-      // Some may have been members the last time.
-      memberships.removeAll(room);
-    }
+    forgetFormerMembers(room);
     for (long member : members) {
       memberships.admit(room.createdIndex(), member);
     }
@@ -73,6 +67,11 @@ public final class RoomVisibility {
     batch.tell(
         new PersonalEvent.RoomHidden(now.index(), room.name(), room.createdIndex(), members));
     batch.tell(new PersonalEvent.Addressed(gone, members, true));
+  }
+
+  /** Some may have been members the last time that the room was private. */
+  protected void forgetFormerMembers(Room room) throws SQLException {
+    memberships.removeAll(room);
   }
 
   /**
@@ -120,9 +119,7 @@ public final class RoomVisibility {
     Optional<Deleted> deleted =
         id.isPresent() ? deletedRooms.find(id.getAsLong()) : deletedRooms.last(name);
     if (!actor.role().includes(Role.MODERATOR)
-        && (deleted.isEmpty()
-            || !batch.followsPresentRules()
-            || !isOwner(actor, deleted.get().owner()))) {
+        && deleted.filter(room -> restoresAsOwner(actor, room)).isEmpty()) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     if (deleted.isEmpty() || !mayKnow(actor, deleted.get())) {
@@ -133,7 +130,7 @@ public final class RoomVisibility {
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
-    if (batch.followsPresentRules() && deletedRooms.hasDeletedAfter(deleted.get(), name)) {
+    if (deletedRooms.hasDeletedAfter(deleted.get(), name)) {
       // Otherwise the messages of two rooms would have the same name at the same time.
       return new Rejected(Reason.NAME_TAKEN);
     }
@@ -165,9 +162,15 @@ public final class RoomVisibility {
   private boolean mayKnow(Actor actor, Deleted room) throws SQLException {
     return !room.wasPrivate()
         || memberships.isAdmitted(room.createdIndex(), actor.person().id())
-        || batch.followsPresentRules()
-            && actor.role().includes(Role.OWNER)
-            && tables.hiddenSince(room.createdIndex()).isPresent();
+        || actor.role().includes(Role.OWNER) && wasPublic(room);
+  }
+
+  protected boolean wasPublic(Deleted room) throws SQLException {
+    return tables.hiddenSince(room.createdIndex()).isPresent();
+  }
+
+  protected boolean restoresAsOwner(Actor actor, Deleted room) {
+    return isOwner(actor, room.owner());
   }
 
   public static ChatEvent event(ChatEvent.Type type, Actor actor, Room room, Moment now) {

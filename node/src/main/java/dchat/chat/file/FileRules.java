@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The rules for files. The caller has already checked the session. */
-public final class FileRules {
+public class FileRules {
   private final CommandBatch batch;
   private final FileTables tables;
   private final PostingRules posting;
@@ -44,9 +44,7 @@ public final class FileRules {
     Optional<Stored> found = tables.find(command.file().id());
     if (found.isEmpty()) {
       tables.add(command.file(), author.id(), now);
-      if (batch.hasVerifiedReplicas()) {
-        tables.addUpload(command.file(), author.id(), now);
-      }
+      recordUpload(command.file(), author, now);
       return new Accepted(now.index(), false);
     }
     Stored stored = found.get();
@@ -56,16 +54,18 @@ public final class FileRules {
     if (stored.file().equals(command.file())) {
       return new Accepted(stored.index(), true);
     }
-    return batch.hasVerifiedReplicas()
-        ? addDimensions(stored, command.file())
-        : new Rejected(Reason.ID_REUSED);
+    return addDimensions(stored, command.file());
+  }
+
+  protected void recordUpload(SharedFile file, Account author, Moment now) throws SQLException {
+    tables.addUpload(file, author.id(), now);
   }
 
   /**
    * A picture is announced without dimensions if its first part doesn't contain them, and again
    * with them after its last part. A repeated upload begins without them again.
    */
-  private ChatResult addDimensions(Stored stored, SharedFile announced) throws SQLException {
+  protected ChatResult addDimensions(Stored stored, SharedFile announced) throws SQLException {
     if (stored.isFree() && stored.file().equals(announced.withDimensions(0, 0))) {
       tables.setDimensions(stored.index(), announced);
       return new Accepted(stored.index(), false);
@@ -88,10 +88,12 @@ public final class FileRules {
       return new Accepted(now.index(), true);
     }
     tables.addPart(part, command.bytes());
-    if (batch.hasVerifiedReplicas()) {
-      tables.addChecksum(part, command.bytes());
-    }
+    addChecksum(part, command.bytes());
     return new Accepted(now.index(), false);
+  }
+
+  protected void addChecksum(PartKey part, byte[] bytes) throws SQLException {
+    tables.addChecksum(part, bytes);
   }
 
   public ChatResult addChecksums(Moment now) throws SQLException {

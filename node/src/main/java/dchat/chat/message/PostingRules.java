@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** The rules for new messages, in rooms and in direct conversations. */
-public final class PostingRules {
+public class PostingRules {
   private final CommandBatch batch;
   private final MessageTables tables;
 
@@ -154,12 +154,11 @@ public final class PostingRules {
   private boolean isTooSoon(Chat message, Room room, Optional<SessionRef> session, long atMillis)
       throws SQLException {
     long pauseMillis = 1_000L * batch.permissions().slowModeSeconds(message, room, session);
-    if (pauseMillis == 0) {
-      return false;
-    }
-    return batch.hasVerifiedReplicas()
-        ? batch.tables().rooms().hasPosted(room, message.user(), atMillis - pauseMillis)
-        : batch.tables().rooms().hasPostedUnderName(room, message.user(), atMillis - pauseMillis);
+    return pauseMillis > 0 && hasPosted(room, message.user(), atMillis - pauseMillis);
+  }
+
+  protected boolean hasPosted(Room room, String author, long afterMillis) throws SQLException {
+    return batch.tables().rooms().hasPosted(room, author, afterMillis);
   }
 
   private void add(
@@ -259,14 +258,17 @@ public final class PostingRules {
     if (actor.account().isPresent()) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
-    // Retention begins with a room's oldest message, and would wait for a time in the future.
-    long latest = batch.hasVerifiedReplicas() ? now.atMillis() : Long.MAX_VALUE;
-    var written = new Moment(now.index(), Math.min(command.writtenAtMillis(), latest));
+    var written = new Moment(now.index(), recoveredTime(command, now));
     ChatResult result = recover(command, command.replyTo(), written);
     // The text is worth having even if the message that it answers is gone.
     return result instanceof Rejected && command.replyTo().isPresent()
         ? recover(command, Optional.empty(), written)
         : result;
+  }
+
+  /** Retention begins with a room's oldest message, and would wait for a time in the future. */
+  protected long recoveredTime(Recover command, Moment now) {
+    return Math.min(command.writtenAtMillis(), now.atMillis());
   }
 
   private ChatResult recover(Recover command, Optional<String> replyTo, Moment written)

@@ -20,7 +20,7 @@ import java.util.Optional;
  * The rules for reports. The author of a message never learns that somebody has reported it, not
  * even as the owner of the room or as a moderator.
  */
-public final class ReportRules {
+public class ReportRules {
   private final CommandBatch batch;
   private final ReportTables tables;
 
@@ -45,23 +45,24 @@ public final class ReportRules {
     boolean isNew =
         !tables.hasReported(reporter, message.get())
             && tables.add(command, reporter, room.get(), message.get(), now);
-    if (isNew && batch.followsPresentRules()) {
-      tables.keep(command.id(), message.get());
+    if (isNew) {
+      keep(command.id(), message.get());
     }
     return new Accepted(now.index(), !isNew);
   }
 
+  protected void keep(String report, Message message) throws SQLException {
+    tables.keep(report, message);
+  }
+
   public ChatResult close(Actor actor, CloseReport command, Moment now) throws SQLException {
     Optional<ReportTables.Subject> report =
-        tables
-            .find(command.id())
-            .filter(found -> !batch.followsPresentRules() || !actor.is(found.author()));
+        tables.find(command.id()).filter(found -> !isHiddenFrom(actor, found.author()));
     Optional<Room> room = report.flatMap(found -> batch.roomMadeAt(found.room()));
     Optional<Room> visible = room.filter(r -> r.isVisibleTo(actor.person().id()));
     boolean may =
         visible.filter(r -> batch.permissions().moderates(actor, r)).isPresent()
-            || (room.isEmpty() || batch.followsPresentRules())
-                && actor.role().includes(Role.MODERATOR);
+            || moderatorsMayClose(room) && actor.role().includes(Role.MODERATOR);
     if (!may) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
@@ -76,5 +77,16 @@ public final class ReportRules {
             .orElse(AuditLog.Act.of("close-report", "")),
         now);
     return new Accepted(now.index(), false);
+  }
+
+  protected boolean isHiddenFrom(Actor actor, long author) {
+    return actor.is(author);
+  }
+
+  /**
+   * @param room that moderators needn't be able to see; empty if it is deleted
+   */
+  protected boolean moderatorsMayClose(Optional<Room> room) {
+    return true;
   }
 }

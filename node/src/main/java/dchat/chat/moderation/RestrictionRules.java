@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The rules for bans and mutes. */
-public final class RestrictionRules {
+public class RestrictionRules {
   private final CommandBatch batch;
   private final ModerationTables tables;
   private final SignInRules signIns;
@@ -60,15 +60,17 @@ public final class RestrictionRules {
       return new Rejected(Reason.ID_REUSED);
     }
     tables.save(restriction);
-    if (batch.followsPresentRules()) {
-      tables.began(command.id(), now.atMillis());
-    }
+    recordStart(command, now);
     batch.change(batch.moderation().with(restriction));
     batch.audit(actor, act(command.kind().code(), restriction), now);
     if (command.kind() == Restriction.Kind.BAN) {
       remove(actor, restriction, now);
     }
     return new Accepted(now.index(), false);
+  }
+
+  protected void recordStart(Restrict command, Moment now) throws SQLException {
+    tables.began(command.id(), now.atMillis());
   }
 
   /** Moderators may restrict people everywhere, and a room's owner in that room. */
@@ -179,11 +181,10 @@ public final class RestrictionRules {
     return false;
   }
 
-  private boolean readmit(Actor actor, Restriction ended, Moment now) throws SQLException {
+  protected boolean readmit(Actor actor, Restriction ended, Moment now) throws SQLException {
     Optional<Account> account = batch.account(ended.subject().account());
     Optional<Room> room = ended.room().flatMap(batch::room).filter(Room::isPrivate);
-    return batch.followsPresentRules()
-        && account.isPresent()
+    return account.isPresent()
         && room.isPresent()
         && tables.wasRemovedByBan(room.get(), account.get())
         && roomMembers.readmit(actor, room.get(), account.get(), now);

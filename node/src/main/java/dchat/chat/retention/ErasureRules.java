@@ -36,7 +36,7 @@ import java.util.OptionalLong;
  * Erasing many messages takes long, and no other command is applied meanwhile. So each command
  * erases only a part.
  */
-public final class ErasureRules {
+public class ErasureRules {
   private static final long DAY_MILLIS = 24L * 60 * 60_000;
 
   /** The audit log contains addresses, which nobody may keep for ever. */
@@ -53,11 +53,15 @@ public final class ErasureRules {
   private final AccountRules accountRules;
   private final PolicyRules policyRules;
 
-  public ErasureRules(CommandBatch batch, AccountRules accountRules, PolicyRules policyRules) {
+  public ErasureRules(
+      CommandBatch batch,
+      AccountRules accountRules,
+      PolicyRules policyRules,
+      ErasureTables tables) {
     this.batch = batch;
     this.accountRules = accountRules;
     this.policyRules = policyRules;
-    tables = new ErasureTables(batch.tables().sql(), batch::followsPresentRules);
+    this.tables = tables;
     files = batch.tables().files();
     deletedRooms = batch.tables().deletedRooms();
     time = new LogTime(batch.tables().sql());
@@ -71,7 +75,7 @@ public final class ErasureRules {
     if (account.isPresent() && batch.permissions().isLastOwner(command.account())) {
       return new Rejected(Reason.LAST_OWNER);
     }
-    boolean returns = batch.followsPresentRules() && !command.messages();
+    boolean returns = canReturn(command);
     if (account.isPresent()) {
       if (!returns) {
         policyRules.set(account.get(), Role.MEMBER);
@@ -110,9 +114,13 @@ public final class ErasureRules {
     return new Accepted(now.index(), false);
   }
 
+  protected boolean canReturn(EraseAccount command) {
+    return !command.messages();
+  }
+
   /** People can ask for the erasure of what they wrote after they have deleted the account. */
-  private boolean isFormer(EraseAccount command) throws SQLException {
-    return batch.followsPresentRules() && command.messages() && tables.isFormer(command.account());
+  protected boolean isFormer(EraseAccount command) throws SQLException {
+    return command.messages() && tables.isFormer(command.account());
   }
 
   private void forgetRestrictions(long account) {
@@ -121,9 +129,7 @@ public final class ErasureRules {
 
   /** Records that time has really passed. */
   public void count(long passedMillis, Moment now) throws SQLException {
-    if (batch.hasVerifiedReplicas()) {
-      batch.change(countedTime(now).after(passedMillis, now.atMillis()));
-    }
+    batch.change(countedTime(now).after(passedMillis, now.atMillis()));
   }
 
   /** Counting begins at the time that the previous version has trusted. */
@@ -150,14 +156,11 @@ public final class ErasureRules {
    * old messages, then what has ended.
    */
   public ChatResult cleanUp(Moment now) throws SQLException {
-    boolean erased =
-        batch.followsPresentRules()
-            ? eraseMessages(now) || eraseWhatIsDue(now)
-            : eraseMessages(now) || eraseRoom(now, now.atMillis()) || eraseAsBefore(now);
+    boolean erased = eraseMessages(now) || eraseWhatIsDue(now);
     return new Accepted(now.index(), !erased);
   }
 
-  private boolean eraseWhatIsDue(Moment now) throws SQLException {
+  protected boolean eraseWhatIsDue(Moment now) throws SQLException {
     OptionalLong confirmed = time.confirmed(batch.countedAtMillis(now));
     if (confirmed.isEmpty()) {
       // The first clean-up of this version.
@@ -201,23 +204,26 @@ public final class ErasureRules {
     batch.reloadRooms();
   }
 
-  private boolean eraseRoom(Moment now, long dueAt) throws SQLException {
+  protected boolean eraseRoom(Moment now, long dueAt) throws SQLException {
     long days = batch.retention().deletedRoomDays(batch.policy());
     Optional<DeletedRoomTables.Deleted> due = deletedRooms.firstBefore(dueAt - days * DAY_MILLIS);
     if (due.isEmpty()) {
       return false;
     }
     DeletedRoomTables.Deleted room = due.get();
-    boolean isLast = tables.eraseRoom(room);
-    if (isLast
-        && batch.followsPresentRules()
-        && !batch.hasRoom(room.name())
-        && deletedRooms.last(room.name()).isEmpty()) {
-      batch.tables().memberships().forgetDetachedMarkers(room.name());
-      new RoomNames(batch).liftRestrictions(room.name());
+    if (tables.eraseRoom(room)) {
+      forgetName(room.name());
     }
     batch.tell(new PersonalEvent.HistoryChanged(now.index(), room.deletedIndex()));
     return true;
+  }
+
+  /** Forgets what is kept under a name that no room has any longer. */
+  protected void forgetName(String room) throws SQLException {
+    if (!batch.hasRoom(room) && deletedRooms.last(room).isEmpty()) {
+      batch.tables().memberships().forgetDetachedMarkers(room);
+      new RoomNames(batch).liftRestrictions(room);
+    }
   }
 
   private boolean eraseOldMessages(Moment now, long dueAt) throws SQLException {
@@ -253,22 +259,6 @@ public final class ErasureRules {
             : OptionalLong.empty();
     last.ifPresent(index -> batch.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
     return last.isPresent();
-  }
-
-  /** Nodes of earlier versions search every room and ignore direct messages. */
-  private boolean eraseAsBefore(Moment now) throws SQLException {
-    for (Room room : batch.roomsByAge()) {
-      OptionalInt days = batch.retention().days(room, batch.policy());
-      OptionalLong last =
-          days.isPresent()
-              ? tables.eraseBefore(room, now.atMillis() - days.getAsInt() * DAY_MILLIS)
-              : OptionalLong.empty();
-      if (last.isPresent()) {
-        batch.tell(new PersonalEvent.HistoryChanged(now.index(), last.getAsLong()));
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Forgets sessions, restrictions, invitations and codes that have ended. */

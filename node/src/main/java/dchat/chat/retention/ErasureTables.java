@@ -1,6 +1,5 @@
 package dchat.chat.retention;
 
-import dchat.chat.CommandBatch;
 import dchat.chat.account.Accounts;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.DeletedRoomTables;
@@ -16,21 +15,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 
-/**
- * Erases rows permanently, a limited number at a time, in the transaction of its connection.
- *
- * @param followsPresentRules see {@link CommandBatch#followsPresentRules}
- */
-record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
+/** Erases rows permanently, a limited number at a time, in the transaction of its connection. */
+public class ErasureTables {
   /** The number of log entries that one transaction searches, or messages that it erases. */
-  private static final int STEP = 5_000;
+  protected static final int STEP = 5_000;
 
   private static final String NAME = "(SELECT name FROM chat_account WHERE id = ?)";
 
   /** The number of events that one transaction erases, so that others hardly wait. */
   static final int PART = 100;
+
+  protected final Statements sql;
+
+  public ErasureTables(Statements sql) {
+    this.sql = sql;
+  }
 
   /** Erases what is stored about a person besides messages. */
   void erase(long account) throws SQLException {
@@ -108,7 +108,7 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
     if (task.guest().isPresent()) {
       return proceed(task, task.guest().get(), upTo);
     }
-    if (followsPresentRules.getAsBoolean() && task.doneIndex() == 0) {
+    if (task.doneIndex() == 0) {
       eraseTopics(task.account());
     }
     eraseEvents(
@@ -119,11 +119,7 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
       return false;
     }
     FileTables.eraseUnsent(sql, task.account());
-    if (followsPresentRules.getAsBoolean()) {
-      new MembershipTables(sql).removeFromRooms(task.account());
-      eraseNameInRooms(task.account());
-      reserveName(task.account());
-    }
+    eraseTraces(task.account());
     for (String name :
         List.of(
             "chat_invitation SET made_by = ? WHERE made_by = " + NAME,
@@ -158,8 +154,14 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
     return true;
   }
 
+  protected void eraseTraces(long account) throws SQLException {
+    new MembershipTables(sql).removeFromRooms(account);
+    eraseNameInRooms(account);
+    reserveName(account);
+  }
+
   /** Erases topics that this account has set, including those that rooms still have. */
-  private void eraseTopics(long account) throws SQLException {
+  protected void eraseTopics(long account) throws SQLException {
     String topics = "chat_event WHERE type = 'room_topic' AND account = ?";
     sql.update(
         "UPDATE chat_conversation SET topic = '' WHERE (name, topic) IN (SELECT %s, text FROM %s)"
@@ -288,7 +290,7 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
    * @return whether the room is erased completely
    */
   boolean eraseRoom(DeletedRoomTables.Deleted room) throws SQLException {
-    int part = followsPresentRules.getAsBoolean() ? PART : STEP;
+    int part = partOfRoom();
     long id = room.createdIndex();
     // The creation and the deletion of a public room stay.
     int kept = room.wasPrivate() ? 0 : 1;
@@ -306,10 +308,16 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
     }
     new DeletedRoomTables(sql).remove(id, room.wasPrivate());
     sql.update("DELETE FROM chat_membership WHERE conversation = ?", id);
-    if (followsPresentRules.getAsBoolean()) {
-      sql.update("DELETE FROM chat_room_notice WHERE room = ?", id);
-    }
+    eraseNotices(id);
     return true;
+  }
+
+  protected int partOfRoom() {
+    return PART;
+  }
+
+  protected void eraseNotices(long room) throws SQLException {
+    sql.update("DELETE FROM chat_room_notice WHERE room = ?", room);
   }
 
   /** The present topic of a room stays, however old it is. */
@@ -392,30 +400,7 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
     return last == 0 ? OptionalLong.empty() : OptionalLong.of(last);
   }
 
-  /**
-   * Erases messages in a room from before this time, as earlier versions do.
-   *
-   * @return the index of the last one, or empty if there was none
-   */
-  OptionalLong eraseBefore(Room room, long millis) throws SQLException {
-    String old =
-        "log_index IN (SELECT log_index FROM (SELECT log_index, at, type FROM chat_event"
-            + " WHERE conversation = ? AND log_index > ? ORDER BY log_index LIMIT "
-            + STEP
-            + ") AS oldest WHERE at < ? AND type NOT LIKE 'room%')";
-    Object[] values = {room.createdIndex(), room.createdIndex(), millis};
-    long last =
-        sql.first(
-                "SELECT max(log_index) FROM chat_event WHERE " + old, row -> row.getLong(1), values)
-            .orElseThrow();
-    if (last == 0) {
-      return OptionalLong.empty();
-    }
-    eraseEvents(old, values);
-    return OptionalLong.of(last);
-  }
-
-  private int eraseEvents(String condition, Object... values) throws SQLException {
+  protected int eraseEvents(String condition, Object... values) throws SQLException {
     eraseChanges("SELECT log_index FROM chat_event WHERE " + condition, values);
     return sql.update("DELETE FROM chat_event WHERE " + condition, values);
   }
@@ -425,14 +410,21 @@ record ErasureTables(Statements sql, BooleanSupplier followsPresentRules) {
    */
   private void eraseChanges(String messages, Object... values) throws SQLException {
     FileTables.eraseOf(sql, messages, values);
-    List<String> columns =
-        new ArrayList<>(List.of("chat_edit.message", "chat_reaction.message", "chat_mark.target"));
-    if (followsPresentRules.getAsBoolean()) {
-      columns.addAll(List.of("chat_reference.message", "chat_reference.log_index"));
-      sql.update(
-          "DELETE FROM chat_report WHERE message_index IN (" + messages + ")" + REPORT_IS_EMPTY,
-          values);
-    }
+    erase(
+        List.of("chat_edit.message", "chat_reaction.message", "chat_mark.target"),
+        messages,
+        values);
+    eraseReferences(messages, values);
+  }
+
+  protected void eraseReferences(String messages, Object... values) throws SQLException {
+    sql.update(
+        "DELETE FROM chat_report WHERE message_index IN (" + messages + ")" + REPORT_IS_EMPTY,
+        values);
+    erase(List.of("chat_reference.message", "chat_reference.log_index"), messages, values);
+  }
+
+  private void erase(List<String> columns, String messages, Object... values) throws SQLException {
     for (String column : columns) {
       String[] names = column.split("\\.");
       sql.update(

@@ -1,6 +1,5 @@
 package dchat.chat.retention;
 
-import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
 import dchat.chat.command.Policy;
 import dchat.chat.conversation.Room;
@@ -8,14 +7,13 @@ import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.function.BooleanSupplier;
 
 /**
  * How long messages and deleted rooms are kept. A shorter period applies only a day after it was
  * set, because it erases messages for good and may be a mistake. Setting the former period again
  * cancels it.
  */
-public final class Retention {
+public class Retention {
   public static final long DELAY_MILLIS = 24L * 60 * 60_000;
 
   /** The names of these settings in the policy. */
@@ -26,18 +24,13 @@ public final class Retention {
   public static final String FILES = "files.keep";
 
   private final Statements sql;
-  private final BooleanSupplier followsPresentRules;
 
-  /**
-   * @param followsPresentRules see {@link CommandBatch#followsPresentRules}
-   */
-  public Retention(Statements sql, BooleanSupplier followsPresentRules) {
+  public Retention(Statements sql) {
     this.sql = sql;
-    this.followsPresentRules = followsPresentRules;
   }
 
   /** Returns after how many days messages in a room are erased, or empty if they are kept. */
-  OptionalInt days(Room room, Policy policy) throws SQLException {
+  public OptionalInt days(Room room, Policy policy) throws SQLException {
     boolean isOwn = room.settings().retention().isPresent();
     return effective(subject(room), isOwn ? own(room, policy) : days(policy));
   }
@@ -106,11 +99,9 @@ public final class Retention {
     return isShorter(own(after, policy), own(before, policy));
   }
 
-  private void change(String subject, OptionalInt before, OptionalInt after, Moment now)
+  protected void change(String subject, OptionalInt before, OptionalInt after, Moment now)
       throws SQLException {
-    if (!followsPresentRules.getAsBoolean()) {
-      return;
-    }
+
     OptionalInt effective = effective(subject, before);
     if (isShorter(after, before)) {
       sql.update(

@@ -252,9 +252,7 @@ public final class HookRules {
       return new Accepted(now.index(), true);
     }
     files.addPart(part, command.bytes());
-    if (batch.hasVerifiedReplicas()) {
-      files.addChecksum(part, command.bytes());
-    }
+    files.addChecksum(part, command.bytes());
     return new Accepted(now.index(), false);
   }
 

@@ -1,0 +1,111 @@
+package dchat.chat;
+
+import dchat.chat.account.AccountRules;
+import dchat.chat.account.Accounts;
+import dchat.chat.account.SignInRules;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.SessionRef;
+import dchat.chat.conversation.Room;
+import dchat.chat.conversation.RoomMemberRules;
+import dchat.chat.conversation.RoomRules;
+import dchat.chat.conversation.RoomVisibility;
+import dchat.chat.file.FileRules;
+import dchat.chat.legacy.Rules020;
+import dchat.chat.legacy.Rules030;
+import dchat.chat.message.PostingRules;
+import dchat.chat.moderation.Moderation;
+import dchat.chat.moderation.PolicyRules;
+import dchat.chat.moderation.ReportRules;
+import dchat.chat.moderation.RestrictionRules;
+import dchat.chat.retention.ErasureRules;
+import dchat.chat.retention.ErasureTables;
+import dchat.chat.retention.Retention;
+import dchat.storage.Statements;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Creates today's rules. Entries from before an upgrade must have the effect that they had then, so
+ * {@link Rules030} and {@link Rules020} override the protected steps that those versions did
+ * differently. No other class asks for the version.
+ */
+public class RuleSet {
+
+  /**
+   * Returns the rules for the next entry. A command of a new format proves that every node was
+   * upgraded, so its rules apply to all commands from there on.
+   */
+  static RuleSet of(int highestFormat) {
+    if (highestFormat >= LogCommand.VERIFIED_REPLICAS) {
+      return new RuleSet();
+    }
+    return highestFormat >= LogCommand.RULES_OF_0_3_0 ? new Rules030() : new Rules020();
+  }
+
+  /** Returns whether values are refused that only one kind of database stores as they are. */
+  protected boolean checksValues() {
+    return true;
+  }
+
+  /** Returns whether the chat handles a time that jumps back. */
+  protected boolean correctsTime() {
+    return true;
+  }
+
+  /** Returns the account that is stored with the event of a moderation command. */
+  protected Optional<SessionRef> author(Actor actor) {
+    return actor.account().map(account -> new SessionRef(account.id(), 0));
+  }
+
+  protected Permissions permissions(
+      Accounts.Draft accounts, Supplier<Map<String, Room>> rooms, Moderation moderation) {
+    return new Permissions(accounts, rooms, moderation);
+  }
+
+  protected Retention retention(Statements sql) {
+    return new Retention(sql);
+  }
+
+  protected PostingRules posting(CommandBatch batch) {
+    return new PostingRules(batch);
+  }
+
+  protected FileRules files(CommandBatch batch, PostingRules posting) {
+    return new FileRules(batch, posting);
+  }
+
+  protected RoomMemberRules roomMembers(CommandBatch batch) {
+    return new RoomMemberRules(batch);
+  }
+
+  protected RoomVisibility visibility(CommandBatch batch) {
+    return new RoomVisibility(batch);
+  }
+
+  protected RoomRules rooms(
+      CommandBatch batch, RoomMemberRules members, RoomVisibility visibility) {
+    return new RoomRules(batch, members, visibility);
+  }
+
+  protected AccountRules accounts(CommandBatch batch, RoomMemberRules members) {
+    return new AccountRules(batch, members);
+  }
+
+  protected SignInRules signIns(CommandBatch batch, AccountRules accounts) {
+    return new SignInRules(batch, accounts);
+  }
+
+  protected RestrictionRules restrictions(
+      CommandBatch batch, SignInRules signIns, RoomMemberRules members) {
+    return new RestrictionRules(batch, signIns, members);
+  }
+
+  protected ReportRules reports(CommandBatch batch) {
+    return new ReportRules(batch);
+  }
+
+  protected ErasureRules erasures(CommandBatch batch, AccountRules accounts, PolicyRules policy) {
+    return new ErasureRules(batch, accounts, policy, new ErasureTables(batch.tables().sql()));
+  }
+}
