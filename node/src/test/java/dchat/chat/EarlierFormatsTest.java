@@ -23,7 +23,7 @@ class EarlierFormatsTest {
   /**
    * The file contains random logs in formats 1 to 5, in some of which the time also goes back.
    * After each log follow hashes of the results and of the tables that the earlier version made
-   * from it.
+   * from it. The latter were taken after a migration to the present schema.
    */
   @Test
   void a_log_in_earlier_formats_has_the_same_effect_as_before(@TempDir Path folder)
