@@ -96,6 +96,9 @@ class ExamplesTest extends HttpTest {
       problem             guest GET /v1/accounts/me
       problem-with-field  guest GET /v1/rooms/Ops/messages
       problem-with-file   guest GET /v1/cluster/backup
+      -                   ann PUT /v1/rooms/launch
+      -                   ann PATCH /v1/rooms/launch {"name":"launch-2026","archived":true}
+      room                ann GET /v1/rooms/launch
 
       registered          guest POST /v1/accounts {"name":"dora","password":"correct horse","displayName":"Dora"}
       -                   ann PUT /v1/dms/dora/messages/d1 {"text":"welcome"}
