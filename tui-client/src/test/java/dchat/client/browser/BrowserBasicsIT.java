@@ -12,19 +12,21 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What everybody does in the browser, on one real node. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class BrowserBasicsIT {
-  private static DemoInBrowser demo;
+  private DemoInBrowser demo;
 
   @BeforeAll
-  static void start(@TempDir Path data) throws Exception {
+  void start(@TempDir Path data) throws Exception {
     demo = DemoInBrowser.start(1, data);
   }
 
   @AfterAll
-  static void stop() {
+  void stop() {
     if (demo != null) {
       demo.close();
     }

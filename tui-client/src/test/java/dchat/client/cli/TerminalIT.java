@@ -29,18 +29,20 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands and the terminal client, on one real node. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class TerminalIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-  private static DemoCluster cluster;
+  private DemoCluster cluster;
 
   @TempDir private Path folder;
 
   @BeforeAll
-  static void start(@TempDir Path data) throws Exception {
+  void start(@TempDir Path data) throws Exception {
     cluster = RealNodes.prepare(1, data, Optional.empty());
     cluster.start();
     try (ClusterClient client = connect()) {
@@ -49,11 +51,11 @@ class TerminalIT {
   }
 
   @AfterAll
-  static void stop() {
+  void stop() {
     cluster.close();
   }
 
-  private static ClusterClient connect() {
+  private ClusterClient connect() {
     return new ClusterClient(ClientSettings.of(cluster.urls()));
   }
 
@@ -66,7 +68,7 @@ class TerminalIT {
   }
 
   /** Returns the output of a command that has to succeed. */
-  private static String dchat(String... arguments) {
+  private String dchat(String... arguments) {
     var out = new StringWriter();
     var err = new StringWriter();
     List<String> all = new ArrayList<>(List.of(arguments));

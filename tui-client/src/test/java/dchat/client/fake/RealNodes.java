@@ -13,6 +13,8 @@ public final class RealNodes {
   private static final int FIRST_BLOCK = 20;
 
   private static final int BLOCKS = 60;
+
+  // checkstyle-ignore StaticMutableState: all tests of a process share the machine's ports
   private static final AtomicInteger PREPARED = new AtomicInteger();
 
   private RealNodes() {}
