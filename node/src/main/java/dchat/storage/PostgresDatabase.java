@@ -29,6 +29,7 @@ public final class PostgresDatabase implements Database {
   private final String schema;
   private final PostgresSettings server;
   private final String writingUrl;
+  private final String migratingUrl;
   private final HikariDataSource writer;
   private final HikariDataSource reader;
   private final HikariDataSource snapshots;
@@ -45,6 +46,8 @@ public final class PostgresDatabase implements Database {
     this.server = server;
     String session = "SET search_path = " + schema + "; " + EVERY_SESSION;
     this.writingUrl = server.jdbcUrl(process, session, answersWithin);
+    // A migration may copy all messages with one statement, so it has no time limit.
+    this.migratingUrl = server.jdbcUrl(process, session, Duration.ZERO);
     String readingUrl = server.jdbcUrl(process, session + READING, answersWithin);
     // All pools open their first connection on first use.
     this.writer = pool("write", writingUrl, 1, 1);
@@ -127,7 +130,7 @@ public final class PostgresDatabase implements Database {
     schemaVersion =
         Migrations.apply(
             Flyway.configure(getClass().getClassLoader())
-                .dataSource(writingUrl, server.user(), server.password().orElse(""))
+                .dataSource(migratingUrl, server.user(), server.password().orElse(""))
                 .defaultSchema(schema),
             schema + "/postgresql",
             "schema %s of %s".formatted(schema, server));

@@ -22,13 +22,13 @@ INSERT INTO chat_conversation (id, kind, state, name, topic, created_at, owner, 
       FROM chat_room_notice WHERE account = 0 GROUP BY room) AS n ON n.room = r.id;
 
 -- The id of a pair is -(2^62 + high * 2^31 + low).
-CREATE TEMPORARY TABLE direct_marker AS
+CREATE TABLE direct_marker AS
   SELECT CASE WHEN account < partner THEN account ELSE partner END AS low,
       CASE WHEN account < partner THEN partner ELSE account END AS high, account, marker, changed_index
     FROM (SELECT account, CAST(substr(conversation, 4) AS BIGINT) AS partner, marker, changed_index
       FROM old_chat_read_marker WHERE substr(conversation, 1, 3) = 'dm ') AS markers;
 
-CREATE TEMPORARY TABLE direct_pair AS
+CREATE TABLE direct_pair AS
   SELECT -(4611686018427387904 + high * 2147483648 + low) AS id, low, high, max(last_index) AS last_index
     FROM (SELECT low, high, last_index FROM old_chat_dm_pair
       UNION ALL SELECT DISTINCT low, high, 0 FROM old_chat_dm
