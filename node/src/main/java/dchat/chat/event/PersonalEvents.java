@@ -35,7 +35,7 @@ final class PersonalEvents {
 
   private static List<Event> markersAfter(Handle handle, long account, long after, int max) {
     return handle
-        .createQuery(MARKERS + " ORDER BY 1 LIMIT :max")
+        .createQuery(MARKERS + " ORDER BY 1, 3 LIMIT :max")
         .bind("me", account)
         .bind("after", after)
         .bind("max", max)
