@@ -1,6 +1,9 @@
 package dchat.process;
 
+import static java.util.Comparator.comparing;
+
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -14,6 +17,9 @@ import java.util.function.Function;
 final class ComparedNodes {
   /** Times of this year aren't normalized. */
   static final long IMPORTED_AT = Instant.parse("2001-02-03T04:05:06Z").toEpochMilli();
+
+  /** Few, so that streams are read both from memory and from the database. */
+  static final int EVENTS_IN_MEMORY = 32;
 
   private static final String PASSWORD = "correct horse battery";
   private static final int SHOWN_REQUESTS = 70;
@@ -34,6 +40,7 @@ final class ComparedNodes {
   private final ObservedNode actual;
   private final List<String> writes = new ArrayList<>();
   private final List<Read> readsSinceWrite = new ArrayList<>();
+  private int firstCleanUpsLeft = 2;
   private int lastStep;
   private String lastMessage = "";
 
@@ -94,6 +101,12 @@ final class ComparedNodes {
     }
   }
 
+  /** Nodes limit requests with ended sessions by time, so this user continues as a guest. */
+  void forgetToken(String user) {
+    expected.forgetToken(user);
+    actual.forgetToken(user);
+  }
+
   /** Each node makes its own code. */
   void resetPassword(String by, String name) {
     String account = "/v1/accounts/" + name;
@@ -123,11 +136,29 @@ final class ComparedNodes {
     write(RandomRequests.OWNER, "PUT", "/v1/rooms/general/messages/" + lastMessage, "{'text':'.'}");
   }
 
+  /** Replaces the events in memory, so that all earlier ones are read from the database. */
+  void replaceEventsInMemory() {
+    for (int i = 0; i < EVENTS_IN_MEMORY; i++) {
+      postLastMessage();
+    }
+  }
+
   void readEvents(String user, int afterStep) {
     String path = "/v1/events?after=@" + afterStep + "@";
-    compare(
-        user + ": GET " + path,
-        node -> node.events(user, path, event -> event.path("id").asText().equals(lastMessage)));
+    Function<ObservedNode, Answer> read =
+        node -> node.events(user, path, event -> event.path("id").asText().equals(lastMessage));
+    try {
+      compare(user + ": GET " + path, read);
+    } catch (AssertionError differs) {
+      // A node's first clean-up, a minute after its start, drops its events from memory. Those from
+      // the database have other details, such as later reactions, in 0.3.0 too.
+      if (afterStep == 0 || firstCleanUpsLeft-- <= 0) {
+        throw differs;
+      }
+      System.out.println("comparing again from the databases: " + user + ": GET " + path);
+      replaceEventsInMemory();
+      compare(user + ": GET " + path, read);
+    }
   }
 
   void readSnapshot(String user) {
@@ -177,6 +208,15 @@ final class ComparedNodes {
     JsonNode body = node.normalized("", answer.body(), keepsTimes);
     if (!answer.isSuccess() && body instanceof ObjectNode problem) {
       problem.remove("detail");
+      if (problem.path("code").asText().equals("room-protected")) {
+        // Its title in 0.3.0 speaks of deleting, whatever the request was.
+        problem.remove("title");
+      }
+    }
+    if (body.path("readMarkers") instanceof ArrayNode markers) {
+      // In an export, 0.3.0 sorts them by the text of account ids, which differ between nodes.
+      List<JsonNode> sorted = markers.valueStream().sorted(comparing(JsonNode::toString)).toList();
+      markers.removeAll().addAll(sorted);
     }
     return new Answer(answer.status(), body);
   }

@@ -59,6 +59,10 @@ final class ObservedNode {
     tokens.put(user, token);
   }
 
+  void forgetToken(String user) {
+    tokens.remove(user);
+  }
+
   Answer send(String user, String method, String path, String body) {
     HttpResponse<String> response =
         send(

@@ -90,6 +90,13 @@ final class RandomRequests {
   private final String newcomer;
   private final List<String> people;
   private final List<String> roomNames;
+
+  /**
+   * Stays public, and imported private rooms have their owner as a member. Otherwise, a timer would
+   * give them another owner, at different times on the two nodes.
+   */
+  private final String guestRoom;
+
   private final Map<String, String> owners = new HashMap<>();
   private final Set<String> rooms = new LinkedHashSet<>();
   private final List<Integer> roomCreations = new ArrayList<>();
@@ -109,6 +116,7 @@ final class RandomRequests {
     newcomer = prefix + "eve";
     people = List.of("ann", "ann", "Bob", "Bob", newcomer, newcomer, MODERATOR, OWNER);
     roomNames = List.of(prefix + "a", prefix + "b");
+    guestRoom = prefix + "g";
   }
 
   /** Sends further requests. Returns the kinds of those that were accepted. */
@@ -183,8 +191,10 @@ final class RandomRequests {
       case RESTORE_ROOM -> restoreRoom("");
       case RESTORE_ROOM_BY_ID ->
           restoreRoom("{'id':@%d@}".formatted(roomCreations.isEmpty() ? 0 : any(roomCreations)));
-      case HIDE_OR_REVEAL ->
-          nodes.write(owner, "PATCH", path, "{'private':%b}".formatted(random.nextBoolean()));
+      case HIDE_OR_REVEAL -> {
+        boolean hides = random.nextBoolean() && !room.equals(guestRoom);
+        yield nodes.write(owner, "PATCH", path, "{'private':%b}".formatted(hides));
+      }
       case CHANGE_SETTINGS -> changeSettings(owner, path, person);
       case SET_TOPIC -> nodes.write(owner, "PUT", path + "/topic", "{'topic':'" + text() + "'}");
       case ADD_MEMBER -> nodes.write(owner, "PUT", path + "/members/" + person, "");
@@ -222,7 +232,7 @@ final class RandomRequests {
   }
 
   private Answer addRoomAsGuest() {
-    String name = freeName();
+    String name = guestRoom;
     String body = "{'type':'room_add','user':'gus','room':'%s','id':'%s'}".formatted(name, newId());
     return created(name, MODERATOR, nodes.write(GUEST, "POST", "/chat", body));
   }
@@ -230,7 +240,9 @@ final class RandomRequests {
   private Answer created(String room, String owner, Answer answer) {
     if (answer.isSuccess() && rooms.add(room)) {
       owners.put(room, owner);
-      roomCreations.add(nodes.lastStep());
+      if (!room.equals(guestRoom)) {
+        roomCreations.add(nodes.lastStep());
+      }
     }
     return answer;
   }
@@ -275,7 +287,8 @@ final class RandomRequests {
               .formatted(id, any(people), text(), ComparedNodes.IMPORTED_AT + ids);
       nodes.write(OWNER, "POST", path + "/messages", "{'messages':[" + message + "]}");
     }
-    String members = random.nextBoolean() ? "" : "{'members':['%s']}".formatted(any(people));
+    String members =
+        random.nextBoolean() ? "" : "{'members':['%s','%s']}".formatted(OWNER, any(people));
     return rarely() ? begun : nodes.write(OWNER, "POST", path + "/end", members);
   }
 
@@ -353,6 +366,8 @@ final class RandomRequests {
   /** The account stays deleted, or an owner brings it back, or somebody else takes its name. */
   private Answer deleteAccount() {
     Answer deleted = nodes.write(OWNER, "DELETE", "/v1/accounts/" + newcomer, "");
+    nodes.read(newcomer, "/v1/dms");
+    nodes.forgetToken(newcomer);
     switch (random.nextInt(3)) {
       case 0 -> nodes.register(newcomer);
       case 1 -> nodes.resetPassword(OWNER, newcomer);

@@ -39,15 +39,12 @@ class SameAnswersTest {
   /** Every fifth history continues after the migration. */
   private static final int CONTINUED = 5;
 
-  /** Few, so that streams are read both from memory and from the database. */
-  private static final int EVENTS_IN_MEMORY = 32;
-
   @RegisterExtension
   final ProcessCluster cluster =
       new ProcessCluster(
           2,
           ApiClient.ADMIN_TOKEN_SETTING,
-          "dchat.http.events.ring-events=" + EVENTS_IN_MEMORY,
+          "dchat.http.events.ring-events=" + ComparedNodes.EVENTS_IN_MEMORY,
           "dchat.http.events.gather-for=0s",
           "dchat.accounts.argon2id.memory-kib=8",
           "dchat.accounts.limits.logins-per-address.at-once=10000",
@@ -129,9 +126,7 @@ class SameAnswersTest {
 
   private static void compareEverything(List<RandomRequests> histories, ComparedNodes nodes) {
     // An event in memory lacks later reactions, and a restart must not change what is read here.
-    for (int i = 0; i < EVENTS_IN_MEMORY; i++) {
-      nodes.postLastMessage();
-    }
+    nodes.replaceEventsInMemory();
     nodes.awaitSearchIndexes();
     histories.forEach(RandomRequests::compareMessages);
     for (String reader : List.of(GUEST, "ann", "Bob", MODERATOR, OWNER)) {
