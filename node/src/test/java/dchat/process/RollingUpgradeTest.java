@@ -1,15 +1,22 @@
 package dchat.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dchat.compat.OldJar;
 import dchat.process.NodeProcess.Message;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.File;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +31,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(600)
 @Tag("thorough")
 class RollingUpgradeTest {
-  private static final Path OLD = Path.of(System.getProperty("dchat.old.jar", ""));
+  /** Far more than SQLite's cache, so that a migration writes to the disk before it commits. */
+  private static final int OLD_MESSAGES = 30_000;
+
+  private static final int MESSAGES_PER_REQUEST = 50;
+  private static final long UNCOMMITTED_BYTES = 2 << 20;
 
   /** Three members, and a node that joins later. A node that was away needs a snapshot. */
   @RegisterExtension
@@ -36,13 +47,12 @@ class RollingUpgradeTest {
           "dchat.raft.compaction.after-bytes=4KiB",
           "dchat.raft.compaction.keep-for-peers-bytes=4KiB");
 
+  @RegisterExtension
+  final ProcessCluster large = new ProcessCluster(3, ApiClient.ADMIN_TOKEN_SETTING);
+
   @BeforeAll
   static void needsAnOlderVersion() {
-    boolean found = Files.isRegularFile(OLD);
-    if (!found) {
-      System.err.println("skipped: RollingUpgradeTest, no older version: -Ddchat.old.jar=FILE");
-    }
-    assumeTrue(found, "no older version: -Ddchat.old.jar=FILE");
+    OldJar.assumePresent(RollingUpgradeTest.class);
   }
 
   @ParameterizedTest
@@ -54,7 +64,7 @@ class RollingUpgradeTest {
         String.join(
             ",", members.stream().map(node -> node.id() + "=" + node.raftAddress()).toList());
     for (NodeProcess node : members) {
-      node.useJar(OLD);
+      node.useJar(OldJar.PATH);
       node.start(peers);
     }
     members.forEach(cluster::awaitReady);
@@ -66,8 +76,7 @@ class RollingUpgradeTest {
         Load load = new Load(cluster)) {
       load.awaitMore(200);
       for (NodeProcess node : order) {
-        node.terminate();
-        assertThat(node.awaitExit()).isZero();
+        stop(node);
         load.awaitMore(100);
         node.useThisVersion();
         node.startAgain();
@@ -82,6 +91,88 @@ class RollingUpgradeTest {
       load.stop();
       List<Message> messages = load.requireAllOn(cluster.nodes());
       stream.requireAll(messages);
+    }
+  }
+
+  @Test
+  void a_node_that_is_killed_while_it_migrates_ends_with_the_same_tables() throws Exception {
+    large.nodes().forEach(node -> node.useJar(OldJar.PATH));
+    large.startAll();
+    var admin = new ApiClient(large.http(), ApiClient.ADMIN_TOKEN);
+    NodeProcess leader = large.awaitLeader();
+    NodeProcess victim = large.nodesExcept(leader).getFirst();
+    postOldMessages(leader);
+    assertThat(ProcessCluster.awaitSameMessages(large.nodes())).hasSize(OLD_MESSAGES);
+    try (Load load = new Load(large)) {
+      load.awaitMore(100);
+      stop(victim);
+      int oldSchema = schemaVersion(victim);
+      killWhileMigrating(victim);
+      assertThat(schemaVersion(victim)).as("the schema after the kill").isEqualTo(oldSchema);
+
+      // The administrator may go back, or try again.
+      victim.useJar(OldJar.PATH);
+      large.startAll();
+      stop(victim);
+      killWhileMigrating(victim);
+      assertThat(schemaVersion(victim)).as("the schema after the kill").isEqualTo(oldSchema);
+      large.startAll();
+      assertThat(schemaVersion(victim)).isGreaterThan(oldSchema);
+
+      for (NodeProcess node : List.of(leader, large.nodesExcept(victim, leader).getFirst())) {
+        load.awaitMore(100);
+        stop(node);
+        node.useThisVersion();
+        large.startAll();
+      }
+      load.awaitMore(100);
+      load.stop();
+      load.requireAllOn(large.nodes());
+    }
+    assertThat(admin.verify(victim).at("/verification/agreeing")).hasSize(3);
+    assertThat(large.nodes()).as("repaired nodes").noneMatch(node -> node.hasLogged("differ"));
+  }
+
+  private void postOldMessages(NodeProcess leader) {
+    var guest = new ApiClient(large.http(), "");
+    String message = "{'type':'chat','user':'ann','room':'general','id':'old%d','text':'%s'}";
+    for (int first = 0; first < OLD_MESSAGES; first += MESSAGES_PER_REQUEST) {
+      String batch =
+          IntStream.range(first, first + MESSAGES_PER_REQUEST)
+              .mapToObj(i -> message.formatted(i, ".".repeat(1_000)).replace('\'', '"'))
+              .collect(Collectors.joining(",", "[", "]"));
+      guest.json(leader, "POST", "/chat", batch);
+    }
+  }
+
+  private static void stop(NodeProcess node) {
+    node.terminate();
+    assertThat(node.awaitExit()).isZero();
+  }
+
+  private void killWhileMigrating(NodeProcess node) {
+    File writeAheadLog = node.data().resolve("chat.db-wal").toFile();
+    long before = writeAheadLog.length();
+    node.useThisVersion();
+    large.start(node);
+    Await.until(
+        "the migration has written a part",
+        ProcessCluster.TIMEOUT,
+        () ->
+            node.hasLogged("migrating " + node.data().resolve("chat.db"))
+                && writeAheadLog.length() > before + UNCOMMITTED_BYTES);
+    node.kill();
+  }
+
+  /** Only reads, so that the recovery is left to the node. */
+  private static int schemaVersion(NodeProcess node) throws SQLException {
+    String url = "jdbc:sqlite:" + node.data().resolve("chat.db").toUri() + "?mode=ro";
+    try (Connection chat = DriverManager.getConnection(url);
+        Statement sql = chat.createStatement();
+        ResultSet row =
+            sql.executeQuery("SELECT max(CAST(version AS INTEGER)) FROM flyway_schema_history")) {
+      row.next();
+      return row.getInt(1);
     }
   }
 }
