@@ -42,6 +42,10 @@ public record ChatView(
     return Room.find(rooms, name);
   }
 
+  public Optional<Room> room(long id) {
+    return Room.find(rooms, id);
+  }
+
   /**
    * Returns a room with its settings, which queries leave out. If the reader may no longer see the
    * room, returns it as the query found it.

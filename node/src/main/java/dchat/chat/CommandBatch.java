@@ -294,7 +294,7 @@ public final class CommandBatch {
 
   /** Returns the room that was created at this index, unless it is deleted. */
   public Optional<Room> roomMadeAt(long index) {
-    return rooms.values().stream().filter(room -> room.createdIndex() == index).findAny();
+    return Room.find(rooms, index);
   }
 
   public void change(Room room) {

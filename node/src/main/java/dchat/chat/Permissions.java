@@ -200,14 +200,25 @@ public class Permissions {
         : Optional.empty();
   }
 
-  /**
-   * Returns why a room can't get this name, or empty if it can. Names may not differ only in case,
-   * because people would mistake one room for the other.
-   */
+  /** Returns why a public room can't get this name, or empty if it can. */
   public Optional<Reason> toNameRoom(String name) {
-    return rooms.get().containsKey(name) ? Optional.of(Reason.ROOM_EXISTS) : confusion(name);
+    return toNamePrivateRoom(name, OptionalLong.empty());
   }
 
+  /**
+   * The same for a private room. Scripts may still use the former name of a private room, so only
+   * its members may give that name to another room, and only to a private one.
+   */
+  public Optional<Reason> toNamePrivateRoom(String name, OptionalLong account) {
+    if (rooms.get().containsKey(name)) {
+      return Optional.of(Reason.ROOM_EXISTS);
+    }
+    return Room.find(rooms.get(), name).filter(room -> !room.isVisibleTo(account)).isPresent()
+        ? Optional.of(Reason.NAME_TAKEN)
+        : confusion(name);
+  }
+
+  /** Names may not differ only in case, because people would mistake one room for the other. */
   protected Optional<Reason> confusion(String name) {
     if (ChatSyntax.isDotSegment(name)) {
       return Optional.of(Reason.NAME_RESERVED);

@@ -71,7 +71,7 @@ public final class HookDeliveries extends Endpoint {
           "The message is empty. Send text, attachments or blocks as to Slack, or alerts as"
               + " Alertmanager does.");
     }
-    String room = room(hook);
+    String room = room(hook, message);
     String whole = message.textFor(room);
     String text = message.textFor(room, settings.maxTextLength());
     Optional<String> keyHeader = keyHeader(request);
@@ -101,11 +101,11 @@ public final class HookDeliveries extends Endpoint {
                 reason -> rejection(reason, keyHeader).response()));
   }
 
-  private String room(Hook hook) {
-    return services.chat().get().rooms().values().stream()
-        .filter(room -> room.createdIndex() == hook.room())
-        .map(Room::name)
-        .findAny()
+  /** Returns the name by which the sender knows the webhook's room. It may be a former one. */
+  private String room(Hook hook, ProgramMessage message) {
+    Optional<Room> room = services.chat().get().room(hook.room());
+    return room.flatMap(found -> found.formerNames().stream().filter(message::isFor).findAny())
+        .or(() -> room.map(Room::name))
         .orElse("");
   }
 

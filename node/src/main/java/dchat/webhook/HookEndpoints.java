@@ -83,9 +83,7 @@ public final class HookEndpoints extends Endpoint {
   }
 
   private Optional<Room> room(Hook hook) {
-    return services.chat().get().rooms().values().stream()
-        .filter(room -> room.createdIndex() == hook.room())
-        .findAny();
+    return services.chat().get().room(hook.room());
   }
 
   private String maker(Hook hook) {

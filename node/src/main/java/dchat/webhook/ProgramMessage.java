@@ -70,14 +70,22 @@ public record ProgramMessage(
    */
   public String textFor(String room) {
     String wanted =
-        channel
-            .map(name -> name.strip().replaceFirst("^#", ""))
-            .filter(name -> ChatSyntax.isName(name) && !name.equalsIgnoreCase(room))
+        channelName()
+            .filter(name -> ChatSyntax.isName(name) && !isFor(room))
             // The id of a room in Slack.
             .filter(name -> !name.matches("[CDG][A-Z0-9]{8,}"))
             .map(name -> "#" + name + ": ")
             .orElse("");
     return wanted + text;
+  }
+
+  /** Returns whether the sender names this room as its channel. */
+  boolean isFor(String room) {
+    return channelName().filter(room::equalsIgnoreCase).isPresent();
+  }
+
+  private Optional<String> channelName() {
+    return channel.map(name -> name.strip().replaceFirst("^#", ""));
   }
 
   /**

@@ -128,7 +128,8 @@ class GroupMessagesTest extends HttpTest {
     leave("Carl");
     assertThat(ann.write(OF_ANN, "d2", "just us").status()).isEqualTo(201);
     assertThat(ann.values("/v1/dms", "gone")).isEmpty();
-    assertProblem(ann.write("/v1/dms/olga,carl", "d3", "hi"), 404, "unknown-account");
+    assertThat(ann.write("/v1/dms/olga,carl", "d3", "hi").body())
+        .contains("There is no account carl.");
 
     leave("bob");
     assertProblem(ann.write(OF_ANN, "d3", "anybody?"), 404, "unknown-account");

@@ -156,6 +156,72 @@ class RenamedRoomsTest extends HttpTest {
   }
 
   @Test
+  void the_former_name_of_a_private_room_goes_only_to_a_private_room_of_a_member() {
+    chat.makePrivate("ann", "ops");
+    renamed(OPS, "sre");
+
+    assertProblem(ann.put(OPS, ""), 409, "name-taken");
+    assertProblem(bob.put(OPS, "{\"private\":true}"), 409, "name-taken");
+    assertThat(ann.put(OPS, "{\"private\":true}").status()).isEqualTo(201);
+  }
+
+  @Test
+  void an_owner_undoes_a_hiding_without_learning_or_publishing_the_private_name() throws Exception {
+    chat.makePrivate("ann", "ops");
+    renamed(OPS, "layoffs");
+    assertThat(olga.ask("POST", OPS + "/restore", "").status()).isEqualTo(200);
+
+    assertThat(ann.eventsAfter(start).getLast().path("renamedFrom").asText()).isEqualTo("layoffs");
+    assertThat(bob.values(OPS + "/messages", "text")).containsExactly("before");
+    assertThat(bob.eventsAfter(0) + bob.get(OPS).body() + olga.get("/v1/audit").body())
+        .doesNotContain("layoffs");
+    assertProblem(ann.patch(OPS, "{\"private\":true}"), 409, "room-protected");
+  }
+
+  @Test
+  void the_audit_log_of_a_restore_leaves_out_the_private_name() {
+    chat.makePrivate("ann", "ops");
+    renamed(OPS, "layoffs");
+    ann.delete(OPS);
+
+    assertThat(olga.ask("POST", SRE + "/restore", "{\"id\":" + start + "}").status())
+        .isEqualTo(200);
+    assertThat(olga.get("/v1/audit").body()).contains("ops as sre").doesNotContain("layoffs");
+  }
+
+  @Test
+  void a_ban_keeps_its_room_and_tells_no_later_private_name() {
+    String ban = "{\"kind\":\"ban\",\"account\":\"bob\",\"room\":\"ops\"}";
+    chat.makePrivate("ann", "ops");
+    ann.put("/v1/restrictions/bob-in-ops", ban);
+    renamed(OPS, "layoffs");
+    ann.put(OPS, "{\"private\":true}");
+    ann.put("/v1/restrictions/bob-in-ops", ban);
+
+    assertThat(ann.values("/v1/restrictions", "room")).containsExactlyInAnyOrder("layoffs", "ops");
+    assertThat(bob.get("/v1/accounts/bob/export").body())
+        .contains("\"kind\":\"ban\"")
+        .doesNotContain("layoffs");
+  }
+
+  @Test
+  void somebody_who_is_muted_cannot_rename_a_room() {
+    chat.restrict("ann", Restriction.Kind.MUTE);
+
+    assertProblem(rename(ann, OPS, "buy-my-stuff"), 403, "muted");
+  }
+
+  @Test
+  void the_last_twenty_names_lead_to_a_room() {
+    for (int i = 0; i <= 20; i++) {
+      renamed(OPS, "ops" + i);
+    }
+
+    assertProblem(bob.get(OPS), 404, "unknown-room");
+    assertThat(bob.get(OPS + "0").json().path("formerNames")).hasSize(20);
+  }
+
+  @Test
   void an_archived_room_is_in_no_list_but_can_be_read_and_searched() throws Exception {
     assertThat(archive(ann, OPS, true).status()).isEqualTo(200);
     node.awaitIndexed();

@@ -292,9 +292,12 @@ public final class PersonHistory {
     RESTRICTIONS("restrictions", false) {
       @Override
       String query(boolean complete) {
-        return "SELECT kind AS \"kind\", room AS \"room\", reason AS \"reason\","
-            + " until_at AS \"untilAt\" FROM chat_restriction WHERE subject = 'account'"
-            + " AND account = :account OR subject = 'guest' AND :account = 0"
+        // A person who is banned from a private room doesn't learn its later names.
+        return "SELECT kind AS \"kind\", coalesce((SELECT max("
+            + Conversations.formerName("c.id", "c.id")
+            + ") FROM chat_conversation c WHERE c.name = room AND c.kind = 'private'), room) AS"
+            + " \"room\", reason AS \"reason\", until_at AS \"untilAt\" FROM chat_restriction WHERE"
+            + " subject = 'account' AND account = :account OR subject = 'guest' AND :account = 0"
             + " AND lower(value) = lower(:name) ORDER BY id";
       }
     },

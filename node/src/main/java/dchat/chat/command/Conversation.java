@@ -16,6 +16,9 @@ public sealed interface Conversation {
   /** The most people in a direct conversation, including oneself. */
   int MAX_PARTICIPANTS = 9;
 
+  /** The most groups that one account may begin. Each is in the lists of other people. */
+  int MAX_GROUPS_BEGUN = 1_000;
+
   /** A room, by its present or a former name. */
   @Stored(name = "room")
   record InRoom(String name) implements Conversation {}

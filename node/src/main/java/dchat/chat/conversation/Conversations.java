@@ -3,7 +3,10 @@ package dchat.chat.conversation;
 import dchat.chat.command.Conversation;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** The SQL expressions for conversations that rules and queries share. */
@@ -49,6 +52,29 @@ public final class Conversations {
         + " FROM chat_membership p JOIN chat_account a ON a.id = p.account WHERE p.conversation = "
         + conversation
         + ") END";
+  }
+
+  /** A query with its values. */
+  public record Query(String sql, List<Object> values) {}
+
+  /**
+   * Selects {@link #participantsOf} the account's latest group whose other participants have these
+   * names. A deleted account stays a participant, even if somebody else has its name by now.
+   */
+  public static Query groupNamed(List<String> others, long account) {
+    List<Object> values = new ArrayList<>(List.of(account, others.size() + 1, others.size()));
+    others.forEach(name -> values.add(name.toLowerCase(Locale.ROOT)));
+    return new Query(
+        "SELECT "
+            + participantsOf("c.id")
+            + " FROM chat_membership mine JOIN chat_conversation c ON c.id = mine.conversation"
+            + " WHERE mine.account = ? AND c.id < 0 AND (SELECT count(*) FROM chat_membership WHERE"
+            + " conversation = c.id) = ? AND ? = (SELECT count(DISTINCT lower(a.name)) FROM"
+            + " chat_membership m JOIN chat_account a ON a.id = m.account WHERE m.conversation ="
+            + " c.id AND a.id <> mine.account AND lower(a.name) IN ("
+            + String.join(", ", Collections.nCopies(others.size(), "?"))
+            + ")) ORDER BY c.last_index DESC, c.id LIMIT 1",
+        values);
   }
 
   /** Parses the column of {@link #participantsOf}. */

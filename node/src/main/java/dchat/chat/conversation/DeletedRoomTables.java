@@ -69,9 +69,24 @@ public record DeletedRoomTables(Statements sql) {
         name);
   }
 
-  /** Returns whether a room of this name was deleted. An erased private one leaves no trace. */
+  /** Returns the name under which those who aren't members know a deleted room. */
+  String lastPublicName(Deleted room) throws SQLException {
+    return sql.first(
+            "SELECT coalesce(CASE WHEN kind = 'private' THEN "
+                + Conversations.formerName("c.id", "c.private_from")
+                + " END, name) FROM chat_conversation c WHERE id = ?",
+            row -> row.getString(1),
+            room.createdIndex())
+        .orElseThrow();
+  }
+
+  /**
+   * Returns whether a name that leads to no room was that of a deleted one. An erased private one
+   * leaves no trace.
+   */
   boolean wasDeleted(String name) throws SQLException {
     return last(name).isPresent()
+        || sql.exists("SELECT 1 FROM chat_former_name WHERE name = ? AND redirects = 1", name)
         || sql.exists(
             "SELECT 1 FROM chat_event WHERE conversation IS NULL AND former_room = ? AND type ="
                 + " 'room_delete' LIMIT 1",

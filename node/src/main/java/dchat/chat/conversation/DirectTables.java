@@ -30,6 +30,25 @@ public record DirectTables(Statements sql) {
     return id.isPresent() ? Optional.of(place(id.get(), where, account)) : Optional.empty();
   }
 
+  /** Finds a group that has begun, by the names of the other participants. */
+  public Optional<Conversation> group(List<String> others, long account) throws SQLException {
+    Conversations.Query query = Conversations.groupNamed(others, account);
+    return sql.first(
+        query.sql(),
+        row -> Conversation.among(Conversations.participants(row.getString(1)), account),
+        query.values().toArray());
+  }
+
+  /** Returns how many of the existing groups this account has begun. */
+  public int countBegunBy(long account) throws SQLException {
+    return sql.first(
+            "SELECT count(*) FROM chat_membership JOIN chat_conversation ON id = conversation WHERE"
+                + " account = ? AND id < 0 AND owner = account",
+            row -> row.getInt(1),
+            account)
+        .orElseThrow();
+  }
+
   /** Returns whether a conversation can begin in an entry that begins others, too. */
   public static boolean hasFixedId(Conversation where, long account) {
     return where instanceof With with && Math.max(with.partner(), account) < ACCOUNTS_IN_PAIRS;
@@ -47,9 +66,10 @@ public record DirectTables(Statements sql) {
             ? -(PAIRS + Math.max(account, partner) * ACCOUNTS_IN_PAIRS + Math.min(account, partner))
             : -index;
     sql.update(
-        "INSERT INTO chat_conversation (id, kind, name) VALUES (?, 'direct', ?)",
+        "INSERT INTO chat_conversation (id, kind, name, owner) VALUES (?, 'direct', ?, ?)",
         id,
-        where.storedName(account));
+        where.storedName(account),
+        where instanceof Conversation.Group ? account : null);
     Place place = place(id, where, account);
     for (long participant : place.readers().orElseThrow()) {
       new MembershipTables(sql).admit(id, participant);

@@ -83,6 +83,11 @@ public record Room(
                 byName.values().stream().filter(room -> room.formerNames.contains(name)).findAny());
   }
 
+  /** Finds the room that was created at this index. */
+  public static Optional<Room> find(Map<String, Room> byName, long id) {
+    return byName.values().stream().filter(room -> room.createdIndex == id).findAny();
+  }
+
   Room archived(boolean archived) {
     return new Room(
         name, createdIndex, createdAtMillis, topic, owner, settings, archived, formerNames);

@@ -1,5 +1,6 @@
 package dchat.chat.conversation;
 
+import dchat.chat.Actor;
 import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
 import dchat.chat.command.ChatResult.Reason;
@@ -7,6 +8,7 @@ import dchat.chat.command.Restriction;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /** The rules for giving a room a name. Bans and mutes name their room, so they have to follow. */
@@ -20,11 +22,18 @@ public final class RoomNames {
   }
 
   /** Returns why a room can't get this name, or empty if it can. */
-  Optional<Reason> obstacle(Room room, String name) {
-    boolean changesOnlyCase = name.equalsIgnoreCase(room.name()) && !batch.hasRoom(name);
-    return name.equals(room.name()) || changesOnlyCase
+  Optional<Reason> obstacle(Actor actor, Room room, String name) {
+    boolean changesOnlyCase =
+        name.equalsIgnoreCase(room.name())
+            && batch.room(name).filter(other -> !other.equals(room)).isEmpty();
+    boolean returns =
+        room.formerNames().contains(name)
+            && batch.roomsByAge().stream().map(Room::name).noneMatch(name::equalsIgnoreCase);
+    return changesOnlyCase || returns
         ? Optional.empty()
-        : batch.permissions().toNameRoom(name);
+        : batch
+            .permissions()
+            .toNamePrivateRoom(name, room.isPrivate() ? actor.person().id() : OptionalLong.empty());
   }
 
   /** Renames a room, and returns it. */
@@ -34,6 +43,7 @@ public final class RoomNames {
     if (room.isPrivate()) {
       batch.tables().memberships().forgetMarkersOfOutsiders(room);
     }
+    batch.tables().memberships().forgetDetachedMarkers(name);
     liftRestrictions(name);
     batch.tables().moderation().moveRestrictions(room.name(), name);
     batch.change(batch.tables().moderation().load());
@@ -48,6 +58,11 @@ public final class RoomNames {
     if (tables.takeName(name)) {
       batch.reloadRooms();
     }
+  }
+
+  /** Returns whether a room has lately had this name. */
+  public boolean wasCalled(Room room, String name) throws SQLException {
+    return tables.earlierNames(room).contains(name);
   }
 
   /** Bans from a deleted room of the same name must not apply to a new one. */

@@ -23,8 +23,6 @@ import dchat.chat.event.PersonalEvent;
 import dchat.chat.moderation.AuditLog;
 import dchat.chat.retention.Retention;
 import java.sql.SQLException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -229,7 +227,7 @@ public class RoomRules {
         batch
             .permissions()
             .toAddRoom(actor.person(), command.room(), now.atMillis())
-            .or(() -> batch.permissions().toNameRoom(command.room()));
+            .or(() -> batch.permissions().toNamePrivateRoom(command.room(), actor.person().id()));
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
@@ -251,7 +249,10 @@ public class RoomRules {
     Optional<Room> found = batch.visibleRoom(actor, command.room());
     if (found.isEmpty() && toPublic) {
       // Owners of the chat can undo it even if they don't see the room.
-      found = visibility.revealable(actor, command.room());
+      found =
+          visibility
+              .revealable(actor, batch.room(command.room()))
+              .filter(room -> room.name().equals(command.room()));
     }
     if (found.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);
@@ -267,15 +268,15 @@ public class RoomRules {
         && newOwner.filter(o -> room.isVisibleTo(OptionalLong.of(o.id()))).isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ACCOUNT);
     }
-    if (reveals && visibility.revealable(actor, room.name()).isEmpty()
+    if (reveals && visibility.revealable(actor, found).isEmpty()
         || hides && (room.name().equals(Room.GENERAL) || hasSecrets(room))) {
       // Don't show what was written for the members of a private room to others.
       return new Rejected(Reason.ROOM_PROTECTED);
     }
     Optional<Reason> obstacle =
-        room.name().equals(Room.GENERAL) && command.renamesOrArchives()
-            ? Optional.of(Reason.ROOM_PROTECTED)
-            : command.name().flatMap(name -> names.obstacle(room, name));
+        command.renamesOrArchives()
+            ? obstacleToRenameOrArchive(actor, room, command, now)
+            : Optional.empty();
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
@@ -298,7 +299,7 @@ public class RoomRules {
     batch.retention().change(room, changed, batch.policy(), now);
     tables.saveSettings(changed, newOwner.map(Account::id));
     if (reveals) {
-      visibility.reveal(actor, changed, ChatEvent.Type.ROOM_CHANGE, now);
+      visibility.reveal(actor, changed, changed, ChatEvent.Type.ROOM_CHANGE, now);
     } else {
       if (hides) {
         visibility.hide(actor, changed, now);
@@ -309,7 +310,11 @@ public class RoomRules {
       }
       batch.addEvent(
           RoomVisibility.event(
-              ChatEvent.Type.ROOM_CHANGE, actor, changed, changes(room, changed), now),
+              ChatEvent.Type.ROOM_CHANGE,
+              actor,
+              changed,
+              RoomVisibility.changes(room, changed),
+              now),
           actor);
     }
 
@@ -333,16 +338,20 @@ public class RoomRules {
     return before;
   }
 
-  /** Returns the changes that clients have to act on, as a JSON object. Names need no escaping. */
-  private static Optional<String> changes(Room before, Room after) {
-    List<String> fields = new ArrayList<>();
-    if (!after.name().equals(before.name())) {
-      fields.add("\"renamedFrom\":\"" + before.name() + "\"");
+  private Optional<Reason> obstacleToRenameOrArchive(
+      Actor actor, Room room, ChangeRoom command, Moment now) {
+    if (room.name().equals(Room.GENERAL)) {
+      return Optional.of(Reason.ROOM_PROTECTED);
     }
-    if (after.isArchived() != before.isArchived()) {
-      fields.add("\"archived\":" + after.isArchived());
-    }
-    return fields.isEmpty() ? Optional.empty() : Optional.of("{" + String.join(",", fields) + "}");
+    // A name is a text that everybody gets, like a topic.
+    return actor
+        .account()
+        .flatMap(
+            account ->
+                batch
+                    .permissions()
+                    .restriction(actor.person(), Optional.of(room.name()), now.atMillis()))
+        .or(() -> command.name().flatMap(name -> names.obstacle(actor, room, name)));
   }
 
   /**
@@ -397,7 +406,7 @@ public class RoomRules {
   public void show(Actor actor, Room room, Optional<Set<Long>> members, Moment now)
       throws SQLException {
     if (members.isEmpty()) {
-      visibility.publish(actor, room, ChatEvent.Type.ROOM_ADD, now);
+      visibility.publish(actor, room, room, ChatEvent.Type.ROOM_ADD, now);
       return;
     }
     for (long member : members.get()) {

@@ -22,6 +22,9 @@ public record RoomTables(Statements sql) {
   /** Instead of an account: the notice is for all members of the room. */
   static final long MEMBERS = -1;
 
+  /** So many former names lead to a room, because every list of rooms contains them. */
+  private static final int MAX_FORMER_NAMES = 20;
+
   private static final String MESSAGES =
       "chat_event WHERE conversation = ? AND type = 'chat' AND text IS NOT NULL";
 
@@ -113,6 +116,9 @@ public record RoomTables(Statements sql) {
 
   // --- names
 
+  private static final String LATEST_NAMES =
+      "chat_former_name WHERE conversation = ? ORDER BY until_index DESC LIMIT " + MAX_FORMER_NAMES;
+
   /** Renames a room. Its former name keeps leading to it. */
   void rename(Room room, String name, long index) throws SQLException {
     sql.update(
@@ -121,6 +127,13 @@ public record RoomTables(Statements sql) {
         room.createdIndex(),
         index,
         room.name());
+    sql.update(
+        "UPDATE chat_former_name SET redirects = 0 WHERE conversation = ? AND redirects = 1 AND"
+            + " until_index NOT IN (SELECT until_index FROM "
+            + LATEST_NAMES
+            + ")",
+        room.createdIndex(),
+        room.createdIndex());
     set(room, "name = ?", name);
   }
 
@@ -135,12 +148,10 @@ public record RoomTables(Statements sql) {
         > 0;
   }
 
-  /** Returns all earlier names of a room, including those that other rooms have taken. */
+  /** Returns the latest former names of a room, including those that other rooms have taken. */
   public List<String> earlierNames(Room room) throws SQLException {
     return sql.list(
-        "SELECT DISTINCT name FROM chat_former_name WHERE conversation = ?",
-        row -> row.getString(1),
-        room.createdIndex());
+        "SELECT name FROM " + LATEST_NAMES, row -> row.getString(1), room.createdIndex());
   }
 
   // --- topics
@@ -226,12 +237,15 @@ public record RoomTables(Statements sql) {
         room);
   }
 
-  /** Returns whether anything was written while a room, now public, was private. */
+  /** Returns whether a room, now public, got messages or names while it was private. */
   boolean hasSecrets(Room room) throws SQLException {
     return sql.exists(
         "SELECT 1 FROM chat_conversation c JOIN chat_event e ON e.conversation = c.id AND e.type ="
             + " 'chat' AND e.log_index BETWEEN c.private_from AND c.private_until WHERE c.id = ?"
-            + " LIMIT 1",
+            + " UNION ALL SELECT 1 FROM chat_conversation c JOIN chat_former_name f ON"
+            + " f.conversation = c.id AND f.until_index BETWEEN c.private_from AND c.private_until"
+            + " WHERE c.id = ? LIMIT 1",
+        room.createdIndex(),
         room.createdIndex());
   }
 

@@ -13,6 +13,8 @@ import dchat.chat.event.ChatEvent;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.moderation.AuditLog;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -44,12 +46,11 @@ public class RoomVisibility {
   }
 
   /**
-   * Finds a private room that this person can make public again, because it was public before.
+   * Returns a private room if this person can make it public again, because it was public before.
    * Owners of the chat can do that even if they don't see the room.
    */
-  protected Optional<Room> revealable(Actor actor, String name) throws SQLException {
-    Optional<Room> room =
-        batch.room(name).filter(Room::isPrivate).filter(found -> governs(actor, found));
+  protected Optional<Room> revealable(Actor actor, Optional<Room> found) throws SQLException {
+    Optional<Room> room = found.filter(Room::isPrivate).filter(hidden -> governs(actor, hidden));
     return room.isPresent() && tables.hiddenSince(room.get().createdIndex()).isPresent()
         ? room
         : Optional.empty();
@@ -78,22 +79,25 @@ public class RoomVisibility {
    * Makes a private room public again. What was written meanwhile stays with its members, and so
    * does the topic.
    *
+   * @param known the room as its members know it
    * @param forMembers the event that members get
    */
-  void reveal(Actor actor, Room room, ChatEvent.Type forMembers, Moment now) throws SQLException {
+  void reveal(Actor actor, Room known, Room room, ChatEvent.Type forMembers, Moment now)
+      throws SQLException {
     Room revealed = room;
     if (tables.hasPrivateTopic(room)) {
       revealed = room.about("");
       tables.forgetTopics(room);
       tables.setTopic(revealed);
     }
-    publish(actor, revealed, forMembers, now);
+    publish(actor, known, revealed, forMembers, now);
   }
 
   /** Shows a room to everybody, with its topic. */
-  void publish(Actor actor, Room room, ChatEvent.Type forMembers, Moment now) throws SQLException {
+  void publish(Actor actor, Room known, Room room, ChatEvent.Type forMembers, Moment now)
+      throws SQLException {
     batch.change(room);
-    batch.addEvent(event(forMembers, actor, room, now), actor);
+    batch.addEvent(event(forMembers, actor, room, changes(known, room), now), actor);
     ChatEvent back = event(ChatEvent.Type.ROOM_ADD, actor, room, now);
     tables.reveal(room, back);
     batch.reloadRooms();
@@ -107,14 +111,9 @@ public class RoomVisibility {
    * @param id the index at which the room was created; empty for the last one with this name
    */
   ChatResult restore(Actor actor, OptionalLong id, String name, Moment now) throws SQLException {
-    Optional<Room> hidden =
-        revealable(actor, name)
-            .filter(room -> id.isPresent() || room.name().equals(name))
-            .filter(room -> id.isEmpty() || id.getAsLong() == room.createdIndex());
+    Optional<Room> hidden = revealable(actor, hidden(id, name));
     if (hidden.isPresent()) {
-      reveal(actor, hidden.get(), ChatEvent.Type.ROOM_CHANGE, now);
-      batch.audit(actor, AuditLog.Act.of("room-restore", name), now);
-      return new Accepted(now.index(), false);
+      return revealAs(actor, hidden.get(), name, now);
     }
     Optional<Deleted> deleted =
         id.isPresent() ? deletedRooms.find(id.getAsLong()) : deletedRooms.last(name);
@@ -126,32 +125,69 @@ public class RoomVisibility {
       boolean exists = batch.hasRoom(name) && batch.visibleRoom(actor, name).isPresent();
       return new Rejected(exists ? Reason.ROOM_EXISTS : Reason.UNKNOWN_ROOM);
     }
-    Optional<Reason> obstacle = batch.permissions().toNameRoom(name);
+    Optional<Reason> obstacle =
+        batch
+            .permissions()
+            .toNamePrivateRoom(
+                name, deleted.get().wasPrivate() ? actor.person().id() : OptionalLong.empty());
     if (obstacle.isPresent()) {
       return new Rejected(obstacle.get());
     }
     if (deletedRooms.hasDeletedAfter(deleted.get(), name)) {
-      // Otherwise the messages of two rooms would have the same name at the same time.
+      // Otherwise the events of two rooms would have the same name at the same time.
       return new Rejected(Reason.NAME_TAKEN);
     }
     restore(actor, deleted.get(), name, now);
     return new Accepted(now.index(), false);
   }
 
+  /** Returns the existing room that a restore means, by the name under which it has vanished. */
+  private Optional<Room> hidden(OptionalLong id, String name) throws SQLException {
+    Optional<Room> room = id.isPresent() ? batch.roomMadeAt(id.getAsLong()) : batch.room(name);
+    if (room.isEmpty() || room.get().name().equals(name)) {
+      return room;
+    }
+    boolean isRenamed = !tables.earlierNames(room.get()).isEmpty();
+    return isRenamed && (id.isPresent() || deletedRooms.last(name).isEmpty())
+        ? room
+        : Optional.empty();
+  }
+
+  /** A name that the room has got while it was private stays with its members. */
+  private ChatResult revealAs(Actor actor, Room room, String name, Moment now) throws SQLException {
+    Optional<Reason> obstacle = names.obstacle(actor, room, name);
+    if (obstacle.isPresent()) {
+      return new Rejected(obstacle.get());
+    }
+    reveal(
+        actor,
+        room,
+        room.name().equals(name) ? room : names.rename(room, name, now),
+        ChatEvent.Type.ROOM_CHANGE,
+        now);
+    batch.audit(actor, AuditLog.Act.of("room-restore", name), now);
+    return new Accepted(now.index(), false);
+  }
+
   private void restore(Actor actor, Deleted deleted, String name, Moment now) throws SQLException {
+    // Only members know the name that a room has got while it was private.
+    String former =
+        memberships.isAdmitted(deleted.createdIndex(), actor.person().id())
+            ? deleted.name()
+            : deletedRooms.lastPublicName(deleted);
     names.take(name);
     deletedRooms.restore(deleted, name);
     batch.reloadRooms();
     Room restored = batch.room(name).orElseThrow();
     if (restored.isPrivate()
         && !memberships.isAdmitted(deleted.createdIndex(), actor.person().id())) {
-      reveal(actor, restored, ChatEvent.Type.ROOM_ADD, now);
+      reveal(actor, restored, restored, ChatEvent.Type.ROOM_ADD, now);
     } else {
       batch.historyChanged(now);
       batch.addEvent(event(ChatEvent.Type.ROOM_ADD, actor, restored, now), actor);
     }
     Room present = batch.room(name).orElseThrow();
-    String what = name.equals(deleted.name()) ? name : deleted.name() + " as " + name;
+    String what = name.equals(former) ? name : former + " as " + name;
     batch.audit(actor, AuditLog.Act.of("room-restore", what).in(present), now);
   }
 
@@ -171,6 +207,18 @@ public class RoomVisibility {
 
   protected boolean restoresAsOwner(Actor actor, Deleted room) {
     return isOwner(actor, room.owner());
+  }
+
+  /** Returns the changes that clients have to act on, as a JSON object. Names need no escaping. */
+  static Optional<String> changes(Room before, Room after) {
+    List<String> fields = new ArrayList<>();
+    if (!after.name().equals(before.name())) {
+      fields.add("\"renamedFrom\":\"" + before.name() + "\"");
+    }
+    if (after.isArchived() != before.isArchived()) {
+      fields.add("\"archived\":" + after.isArchived());
+    }
+    return fields.isEmpty() ? Optional.empty() : Optional.of("{" + String.join(",", fields) + "}");
   }
 
   public static ChatEvent event(ChatEvent.Type type, Actor actor, Room room, Moment now) {

@@ -27,13 +27,7 @@ public final class ImportHistory {
    * deleted.
    */
   public Optional<Room> room(String id, ChatView now) {
-    return queries
-        .findAccepted(RequestIds.importedRoom(id))
-        .flatMap(
-            created ->
-                now.rooms().values().stream()
-                    .filter(room -> room.createdIndex() == created)
-                    .findFirst());
+    return queries.findAccepted(RequestIds.importedRoom(id)).flatMap(now::room);
   }
 
   /**

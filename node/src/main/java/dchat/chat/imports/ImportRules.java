@@ -148,6 +148,9 @@ public final class ImportRules {
     if (room.isEmpty()) {
       return Optional.of(Reason.UNKNOWN_ROOM);
     }
+    if (room.get().isArchived()) {
+      return Optional.of(Reason.ROOM_ARCHIVED);
+    }
     return files.size() < command.files().size()
         ? Optional.of(Reason.UNKNOWN_FILE)
         : Optional.empty();

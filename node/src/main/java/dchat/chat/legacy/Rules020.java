@@ -111,7 +111,7 @@ public final class Rules020 extends Rules030 {
   protected RoomVisibility visibility(CommandBatch batch) {
     return new RoomVisibility(batch) {
       @Override
-      protected Optional<Room> revealable(Actor actor, String name) {
+      protected Optional<Room> revealable(Actor actor, Optional<Room> found) {
         return Optional.empty();
       }
 

@@ -4,6 +4,7 @@ import dchat.chat.Page;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.RequestIds;
+import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.event.ChatEvent;
@@ -269,5 +270,15 @@ public final class ConversationHistory {
                 .bind("me", me)
                 .map((row, context) -> new Conversation.With(row.getLong(1), name))
                 .findOne());
+  }
+
+  /** Finds a group that has begun, by the names of the other participants. */
+  public Optional<Conversation> group(long me, List<String> others) {
+    Conversations.Query query = Conversations.groupNamed(others, me);
+    return reading
+        .withHandle(
+            handle ->
+                handle.select(query.sql(), query.values().toArray()).mapTo(String.class).findOne())
+        .map(participants -> Conversation.among(Conversations.participants(participants), me));
   }
 }

@@ -218,12 +218,13 @@ public class PostingRules {
     Conversation where = message.conversation();
     Optional<Place> known = batch.place(where, from);
     Optional<Message> answered = answered(message.replyTo(), known, from);
+    Optional<Reason> unreachable = obstacleToReach(where, from, known.isPresent());
     return batch.once(
         RequestIds.direct(from, message.id()),
         attached.content().apply(where),
         refusal
             .or(attached::obstacle)
-            .or(() -> obstacleToReach(where, from, known.isPresent()))
+            .or(() -> unreachable)
             .or(() -> obstacleToReply(message.replyTo(), answered)),
         now.index(),
         () ->
@@ -240,10 +241,16 @@ public class PostingRules {
   }
 
   /** A conversation begins only among existing accounts, and goes on while one partner is left. */
-  private Optional<Reason> obstacleToReach(Conversation where, long sender, boolean hasBegun) {
+  private Optional<Reason> obstacleToReach(Conversation where, long sender, boolean hasBegun)
+      throws SQLException {
     List<Long> partners = where.partners().stream().map(With::partner).toList();
-    if (where instanceof Conversation.Group && partners.contains(sender)) {
-      return Optional.of(Reason.MALFORMED);
+    if (where instanceof Conversation.Group && !hasBegun) {
+      if (partners.contains(sender)) {
+        return Optional.of(Reason.MALFORMED);
+      }
+      if (batch.tables().directs().countBegunBy(sender) >= Conversation.MAX_GROUPS_BEGUN) {
+        return Optional.of(Reason.ROOM_LIMIT);
+      }
     }
     long existing = partners.stream().filter(id -> batch.account(id).isPresent()).count();
     return existing < (hasBegun ? 1 : partners.size())
@@ -295,20 +302,29 @@ public class PostingRules {
                   details(answered, List.of(), written),
                   written));
     }
-    List<With> to =
-        command.recipients().stream()
+    Optional<Conversation> where =
+        author.isPresent() ? among(command.recipients(), author.get().account()) : Optional.empty();
+    return where.isEmpty()
+        ? new Rejected(Reason.UNKNOWN_ACCOUNT)
+        : send(
+            DirectMessage.of(command.id(), author.get(), where.get(), command.text(), replyTo),
+            Optional.empty(),
+            written);
+  }
+
+  /** Returns the direct conversation with the people of these names, unless one is unknown. */
+  private Optional<Conversation> among(List<String> names, long sender) throws SQLException {
+    Optional<Conversation> begun =
+        names.size() > 1 ? batch.tables().directs().group(names, sender) : Optional.empty();
+    List<With> partners =
+        names.stream()
             .flatMap(name -> batch.accounts().named(name).stream())
             .map(found -> new With(found.id(), found.name()))
             .distinct()
             .toList();
-    if (author.isEmpty() || to.isEmpty() || to.size() < command.recipients().size()) {
-      return new Rejected(Reason.UNKNOWN_ACCOUNT);
-    }
-    Conversation where = Conversation.among(to, author.get().account());
-    return send(
-        DirectMessage.of(command.id(), author.get(), where, command.text(), replyTo),
-        Optional.empty(),
-        written);
+    return begun.isPresent() || partners.isEmpty() || partners.size() < names.size()
+        ? begun
+        : Optional.of(Conversation.among(partners, sender));
   }
 
   /** A room of the same name may belong to other people, who mustn't read a private message. */

@@ -8,11 +8,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 
 /**
- * Reads data for moderators: invitations, deleted rooms and the audit log. Data about a private
- * room is shown only to its members. All methods block on the disk.
+ * Reads data for moderators: invitations and the audit log. Data about a private room is shown only
+ * to its members. All methods block on the disk.
  */
 public final class ModerationHistory {
-  private static final int MAX_ROWS = 500;
 
   /** Restricts rows of {@code chat_audit x} to entries that {@code :me} may see. */
   public static final String ENTRY_IS_VISIBLE =

@@ -16,6 +16,7 @@ import dchat.chat.command.Restriction.Subject;
 import dchat.chat.command.Role;
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.RoomMemberRules;
+import dchat.chat.conversation.RoomNames;
 import dchat.chat.event.PersonalEvent;
 import java.sql.SQLException;
 import java.util.Comparator;
@@ -59,6 +60,18 @@ public class RestrictionRules {
         && (refusal(actor, before.room()).isPresent() || actor.is(before.subject().account()))) {
       return new Rejected(Reason.ID_REUSED);
     }
+    if (before != null && hasFollowedItsRoom(before, restriction)) {
+      Restriction kept =
+          new Restriction(
+              "renamed-" + now.index(),
+              before.kind(),
+              before.subject(),
+              before.room(),
+              before.reason(),
+              before.untilMillis());
+      tables.save(kept);
+      batch.change(batch.moderation().with(kept));
+    }
     tables.save(restriction);
     recordStart(command, now);
     batch.change(batch.moderation().with(restriction));
@@ -71,6 +84,15 @@ public class RestrictionRules {
 
   protected void recordStart(Restrict command, Moment now) throws SQLException {
     tables.began(command.id(), now.atMillis());
+  }
+
+  /** Clients derive ids from the names of rooms, so the same id may now mean another room. */
+  private boolean hasFollowedItsRoom(Restriction before, Restriction next) throws SQLException {
+    Optional<Room> room = before.room().flatMap(batch::room);
+    return room.isPresent()
+        && next.room().isPresent()
+        && !next.room().equals(before.room())
+        && new RoomNames(batch).wasCalled(room.get(), next.room().get());
   }
 
   /** Moderators may restrict people everywhere, and a room's owner in that room. */

@@ -320,6 +320,9 @@ public class ErasureTables {
     sql.update("DELETE FROM chat_room_notice WHERE room = ?", room);
   }
 
+  /** The condition of an index. With any other, SQLite would read the messages of rooms, too. */
+  private static final String DIRECT = "chat_event WHERE conversation < 0";
+
   /** The present topic of a room stays, however old it is. */
   private static final String EXCEPT_TOPIC = " AND type <> 'room_topic'";
 
@@ -371,10 +374,15 @@ public class ErasureTables {
    * @return the index of the last one, or empty if there was none
    */
   OptionalLong eraseOldestDirect(long millis) throws SQLException {
-    OptionalLong last =
-        lastOfOldest("chat_event WHERE conversation < 0 AND log_index > ?", PART, millis, 0L);
+    OptionalLong last = lastOfOldest(DIRECT, PART, millis);
     if (last.isPresent()) {
-      eraseEvents("conversation < 0 AND log_index <= ? AND at < ?", last.getAsLong(), millis);
+      eraseEvents(
+          "log_index IN (SELECT log_index FROM "
+              + DIRECT
+              + " ORDER BY log_index LIMIT "
+              + PART
+              + ") AND at < ?",
+          millis);
       new DirectTables(sql).unlistErased(last.getAsLong());
     }
     return last;

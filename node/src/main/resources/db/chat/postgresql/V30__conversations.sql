@@ -29,7 +29,7 @@ CREATE TABLE chat_conversation (
   name          TEXT COLLATE "C" NOT NULL,
   topic         TEXT COLLATE "C" NOT NULL DEFAULT '',
   created_at    BIGINT NOT NULL DEFAULT 0,
-  -- NULL while the room belongs to its creator.
+  -- NULL while the room belongs to its creator. For a group, the account that began it.
   owner         BIGINT,
   slow_mode     BIGINT NOT NULL DEFAULT 0,
   -- NULL to follow the policy.

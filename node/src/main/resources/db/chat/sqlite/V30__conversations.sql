@@ -28,7 +28,7 @@ CREATE TABLE chat_conversation (
   name          TEXT NOT NULL,
   topic         TEXT NOT NULL DEFAULT '',
   created_at    INTEGER NOT NULL DEFAULT 0,
-  -- NULL while the room belongs to its creator.
+  -- NULL while the room belongs to its creator. For a group, the account that began it.
   owner         INTEGER,
   slow_mode     INTEGER NOT NULL DEFAULT 0,
   -- NULL to follow the policy.

@@ -58,11 +58,11 @@ INSERT INTO chat_detached_marker (room, account, marker, marker_index)
     WHERE substr(conversation, 1, 5) = 'room ' AND substr(conversation, 6) NOT IN (SELECT name FROM old_chat_room);
 
 -- An event belongs to the room that had its name at its index. A hidden event without a room gets an id that no
--- conversation has, so nobody can read it.
+-- conversation has, so nobody can read it. "+ 0" makes the databases look the room up by its name.
 INSERT INTO chat_event (log_index, type, id, author, conversation, text, at, account, former_room)
   SELECT log_index, type, id, author, conversation, text, at, account, CASE WHEN conversation IS NULL THEN room END
     FROM (SELECT log_index, type, id, author, room, text, at, account, coalesce(
-        (SELECT max(c.id) FROM chat_conversation c WHERE c.name = e.room AND c.id <= e.log_index
+        (SELECT max(c.id + 0) FROM chat_conversation c WHERE c.name = e.room AND c.id + 0 <= e.log_index
           AND (c.state = 'active' OR e.log_index <= c.deleted_index)),
         (SELECT max(h.room) FROM old_chat_hidden h
           WHERE h.name = e.room AND e.log_index BETWEEN h.first_index AND h.last_index)) AS conversation

@@ -27,6 +27,7 @@ import dchat.chat.command.RetentionCommand.EraseGuest;
 import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand.ChangeRoom;
 import dchat.chat.command.RoomCommand.SetTopic;
+import dchat.chat.message.ConversationHistory;
 import dchat.chat.snapshot.SnapshotRows;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -213,6 +214,25 @@ class ErasedPeopleTest {
     people.now += DAY;
     cleanUp();
     assertThat(node.rows("chat_reserved_name")).isEmpty();
+  }
+
+  @Test
+  void a_group_keeps_its_deleted_participant_when_somebody_else_takes_the_name() {
+    long olga = people.account("olga");
+    var others =
+        new Conversation.Group(
+            List.of(
+                new Conversation.With(people.join("gus").account(), "gus"),
+                new Conversation.With(people.account("fred"), "fred")));
+    people.accepted(
+        new MessageCommand.SendToGroup(
+            "g1", people.session("olga"), others, "hi", Optional.empty()));
+    people.accepted(new EraseAccount(People.ADMINISTRATOR, people.account("fred"), false));
+    people.now += 91 * DAY;
+    people.accepted(registerFred());
+
+    assertThat(new ConversationHistory(node.queries).group(olga, List.of("Fred", "gus")))
+        .contains(others);
   }
 
   private LogCommand registerFred() {

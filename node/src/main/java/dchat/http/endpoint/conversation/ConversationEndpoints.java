@@ -25,16 +25,18 @@ import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -57,8 +59,14 @@ public final class ConversationEndpoints extends Endpoint {
     }
   }
 
-  /** A request about the message {@code id}. */
-  private record MessageCall(Request request, Caller member, Conversation where, String id) {
+  /**
+   * A request about the message {@code id}.
+   *
+   * @param conversation may have to wait for the leader, so ask it after everything else was
+   *     checked
+   */
+  private record MessageCall(
+      Request request, Caller member, Supplier<Conversation> conversation, String id) {
     SessionRef session() {
       return member.session();
     }
@@ -143,40 +151,63 @@ public final class ConversationEndpoints extends Endpoint {
   private Route about(
       Kind kind, String name, String id, Function<MessageCall, HttpResponse> handler) {
     return asMember(
-        (request, member) -> {
-          Valid.id("id", id);
-          return handler.apply(
-              new MessageCall(request, member, find(kind, name, Optional.of(member)), id));
-        });
+        (request, member) ->
+            handler.apply(
+                new MessageCall(
+                    request, member, named(kind, name, Optional.of(member)), Valid.id("id", id))));
   }
 
   /**
-   * The state machine and the queries look for a room themselves, because it may change meanwhile.
+   * Checks the name at once. The state machine and the queries look for a room themselves, because
+   * it may change meanwhile.
    */
-  private Conversation find(Kind kind, String name, Optional<Caller> reader) {
-    return switch (kind) {
-      case ROOM -> new Conversation.InRoom(Valid.name("room", name));
-      case DIRECT -> direct(name, reader.orElseThrow());
-    };
+  private Supplier<Conversation> named(Kind kind, String name, Optional<Caller> reader) {
+    if (kind == Kind.ROOM) {
+      var room = new Conversation.InRoom(Valid.name("room", name));
+      return () -> room;
+    }
+    Caller member = reader.orElseThrow();
+    List<String> others =
+        Valid.participants("user", name, member.name()).stream()
+            .filter(one -> !one.equalsIgnoreCase(member.name()))
+            .toList();
+    return () ->
+        others.size() > 1
+            ? group(others, member)
+            : partner(others.isEmpty() ? member.name() : others.getFirst(), member);
   }
 
-  /** A partner's account may be deleted, because its messages remain. */
-  private Conversation direct(String names, Caller member) {
-    List<Conversation.With> partners = new ArrayList<>();
-    for (String name : Valid.participants("user", names, member.name())) {
-      partners.add(
-          await(
-              lookups.inDatabase(
-                  () -> history.partner(member.id(), name), Reason.UNKNOWN_ACCOUNT, name)));
-    }
-    return Conversation.among(partners, member.id());
+  /** The partner's account may be deleted, because its messages remain. */
+  private Conversation partner(String name, Caller member) {
+    return services
+        .accounts()
+        .named(name)
+        .map(account -> new Conversation.With(account.id(), name))
+        .orElseGet(
+            () ->
+                await(
+                    lookups.inDatabase(
+                        () -> history.partner(member.id(), name), Reason.UNKNOWN_ACCOUNT, name)));
+  }
+
+  /** A group that has begun may include deleted accounts, but a new one doesn't. */
+  private Conversation group(List<String> others, Caller member) {
+    return query(() -> history.group(member.id(), others))
+        .orElseGet(
+            () ->
+                new Conversation.Group(
+                    others.stream()
+                        .map(name -> await(lookups.account(name)))
+                        .map(account -> new Conversation.With(account.id(), account.name()))
+                        .toList()));
   }
 
   private HttpResponse page(Request request, Optional<Caller> reader, Kind kind, String name) {
+    Supplier<Conversation> conversation = named(kind, name, reader);
     QueryParameters parameters = Pages.parameters(request);
     PageRequest wanted = Pages.requested(parameters);
     await(consistency.await(request, parameters));
-    Conversation where = find(kind, name, reader);
+    Conversation where = conversation.get();
     OptionalLong account = Caller.idOf(reader);
     Page<ChatEvent> page =
         await(
@@ -189,12 +220,11 @@ public final class ConversationEndpoints extends Endpoint {
   private HttpResponse versions(MessageCall call) {
     call.request().parameters();
     long me = call.member().id();
+    Conversation where = call.conversation().get();
     ConversationHistory.Edited message =
         await(
             lookups.inDatabase(
-                () -> history.message(me, call.where(), call.id()),
-                Reason.UNKNOWN_MESSAGE,
-                call.id()));
+                () -> history.message(me, where, call.id()), Reason.UNKNOWN_MESSAGE, call.id()));
     if (!message.author().equals(OptionalLong.of(me))
         && !services.moderation().role(me).includes(Role.MODERATOR)) {
       throw Rejections.of(Reason.NOT_YOURS, call.id()).asException();
@@ -203,12 +233,12 @@ public final class ConversationEndpoints extends Endpoint {
   }
 
   private HttpResponse markRead(Request request, Caller member, Kind kind, String name) {
-    Conversation where = find(kind, name, Optional.of(member));
+    Supplier<Conversation> conversation = named(kind, name, Optional.of(member));
     long index = await(request.fields("index")).number("index");
     return await(
         proposals.submit(
             request,
-            new MessageCommand.MoveMarker(member.session(), where, index),
+            new MessageCommand.MoveMarker(member.session(), conversation.get(), index),
             name,
             Responses::ok));
   }
@@ -216,12 +246,17 @@ public final class ConversationEndpoints extends Endpoint {
   /** Any node accepts a notice that someone is typing. Nothing is stored, and it may get lost. */
   private HttpResponse type(Request request, Optional<Caller> reader, Kind kind, String name) {
     request.parameters();
-    Conversation where = find(kind, name, reader);
+    Supplier<Conversation> conversation = named(kind, name, reader);
     if (kind == Kind.ROOM) {
       Optional<String> guest = await(request.optionalFields("user")).optional("user");
       typing.inRoom(request, await(lookups.room(name, Caller.idOf(reader))), reader, guest);
     } else {
       await(request.optionalFields());
+      Conversation where = conversation.get();
+      if (where instanceof Conversation.With partner) {
+        // Nobody can write to a deleted account.
+        await(lookups.account(partner.name()));
+      }
       typing.direct(request, where, reader.orElseThrow());
     }
     return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
@@ -229,17 +264,13 @@ public final class ConversationEndpoints extends Endpoint {
 
   private HttpResponse send(MessageCall call) {
     NewMessage message = NewMessage.of(call.request(), settings.maxTextLength());
+    Conversation where = call.conversation().get();
     LogCommand command;
     if (!message.files().isEmpty()) {
       command =
           new FileCommand.PostFiles(
-              call.session(),
-              call.id(),
-              call.where(),
-              message.files(),
-              message.text(),
-              message.replyTo());
-    } else if (call.where() instanceof Conversation.InRoom(String room)) {
+              call.session(), call.id(), where, message.files(), message.text(), message.replyTo());
+    } else if (where instanceof Conversation.InRoom(String room)) {
       command =
           new AsMember(
               call.session(),
@@ -248,44 +279,58 @@ public final class ConversationEndpoints extends Endpoint {
     } else {
       command =
           MessageCommand.DirectMessage.of(
-              call.id(), call.session(), call.where(), message.text(), message.replyTo());
+              call.id(), call.session(), where, message.text(), message.replyTo());
     }
     return await(
         proposals.submit(
-            call.request(), command, call.where().name(), Responses::createdOrReplayed));
+            call.request(),
+            command,
+            Responses::createdOrReplayed,
+            reason -> refusal(reason, where).response()));
+  }
+
+  private static Problem refusal(Reason reason, Conversation where) {
+    return reason == Reason.ROOM_LIMIT
+        ? Problem.of(
+            ProblemType.ROOM_LIMIT,
+            "You have begun %d groups, which is the limit. Write in one of them, or in a room."
+                .formatted(Conversation.MAX_GROUPS_BEGUN))
+        : Rejections.of(reason, where.name());
   }
 
   private HttpResponse edit(MessageCall call) {
     String text = await(call.request().fields("text")).text("text", settings.maxTextLength());
     return submit(
-        call, new MessageCommand.EditMessage(call.session(), call.where(), call.id(), text));
+        call, where -> new MessageCommand.EditMessage(call.session(), where, call.id(), text));
   }
 
   private HttpResponse remove(MessageCall call) {
     return submit(
         call,
-        switch (call.where()) {
-          case Conversation.InRoom room ->
-              new MessageCommand.DeleteMessage(call.session(), room.name(), call.id());
-          case Conversation.With one ->
-              new MessageCommand.DeleteDirect(call.session(), one.partner(), call.id());
-          case Conversation.Group group ->
-              new MessageCommand.DeleteInGroup(call.session(), group, call.id());
-        });
+        where ->
+            switch (where) {
+              case Conversation.InRoom room ->
+                  new MessageCommand.DeleteMessage(call.session(), room.name(), call.id());
+              case Conversation.With one ->
+                  new MessageCommand.DeleteDirect(call.session(), one.partner(), call.id());
+              case Conversation.Group group ->
+                  new MessageCommand.DeleteInGroup(call.session(), group, call.id());
+            });
   }
 
   private HttpResponse pin(MessageCall call, boolean pinned) {
-    return submit(call, new MessageCommand.Pin(call.session(), call.where(), call.id(), pinned));
+    return submit(call, where -> new MessageCommand.Pin(call.session(), where, call.id(), pinned));
   }
 
   private HttpResponse react(MessageCall call, String emoji, boolean added) {
+    String reaction = Valid.emoji("emoji", emoji);
     return submit(
-        call,
-        new MessageCommand.React(
-            call.session(), call.where(), call.id(), Valid.emoji("emoji", emoji), added));
+        call, where -> new MessageCommand.React(call.session(), where, call.id(), reaction, added));
   }
 
-  private HttpResponse submit(MessageCall call, LogCommand command) {
-    return await(proposals.submit(call.request(), command, call.where().name(), Responses::ok));
+  private HttpResponse submit(MessageCall call, Function<Conversation, LogCommand> command) {
+    Conversation where = call.conversation().get();
+    return await(
+        proposals.submit(call.request(), command.apply(where), where.name(), Responses::ok));
   }
 }

@@ -1,6 +1,5 @@
 package dchat.http.endpoint.conversation;
 
-import dchat.chat.account.Account;
 import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
@@ -61,25 +60,12 @@ final class TypingNotices {
   }
 
   void direct(Request request, Conversation where, Caller member) {
-    List<Conversation.With> partners =
-        where.partners().stream()
-            .map(
-                given ->
-                    new Conversation.With(
-                        given.partner(),
-                        services
-                            .accounts()
-                            .withId(given.partner())
-                            .map(Account::name)
-                            .orElse(given.name())))
-            .toList();
-    List<String> participants =
-        Conversation.among(partners, member.id()).participants(member.name());
+    List<String> participants = where.participants(member.name());
     if (mayPublish(
         request,
         MessageCommand.DirectMessage.of(
             Request.newId(), member.session(), where, "...", Optional.empty()))) {
-      for (Conversation.With to : partners) {
+      for (Conversation.With to : where.partners()) {
         services
             .presence()
             .publish(

@@ -172,6 +172,7 @@ public final class ImportEndpoints extends Endpoint {
     Predicate<String> isFree =
         name ->
             rooms.keySet().stream().noneMatch(name::equalsIgnoreCase)
+                && services.room(name).isEmpty()
                 && !ChatSyntax.isDotSegment(name);
     if (isFree.test(wanted)
         || !isPrivate && wanted.equals(Room.GENERAL) && !history.generalHasMessages()) {

@@ -63,10 +63,9 @@ public final class ReportEndpoints extends Endpoint {
 
   private static boolean mayRead(Authority by, ReportHistory.Report report, ChatView chat) {
     return by.role(chat.moderation()).includes(Role.MODERATOR)
-        || chat.rooms().values().stream()
-            .anyMatch(
-                room ->
-                    room.createdIndex() == report.room() && by.moderates(room, chat.moderation()));
+        || chat.room(report.room())
+            .filter(room -> by.moderates(room, chat.moderation()))
+            .isPresent();
   }
 
   private static ObjectNode json(ReportHistory.Report report) {
