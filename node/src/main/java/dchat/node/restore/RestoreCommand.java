@@ -184,6 +184,9 @@ public final class RestoreCommand implements Callable<Integer> {
             + data
             + " --cluster-name NEW, with NEW other than "
             + header.cluster());
+    out.println(
+        "if 'dchat setup' has already created the new cluster, start its node instead. With the"
+            + " package, give the folder to the user dchat and run 'sudo systemctl start dchat'");
     out.flush();
   }
 
