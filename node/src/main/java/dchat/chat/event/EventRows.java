@@ -9,11 +9,15 @@ import java.util.Optional;
 /** Selects and reads rows of {@code chat_event}, with their {@link MessageDetails}. */
 public final class EventRows {
 
-  /** For pages and search results, which have the present names of rooms. */
-  public static final String MESSAGES = select(Conversations.ROOM_NOW);
+  /** For the snapshot and search results, which have the present names of rooms. */
+  public static final String MESSAGES = select(Conversations.ROOM_NOW, "chat_event.conversation");
+
+  /** The same for the one conversation {@code :id}, which is then looked up only once. */
+  public static final String PAGE =
+      select("(SELECT name FROM chat_conversation WHERE id = :id)", ":id");
 
   /** For lists of events, in which a room has its new name only from its renaming on. */
-  static final String EVENTS = select(Conversations.ROOM_THEN);
+  static final String EVENTS = select(Conversations.ROOM_THEN, "chat_event.conversation");
 
   /** The condition that a row comes from another chat. */
   public static final String IS_IMPORTED =
@@ -24,7 +28,7 @@ public final class EventRows {
   /**
    * An edit has the current text of its message. Ids, names and emoji have no space and no comma.
    */
-  private static String select(String room) {
+  private static String select(String room, String conversation) {
     return """
     SELECT log_index, type, id, author, %s, %s,
       CASE type WHEN 'message_edit' THEN (SELECT m.text FROM chat_reference r
@@ -46,9 +50,7 @@ public final class EventRows {
     FROM chat_event
     """
         .formatted(
-            room,
-            Conversations.participantsOf("chat_event.conversation"),
-            MessageDetails.Quote.MAX_CHARACTERS);
+            room, Conversations.participantsOf(conversation), MessageDetails.Quote.MAX_CHARACTERS);
   }
 
   /** Reads a row of {@link #MESSAGES} or {@link #EVENTS}. */

@@ -134,7 +134,7 @@ public final class ConversationHistory {
           Query query =
               handle
                   .createQuery(
-                      EventRows.MESSAGES
+                      EventRows.PAGE
                           + " WHERE conversation = :id AND type = 'chat' AND "
                           + Visibility.READABLE
                           + request.condition())
