@@ -9,7 +9,7 @@ import dchat.storage.NewData;
 import dchat.storage.Postgres;
 import dchat.storage.Statements;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -110,9 +110,12 @@ class HashingTest {
   @Test
   void a_changed_byte_in_an_index_is_damage() throws Exception {
     changePage(
-        "SELECT rootpage FROM sqlite_master WHERE type = 'index' AND tbl_name = 'chat_event'"
-            + " AND sql LIKE '%(room%'",
-        page -> page[new String(page, StandardCharsets.ISO_8859_1).indexOf("general")] = 'G');
+        "SELECT rootpage FROM sqlite_master WHERE name = 'chat_event_by_conversation'",
+        // Changes the last byte of the first cell, which begins with its length.
+        page -> {
+          int cells = ByteBuffer.wrap(page).getShort(5);
+          page[cells + page[cells]] = 9;
+        });
     assertThat(hashes(data.chat())).isEqualTo(Map.of("chat_event", Comparison.DAMAGED));
   }
 
