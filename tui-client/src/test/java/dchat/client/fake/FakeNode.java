@@ -89,6 +89,7 @@ public final class FakeNode implements AutoCloseable {
   private final Set<HttpExchange> streams = ConcurrentHashMap.newKeySet();
   private final CountDownLatch stopped = new CountDownLatch(1);
   private volatile Behavior behavior = new Behavior.Electing();
+  private volatile String lastAuthorization = "";
   private volatile boolean silent;
   private volatile boolean cutsFiles;
   private volatile boolean damagesFiles;
@@ -195,6 +196,7 @@ public final class FakeNode implements AutoCloseable {
 
   private void record(HttpExchange exchange) throws IOException {
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+    lastAuthorization = authorization(exchange);
     requests.add(
         new Request(exchange.getRequestMethod(), exchange.getRequestURI().toString(), body, ""));
   }
@@ -225,6 +227,11 @@ public final class FakeNode implements AutoCloseable {
   /** Returns the Authorization header of each administrative request, or an empty string. */
   public List<String> authorizations() {
     return authorizations;
+  }
+
+  /** Returns the Authorization header of the last request, or an empty string. */
+  public String lastAuthorization() {
+    return lastAuthorization;
   }
 
   /** Returns the Last-Event-ID of each requested stream, or an empty string. */

@@ -33,6 +33,17 @@ public final class ApiOptions {
   @Mixin private TimeoutOption timeout;
   @Mixin private OutputOption output;
 
+  private boolean sendsAdminToken = true;
+
+  /**
+   * Leaves out the admin token, for routes that accept only sessions. Root on a server has that
+   * token without asking for it.
+   */
+  public ApiOptions asUser() {
+    sendsAdminToken = false;
+    return this;
+  }
+
   /** Sends a call, confirms it with one line, and returns the exit code. */
   public int run(Call<Reply> call, String confirmation) {
     return run(call, reply -> List.of(confirmation));
@@ -116,7 +127,8 @@ public final class ApiOptions {
 
   /** Connects as the user given by {@code --name}, or as the default user. */
   private ClusterClient connect() {
-    return nodes.connectAsUser(name.given(), adminToken.token());
+    return nodes.connectAsUser(
+        name.given(), sendsAdminToken ? adminToken.token() : Optional.empty());
   }
 
   /** Prints a reply as JSON, or as these lines for people, and returns the exit code. */

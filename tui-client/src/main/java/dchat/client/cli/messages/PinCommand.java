@@ -60,8 +60,9 @@ public final class PinCommand implements Callable<Integer> {
       return restrict(allow.get());
     }
     return message.isPresent()
-        ? api.run(PinCalls.set(conversation, message.get(), !off), off ? "unpinned" : "pinned")
-        : api.run(PinCalls.list(conversation), PinCommand::lines);
+        ? api.asUser()
+            .run(PinCalls.set(conversation, message.get(), !off), off ? "unpinned" : "pinned")
+        : api.asUser().run(PinCalls.list(conversation), PinCommand::lines);
   }
 
   private int restrict(String who) {
@@ -74,7 +75,8 @@ public final class PinCommand implements Callable<Integer> {
       throw new ParameterException(spec.commandLine(), "--allow takes members or moderators");
     }
     String name = conversation.name();
-    return api.run(RoomCalls.restrictPinning(name, restricted), RoomText.pinning(name, restricted));
+    return api.asUser()
+        .run(RoomCalls.restrictPinning(name, restricted), RoomText.pinning(name, restricted));
   }
 
   private static List<String> lines(Pins pins) {

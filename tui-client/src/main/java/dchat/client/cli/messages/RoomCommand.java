@@ -18,7 +18,10 @@ import picocli.CommandLine.TypeConversionException;
 /** Lists, renames and archives rooms. */
 @Command(
     name = "room",
-    description = {"List, rename and archive rooms.", "Uses your session, or the admin token."},
+    description = {
+      "List, rename and archive rooms.",
+      "Uses your session. The admin token can change rooms, but not list them."
+    },
     footer = {
       "",
       "Examples:",
@@ -68,8 +71,9 @@ public final class RoomCommand implements Runnable {
     @Override
     public Integer call() {
       return archived
-          ? api.run(RoomCalls.listArchived(), all -> RoomText.list(all, "no room is archived"))
-          : api.run(RoomCalls.list(), all -> RoomText.list(all, "there are no rooms"));
+          ? api.asUser()
+              .run(RoomCalls.listArchived(), all -> RoomText.list(all, "no room is archived"))
+          : api.asUser().run(RoomCalls.list(), all -> RoomText.list(all, "there are no rooms"));
     }
   }
 

@@ -8,12 +8,16 @@ import dchat.client.fake.Examples;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
 import dchat.client.fake.FakeNode.Request;
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -79,6 +83,26 @@ class RoomCommandsTest {
     assertThat(dchat("room list --archived")).as("%s", err).isZero();
     assertThat(node.requests().getLast().path()).isEqualTo("/v1/rooms?archived=true");
     assertThat(out).hasToString("#attic (private, formerly #old)  old[2J things\n#launch\n");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "room list",
+        "room list --archived",
+        "pin ops",
+        "pin ops m1",
+        "pin ops --allow members"
+      })
+  void routes_for_people_get_no_admin_token(String words, @TempDir Path folder) throws IOException {
+    Path token = Files.writeString(folder.resolve("admin-token"), "secret");
+    node.respond("/v1/rooms", "{\"rooms\":[]}");
+    dchat(words + " --admin-token-file " + token);
+    assertThat(node.requests().getLast().path()).startsWith("/v1/rooms");
+    assertThat(node.lastAuthorization()).isEmpty();
+
+    dchat("room archive ops --admin-token-file " + token);
+    assertThat(node.lastAuthorization()).isEqualTo("Bearer secret");
   }
 
   @ParameterizedTest
