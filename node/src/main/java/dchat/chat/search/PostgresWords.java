@@ -144,7 +144,7 @@ final class PostgresWords implements SearchWords {
                     + (scope.room().isPresent()
                         ? " AND room = :room"
                         : " AND (low IS NULL OR low = :me OR high = :me OR low = 0 AND terms @@"
-                              + " CAST(:person AS tsquery))"
+                            + " CAST(:person AS tsquery))"
                             + (scope.hidden().isEmpty()
                                 ? ""
                                 : " AND (room IS NULL OR room NOT IN (<hidden>))"))
