@@ -114,7 +114,7 @@ final class DirectMessages {
   private static String invalid(ConversationId.Direct conversation, String usage) {
     return conversation.others().size() > ConversationId.Direct.MAX_OTHERS
         ? "direct messages are for you and up to eight others; /create and /private make a room for"
-              + " more"
+            + " more"
         : usage;
   }
 
