@@ -193,19 +193,25 @@ final class RandomRequests {
           restoreRoom("{'id':@%d@}".formatted(roomCreations.isEmpty() ? 0 : any(roomCreations)));
       case HIDE_OR_REVEAL -> {
         boolean hides = random.nextBoolean() && !room.equals(guestRoom);
-        yield nodes.write(owner, "PATCH", path, "{'private':%b}".formatted(hides));
+        Answer answer = nodes.write(owner, "PATCH", path, "{'private':%b}".formatted(hides));
+        if (hides && answer.isSuccess()) {
+          // Even a refused restore replaces an owner who is banned. Otherwise a timer would.
+          nodes.write(MODERATOR, "POST", path + "/restore", "");
+        }
+        yield answer;
       }
       case CHANGE_SETTINGS -> changeSettings(owner, path, person);
       case SET_TOPIC -> nodes.write(owner, "PUT", path + "/topic", "{'topic':'" + text() + "'}");
       case ADD_MEMBER -> nodes.write(owner, "PUT", path + "/members/" + person, "");
       case REMOVE_MEMBER -> nodes.write(writer, "DELETE", path + "/members/" + person, "");
+      // No kicks, because a timer ends them.
       case RESTRICT ->
           nodes.write(
               owner,
               "PUT",
               "/v1/restrictions/" + newId(),
               "{'kind':'%s','account':'%s','room':'%s'}"
-                  .formatted(any(List.of("ban", "mute", "kick")), person, room));
+                  .formatted(any(List.of("ban", "mute", "ban")), person, room));
       case POST -> post(writer, rarely() ? "/v1/rooms/general" : path, "");
       case POST_AS_GUEST -> postAsGuest(room);
       case POST_FILE -> postFile(writer, random.nextInt(3) == 0 ? directPath(writer) : path);
