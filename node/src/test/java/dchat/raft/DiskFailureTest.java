@@ -296,7 +296,10 @@ class DiskFailureTest extends ReplicaTest {
     assertThat(replica.status.get().role()).isEqualTo(RaftStatus.Role.RECOVERING);
 
     failpoints.disarm();
-    awaitRetry(replica, s -> s.role() == RaftStatus.Role.FOLLOWER && s.trouble().isEmpty());
+    awaitRetry(replica, s -> s.role() != RaftStatus.Role.RECOVERING && s.trouble().isEmpty());
+    // The clock may have passed an election timeout meanwhile.
+    replica.appendEntries(A, 3, 0, 0, 0);
+    replica.awaitStatus(s -> s.role() == RaftStatus.Role.FOLLOWER && s.trouble().isEmpty());
   }
 
   @Test
