@@ -136,7 +136,7 @@ public record DeletedRoomTables(Statements sql) {
         detachEvents("log_index = ? AND conversation = ?", deleted.deletedIndex(), id);
       }
       sql.update("UPDATE chat_room_notice SET name = ? WHERE room = ?", name, id);
-      memberships.copyDetachedMarkers(deleted.name(), name);
+      memberships.copyMarkers(deleted.name(), name);
     }
     sql.update(
         "UPDATE chat_conversation SET state = 'active', name = ?, deleted_index = 0, deleted_at = 0"

@@ -119,12 +119,23 @@ public record MembershipTables(Statements sql) {
     clearMarkers("conversation = ?", room.createdIndex());
   }
 
-  /** Copies the markers of a deleted room to the name under which it returns. */
-  void copyDetachedMarkers(String from, String to) throws SQLException {
+  /**
+   * Copies the markers of a deleted room to the name under which it returns. They are detached, or
+   * have passed to the room that has its name now.
+   */
+  void copyMarkers(String from, String to) throws SQLException {
     sql.update(
-        "INSERT INTO chat_detached_marker (room, account, marker, marker_index)"
-            + " SELECT ?, account, marker, marker_index FROM chat_detached_marker WHERE room = ?"
-            + " ON CONFLICT (room, account) DO NOTHING",
+        """
+        INSERT INTO chat_detached_marker (room, account, marker, marker_index)
+        SELECT ?, account, marker, marker_index FROM chat_detached_marker WHERE room = ?
+        UNION ALL
+        SELECT ?, account, marker, marker_index FROM chat_membership
+        WHERE marker_index > 0 AND conversation IN
+          (SELECT id FROM chat_conversation WHERE name = ? AND state <> 'deleted')
+        ON CONFLICT (room, account) DO NOTHING
+        """,
+        to,
+        from,
         to,
         from);
   }

@@ -12,6 +12,7 @@ import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.MessageCommand.MoveMarker;
 import dchat.chat.command.MessageCommand.MoveMarkers;
+import dchat.chat.command.RoomCommand.RestoreRoomAs;
 import dchat.chat.event.PersonalEvent.MarkerMoved;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -75,6 +76,19 @@ class MarkerRulesTest {
 
     assertThat(marker("ann", "general")).isEqualTo(hello);
     assertThat(node.events).hasSize(1);
+  }
+
+  @Test
+  void a_room_restored_under_another_name_keeps_its_markers_although_its_name_is_in_use() {
+    long plans = people.accepted(people.create("olga", "plans"));
+    long last = people.accepted(people.post("olga", "plans", "hello"));
+    people.accepted(read("ann", "plans", last));
+    people.accepted(people.delete("olga", "plans"));
+    people.accepted(people.create("olga", "plans"));
+
+    people.accepted(new RestoreRoomAs(people.by("olga"), plans, "plans-2"));
+
+    assertThat(marker("ann", "plans-2")).isEqualTo(last);
   }
 
   @Test
