@@ -7,6 +7,7 @@ import dchat.http.HttpFixture.Reply;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unusual names, ids and texts are either valid or refused before they reach the log. */
 @Timeout(120)
+@Tag("thorough")
 class FuzzTest extends HttpTest {
   private static final int REQUESTS = 150;
   private static final List<String> PIECES =

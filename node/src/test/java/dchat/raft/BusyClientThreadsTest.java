@@ -25,12 +25,14 @@ import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Runs replicas with a node's configuration and real sockets while all threads that serve the
  * leader's clients are blocked.
  */
+@Tag("thorough")
 class BusyClientThreadsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Scripts made for earlier releases still find every command and option. */
+@Tag("thorough")
 class PromisedCommandsTest {
   private static final Path PROMISED = Path.of("../node/src/test/resources/compat");
 
