@@ -157,7 +157,8 @@ public final class DemoNode {
   }
 
   private void signal(String name) throws IOException, InterruptedException {
-    List<String> kill = new ArrayList<>(List.of("kill", name));
+    // The shell's own kill, because a minimal system has no program of that name.
+    List<String> kill = new ArrayList<>(List.of("sh", "-c", "kill \"$@\"", "sh", name));
     process.ifPresent(p -> kill.add(Long.toString(p.pid())));
     if (new ProcessBuilder(kill).start().waitFor() != 0) {
       throw new IOException("kill " + name + " failed");
