@@ -183,7 +183,7 @@ public sealed interface MessageCommand extends LogCommand {
    * Moves the markers of many people, each as if it had come alone. Rejected if at least one of
    * them was, but the others are moved.
    *
-   * @param moves at most one per account, because a person's events are told apart by their index
+   * @param moves at most one per account, because a person's events are identified by their index
    */
   @Stored(name = "move_markers", format = 7, array = true)
   record MoveMarkers(List<MoveMarker> moves) implements MessageCommand, ByNode {

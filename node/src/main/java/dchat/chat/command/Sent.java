@@ -3,7 +3,7 @@ package dchat.chat.command;
 import java.util.Optional;
 
 /**
- * Who has sent a command, and what it concerns. Each {@link LogCommand} implements one of these
+ * The sender of a command, and what it concerns. Each {@link LogCommand} implements one of these
  * interfaces or their methods, so that limits and permissions apply to it without knowing its
  * feature.
  */

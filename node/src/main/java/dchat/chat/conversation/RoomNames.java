@@ -48,7 +48,7 @@ public final class RoomNames {
     batch.tables().moderation().moveRestrictions(room.name(), name);
     batch.change(batch.tables().moderation().load());
     batch.reloadRooms();
-    // The events in memory are told apart by the names of their rooms.
+    // The events in memory identify their rooms by name.
     batch.historyChanged(now);
     return batch.room(name).orElseThrow();
   }

@@ -276,7 +276,7 @@ public record RoomTables(Statements sql) {
         event.atMillis());
   }
 
-  // --- who has written
+  // --- authors
 
   /**
    * Returns the accounts that have written in a room or were members of it, including deleted ones.

@@ -148,7 +148,7 @@ public record HookTables(Statements sql) {
     }
   }
 
-  /** Stops the webhooks of a backup. Their rooms are told, or silence would pass for good news. */
+  /** Stops the webhooks of a backup. Notifies their rooms, so that missing alerts are noticed. */
   public void stopRestored() throws SQLException {
     for (Hook hook : load().values()) {
       if (!hook.isStopped()) {
