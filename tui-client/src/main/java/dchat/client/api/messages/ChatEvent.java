@@ -142,6 +142,11 @@ public record ChatEvent(
     };
   }
 
+  /** Returns why this message reaches the reader; of an edit, why the edited message does. */
+  public Optional<Cause> cause() {
+    return details.mentions().cause();
+  }
+
   /** Returns whether this is a deleted message. */
   public boolean isTakenBack() {
     return type == Type.CHAT && text.isEmpty();

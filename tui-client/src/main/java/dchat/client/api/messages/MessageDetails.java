@@ -16,14 +16,16 @@ import java.util.Optional;
  * @param reactions names by emoji, in the order in which they were added
  * @param flags what is true or false about it, by its name in the API
  * @param files in the order in which people see them
+ * @param mentions whom it addresses
  */
 public record MessageDetails(
     Optional<Quote> answered,
     Map<String, List<String>> reactions,
     Map<String, Boolean> flags,
-    List<SharedFile> files) {
+    List<SharedFile> files,
+    Mentions mentions) {
   public static final MessageDetails NONE =
-      new MessageDetails(Optional.empty(), Map.of(), Map.of(), List.of());
+      new MessageDetails(Optional.empty(), Map.of(), Map.of(), List.of(), Mentions.NONE);
 
   /** The author has changed the text. */
   public static final String EDITED = "edited";
@@ -42,12 +44,12 @@ public record MessageDetails(
 
   /** Creates the details of a new message. */
   public static MessageDetails answering(Optional<Quote> answered, List<SharedFile> files) {
-    return new MessageDetails(answered, Map.of(), Map.of(), files);
+    return new MessageDetails(answered, Map.of(), Map.of(), files, Mentions.NONE);
   }
 
   /** Returns these details with another beginning of the earlier message. */
   public MessageDetails answering(Quote quote) {
-    return new MessageDetails(Optional.of(quote), reactions, flags, files);
+    return new MessageDetails(Optional.of(quote), reactions, flags, files, mentions);
   }
 
   /** Returns whether something is true about the message, such as {@code pinned}. */
@@ -55,16 +57,16 @@ public record MessageDetails(
     return flags.getOrDefault(flag, false);
   }
 
-  /** Returns these details after an edit. */
-  public MessageDetails afterEdit() {
-    return flagged(Map.of(EDITED, true));
+  /** Returns these details after an edit, which replaces the mentions. */
+  public MessageDetails afterEdit(Mentions now) {
+    return new MessageDetails(answered, reactions, flags, files, now).flagged(Map.of(EDITED, true));
   }
 
   /** Returns these details after some flags have changed. */
   public MessageDetails flagged(Map<String, Boolean> changes) {
     Map<String, Boolean> changed = new HashMap<>(flags);
     changed.putAll(changes);
-    return new MessageDetails(answered, reactions, changed, files);
+    return new MessageDetails(answered, reactions, changed, files, mentions);
   }
 
   /** Returns these details after the message {@code id} was edited or deleted. */
@@ -72,7 +74,11 @@ public record MessageDetails(
     boolean meant = answered.filter(quote -> quote.id().equals(id)).isPresent();
     return meant
         ? new MessageDetails(
-            answered.map(quote -> new Quote(id, quote.user(), text)), reactions, flags, files)
+            answered.map(quote -> new Quote(id, quote.user(), text)),
+            reactions,
+            flags,
+            files,
+            mentions)
         : this;
   }
 
@@ -89,7 +95,8 @@ public record MessageDetails(
     } else {
       changed.put(emoji, List.copyOf(names));
     }
-    return new MessageDetails(answered, Collections.unmodifiableMap(changed), flags, files);
+    return new MessageDetails(
+        answered, Collections.unmodifiableMap(changed), flags, files, mentions);
   }
 
   /** Returns whether {@code user} has reacted with this emoji. */

@@ -14,7 +14,9 @@ import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.VerificationStatus;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Mentions;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.rooms.Room;
 import dchat.client.unicode.Sanitizer;
@@ -77,9 +79,12 @@ public final class Json {
     }
     List<SharedFile> files = new ArrayList<>();
     node.path("files").forEach(file -> files.add(file(file)));
-    return answered.isEmpty() && flags.isEmpty() && reactions.isEmpty() && files.isEmpty()
-        ? MessageDetails.NONE
-        : new MessageDetails(answered, Collections.unmodifiableMap(reactions), flags, files);
+    Mentions mentions =
+        new Mentions(texts(node.path("mentions")), optional(node, "cause").map(Cause::named));
+    MessageDetails details =
+        new MessageDetails(
+            answered, Collections.unmodifiableMap(reactions), flags, files, mentions);
+    return details.equals(MessageDetails.NONE) ? MessageDetails.NONE : details;
   }
 
   /** Writes a map or a tree. */

@@ -1,9 +1,11 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.unicode.Sanitizer;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * A line of a timeline.
@@ -112,8 +114,14 @@ public record Line(
     return new Line(index, at, kind, user, "", id);
   }
 
-  Line edited(String newText) {
-    return new Line(index, at, kind, user, newText, id, details.afterEdit());
+  Line edited(ChatEvent edit) {
+    MessageDetails next = details.afterEdit(edit.details().mentions());
+    return new Line(index, at, kind, user, edit.text(), id, next);
+  }
+
+  /** Returns why this message reaches the reader, if it does. */
+  public Optional<Cause> cause() {
+    return details.mentions().cause();
   }
 
   public Line details(MessageDetails next) {

@@ -273,7 +273,7 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
           each(
               line ->
                   line.isMessage(id) && !line.isTakenBack()
-                      ? line.edited(change.text())
+                      ? line.edited(change)
                       : line.details(line.details().quoting(id, change.text())));
       case MESSAGE_CHANGE ->
           each(
