@@ -1,0 +1,55 @@
+package dchat.client.api.accounts;
+
+import static dchat.client.api.transport.Json.object;
+import static dchat.client.api.transport.Request.encoded;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.Call;
+import dchat.client.api.Reply;
+import java.util.List;
+
+/** Calls about groups, such as {@code @oncall}. Only moderators may change them. */
+public final class GroupCalls {
+  /** A group, with its name in lower case and the names of its members' accounts. */
+  public record Group(String name, List<String> members) {}
+
+  /** The answer of {@link #list}, sorted by name. */
+  public record Groups(List<Group> groups) {}
+
+  private GroupCalls() {}
+
+  /** Reads all groups. */
+  public static Call<Groups> list() {
+    return Call.get("/v1/groups", Groups.class);
+  }
+
+  /** Creates a group, or replaces all of its members. */
+  public static Call<Reply> set(String group, List<String> members) {
+    return Call.of("PUT", path(group), names("members", members));
+  }
+
+  /** Adds members to an existing group, whatever others change at the same time. */
+  public static Call<Reply> add(String group, List<String> members) {
+    return Call.of("PATCH", path(group), names("add", members));
+  }
+
+  /** Removes members. The group stays, even if it is empty then. */
+  public static Call<Reply> remove(String group, List<String> members) {
+    return Call.of("PATCH", path(group), names("remove", members));
+  }
+
+  /** Deletes a group. */
+  public static Call<Reply> delete(String group) {
+    return Call.of("DELETE", path(group));
+  }
+
+  private static String path(String group) {
+    return "/v1/groups/" + encoded(group);
+  }
+
+  private static ObjectNode names(String field, List<String> names) {
+    ObjectNode body = object();
+    names.forEach(body.putArray(field)::add);
+    return body;
+  }
+}

@@ -1,0 +1,80 @@
+package dchat.client.api.accounts;
+
+import static dchat.client.api.transport.Json.object;
+import static dchat.client.api.transport.Request.encoded;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.Call;
+import dchat.client.api.Reply;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Calls about a person's status, and about the pause of notifications. */
+public final class ProfileCalls {
+  private static final String PAUSE = "/v1/accounts/me/pause";
+
+  /**
+   * A line that others see beside a name, such as "away until Monday".
+   *
+   * @param until empty if it lasts until it is cleared
+   */
+  public record Status(String text, Optional<Instant> until) {
+    /** Returns whether the status is still shown. No event announces that it has expired. */
+    public boolean lastsAt(Instant now) {
+      return until.map(now::isBefore).orElse(true);
+    }
+  }
+
+  /** An account that has a display name, an avatar or a status. */
+  public record Person(String name, Optional<Status> status) {}
+
+  /** The answer of {@link #people}. */
+  public record People(List<Person> people) {}
+
+  /** The answer of {@link #pausedUntil}: empty unless notifications are paused. */
+  public record Pause(Optional<Instant> pausedUntil) {}
+
+  private ProfileCalls() {}
+
+  /** Reads everybody's status. */
+  public static Call<People> people() {
+    return Call.get("/v1/people", People.class);
+  }
+
+  /** Sets the sender's status: one line of up to 100 characters. */
+  public static Call<Reply> setStatus(String text, Optional<Instant> until) {
+    ObjectNode body = object().put("text", text);
+    until.ifPresent(end -> body.put("until", end.toString()));
+    return Call.of("PUT", statusPath(AccountCalls.ME), body);
+  }
+
+  /** Clears the sender's status. */
+  public static Call<Reply> clearStatus() {
+    return clearStatus(AccountCalls.ME);
+  }
+
+  /** Clears a status. Only moderators may clear somebody else's. */
+  public static Call<Reply> clearStatus(String account) {
+    return Call.of("DELETE", statusPath(account));
+  }
+
+  /** Pauses notifications on all devices of the sender, for at most a year. */
+  public static Call<Reply> pause(Instant until) {
+    return Call.of("PUT", PAUSE, object().put("until", until.toString()));
+  }
+
+  /** Ends the pause. */
+  public static Call<Reply> resume() {
+    return Call.of("DELETE", PAUSE);
+  }
+
+  /** Reads when the sender's pause ends. */
+  public static Call<Pause> pausedUntil() {
+    return Call.get("/v1/unread?scope=joined", Pause.class);
+  }
+
+  private static String statusPath(String account) {
+    return "/v1/accounts/" + encoded(account) + "/status";
+  }
+}
