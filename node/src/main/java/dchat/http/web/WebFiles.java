@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -42,6 +43,10 @@ final class WebFiles {
 
   private static final Pattern IMPORT = Pattern.compile("(?m)^(?:import|}) .*?from '(\\.[^']+)';$");
 
+  /** Also matches {@code import('./file.js')}, which the first screen doesn't wait for. */
+  private static final Pattern ANY_IMPORT =
+      Pattern.compile("(?m)(?:^(?:import|}) .*?from |\\bimport\\()'(\\.[^']+)'");
+
   private static final List<String> OTHERS =
       List.of("icon.svg", "icon.png", "manifest.webmanifest");
 
@@ -55,6 +60,8 @@ final class WebFiles {
    */
   private static final Pattern UNNEEDED =
       Pattern.compile("(?m)^ *//.*|^ +|/\\*\\*\\s[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/ ?");
+
+  private static final Pattern UNNEEDED_IN_STYLES = Pattern.compile("(?ms)/\\*.*?\\*/|^ +");
 
   private static final Map<String, ContentType> TYPES =
       Map.of(
@@ -84,14 +91,14 @@ final class WebFiles {
   private WebFiles() {
     MessageDigest all = Sha256.newDigest();
     Map<String, byte[]> scripts = new LinkedHashMap<>();
-    addWithImports("app.js", scripts);
-    Map<String, byte[]> contents = new HashMap<>(scripts);
+    addWithImports("app.js", IMPORT, scripts);
+    Map<String, byte[]> contents = new HashMap<>();
+    addWithImports("app.js", ANY_IMPORT, contents);
     for (String name : OTHERS) {
       contents.put(name, read(FOLDER + name));
     }
     contents.keySet().stream().sorted().map(contents::get).forEach(all::update);
-    String style =
-        STYLES.stream().map(name -> text(read(FOLDER + name))).collect(Collectors.joining());
+    String style = STYLES.stream().map(WebFiles::style).collect(Collectors.joining());
     String page = text(read(FOLDER + "index.html"));
     String worker = text(script("worker.js"));
     byte[] emoji = read(FOLDER + EMOJI);
@@ -117,7 +124,11 @@ final class WebFiles {
             .map(name -> base + "/" + name)
             .collect(Collectors.joining(" "));
     put("/worker.js", "worker.js", bytes(filled(worker, Map.of("files", paths))), false);
-    firstVisit = files.values().stream().mapToInt(file -> file.compressed().length).sum();
+    Stream<String> needed = Stream.concat(scripts.keySet().stream(), OTHERS.stream());
+    firstVisit =
+        Stream.concat(Stream.of("/", "/worker.js"), needed.map(name -> base + "/" + name))
+            .mapToInt(path -> files.get(path).compressed().length)
+            .sum();
     put("/web/" + EMOJI, EMOJI, emoji, true);
   }
 
@@ -157,14 +168,16 @@ final class WebFiles {
     return firstVisit;
   }
 
-  private static void addWithImports(String name, Map<String, byte[]> scripts) {
+  private static void addWithImports(String name, Pattern imports, Map<String, byte[]> scripts) {
     if (!scripts.containsKey(name)) {
       scripts.put(name, name.equals("preact.js") ? preact() : script(name));
-      IMPORT
+      imports
           .matcher(text(scripts.get(name)))
           .results()
           .forEach(
-              found -> addWithImports(URI.create(name).resolve(found.group(1)).getPath(), scripts));
+              found ->
+                  addWithImports(
+                      URI.create(name).resolve(found.group(1)).getPath(), imports, scripts));
     }
   }
 
@@ -173,6 +186,10 @@ final class WebFiles {
         UNNEEDED
             .matcher(text(read(FOLDER + name)))
             .replaceAll(comment -> comment.group().replaceAll(".", "")));
+  }
+
+  private static String style(String name) {
+    return UNNEEDED_IN_STYLES.matcher(text(read(FOLDER + name))).replaceAll("");
   }
 
   private static byte[] preact() {

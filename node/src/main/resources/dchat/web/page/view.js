@@ -2,27 +2,26 @@
 /** The page: conversations on the left, the open one in the middle, people or the cluster beside it. */
 
 import { h } from '../preact.js';
-import { ClusterPage } from '../cluster/cluster.js';
 import { Composer } from '../composer/composer.js';
-import { Dialogs } from './dialogs.js';
 import { titleOf } from '../accounts/directory.js';
 import { chatOf, conversations, isModerator } from '../state/model.js';
 import { nameTag } from '../accounts/faces.js';
-import { ManagePanel } from '../moderation/manage.js';
-import { PeoplePanel, PinsPanel, SearchPanel } from './panels.js';
+import { lazy } from './lazy.js';
 import { spanWords } from '../messages/text.js';
 import { Timeline } from '../messages/timeline.js';
 import { PATIENCE, Trouble } from './trouble.js';
 import { MAIN } from '../state/panes.js';
 import { conversationOf, isGroup, isNotes } from '../state/conversation.js';
 
+const Dialogs = lazy(() => import('./dialogs.js'), 'Dialogs');
+
 /** @type {Record<string, [string, any]>} */
 const PANELS = {
-  people: ['People', PeoplePanel],
-  search: ['Search', SearchPanel],
-  pins: ['Pinned', PinsPanel],
-  cluster: ['Cluster', ClusterPage],
-  manage: ['Manage', ManagePanel],
+  people: ['People', lazy(() => import('./panels.js'), 'PeoplePanel')],
+  search: ['Search', lazy(() => import('./panels.js'), 'SearchPanel')],
+  pins: ['Pinned', lazy(() => import('./panels.js'), 'PinsPanel')],
+  cluster: ['Cluster', lazy(() => import('../cluster/cluster.js'), 'ClusterPage')],
+  manage: ['Manage', lazy(() => import('../moderation/manage.js'), 'ManagePanel')],
 };
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
@@ -37,7 +36,7 @@ export function App({ model, actions }) {
         h('h2', null, title),
         h('button', { class: 'quiet', 'aria-label': 'Close', onClick: () => actions.set({ panel: null }) }, '×')),
       h(Panel, { model, actions })),
-    h(Dialogs, { model, actions }));
+    model.dialog && h(Dialogs, { model, actions }));
 }
 
 function Pane({ model, pane, actions }) {

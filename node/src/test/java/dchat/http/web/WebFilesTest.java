@@ -30,7 +30,7 @@ class WebFilesTest {
   }
 
   @Test
-  void every_script_is_served_preloaded_and_kept_by_the_service_worker()
+  void every_script_is_served_and_kept_by_the_service_worker()
       throws IOException, URISyntaxException {
     Path web = Path.of(WebFiles.class.getResource("/dchat/web/app.js").toURI()).getParent();
     WebFiles served = WebFiles.load();
@@ -42,11 +42,18 @@ class WebFilesTest {
               .map(name -> "/web/" + served.version() + "/" + name)
               .toList();
       assertThat(scripts).isNotEmpty().allMatch(path -> served.find(path).isPresent());
-      for (String path : List.of("/", "/worker.js")) {
-        assertThat(served.find(path).orElseThrow().plain())
-            .asString(StandardCharsets.UTF_8)
-            .contains(scripts);
-      }
+      assertThat(textOf(served, "/worker.js")).contains(scripts);
     }
+  }
+
+  @Test
+  void the_page_preloads_only_what_the_first_screen_needs() {
+    assertThat(textOf(WebFiles.load(), "/"))
+        .contains("/preact.js", "/messages/row.js", "/composer/composer.js")
+        .doesNotContain("/page/dialogs.js", "/moderation/manage.js", "/cluster/cluster.js");
+  }
+
+  private static String textOf(WebFiles served, String path) {
+    return new String(served.find(path).orElseThrow().plain(), StandardCharsets.UTF_8);
   }
 }
