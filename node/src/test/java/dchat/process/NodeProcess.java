@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 /** A node that runs as a separate process, with its ports, data folder and log file. */
 final class NodeProcess {
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String ADMIN_TOKEN_KEY = "dchat.http.admin-token=";
   private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
   /** For an answer whose length has no limit. */
@@ -256,9 +257,15 @@ final class NodeProcess {
     return get("/v1/cluster").map(answer -> json(answer.body()).path("term").asLong()).orElse(-1L);
   }
 
-  /** Asks the node to transfer leadership. It may refuse if the other node's log is behind. */
-  void transferLeadership(NodeProcess to) {
-    administer("POST", "/v1/cluster/leader", "{\"to\":\"" + to.id() + "\"}");
+  /**
+   * Asks the node to transfer leadership. It may refuse if the other node's log is behind.
+   *
+   * @return its answer, for messages of tests
+   */
+  String transferLeadership(NodeProcess to) {
+    return sendAsAdministrator("POST", "/v1/cluster/leader", "{\"to\":\"" + to.id() + "\"}")
+        .map(answer -> "%d from %s: %s".formatted(answer.statusCode(), id, answer.body()))
+        .orElse("none from " + id);
   }
 
   boolean isReady() {
@@ -296,10 +303,29 @@ final class NodeProcess {
 
   /** Sends a request with the node's own admin token. */
   Optional<Integer> administer(String method, String path, String body) {
+    return sendAsAdministrator(method, path, body).map(HttpResponse::statusCode);
+  }
+
+  private Optional<HttpResponse<String>> sendAsAdministrator(
+      String method, String path, String body) {
+    var request = request(method, path, body);
+    adminToken().ifPresent(token -> request.header("Authorization", "Bearer " + token));
+    return send(request);
+  }
+
+  /** A node creates a token in its data folder only if none is configured. */
+  private Optional<String> adminToken() {
+    return settings.stream()
+        .filter(setting -> setting.startsWith(ADMIN_TOKEN_KEY))
+        .map(setting -> setting.substring(ADMIN_TOKEN_KEY.length()))
+        .findFirst()
+        .or(this::createdAdminToken);
+  }
+
+  private Optional<String> createdAdminToken() {
     try {
-      String token = Files.readString(data().resolve("admin-token")).strip();
-      return status(request(method, path, body).header("Authorization", "Bearer " + token));
-    } catch (IOException e) {
+      return Optional.of(Files.readString(data().resolve("admin-token")).strip());
+    } catch (IOException notYet) {
       return Optional.empty();
     }
   }

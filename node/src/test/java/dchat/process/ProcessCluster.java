@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -188,16 +189,23 @@ final class ProcessCluster
 
   /** Transfers leadership. Retries, because the node's log may be behind at first. */
   void makeLeader(NodeProcess node) {
-    Await.until(
-        node.id() + " leads",
-        TIMEOUT,
-        () -> {
-          NodeProcess leader = awaitLeader();
-          if (leader != node) {
-            leader.transferLeadership(node);
-          }
-          return leader == node;
-        });
+    var lastAnswer = new AtomicReference<>("none");
+    try {
+      Await.until(
+          node.id() + " leads",
+          TIMEOUT,
+          () -> {
+            NodeProcess leader = awaitLeader();
+            if (leader != node) {
+              lastAnswer.set(leader.transferLeadership(node));
+            }
+            return leader == node;
+          });
+    } catch (AssertionError late) {
+      String states = nodes.stream().map(NodeProcess::state).collect(Collectors.joining("\n"));
+      throw new AssertionError(
+          "%s; last answer: %s%n%s".formatted(late.getMessage(), lastAnswer.get(), states), late);
+    }
   }
 
   private String peers(Function<NodeProcess, String> name) {

@@ -48,6 +48,8 @@ class ReplicasDifferTest {
     olga.json(first, "PUT", "/v1/rooms/general/messages/m1", "{\"text\":\"pay-1000\"}");
     olga.json(first, "PUT", "/v1/rooms/board", "{\"private\":true}");
     olga.json(first, "PUT", BOARD + "/m2", "{\"text\":\"secret\"}");
+    // On a busy machine, the first node may lose its leadership anyway.
+    CLUSTER.makeLeader(CLUSTER.node(1));
     awaitAgreement();
   }
 
