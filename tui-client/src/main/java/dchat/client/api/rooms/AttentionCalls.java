@@ -1,0 +1,35 @@
+package dchat.client.api.rooms;
+
+import static dchat.client.api.transport.Json.object;
+
+import dchat.client.api.Call;
+import dchat.client.api.ConversationId;
+import dchat.client.api.Reply;
+
+/** Calls about what the signed-in user follows and has read. */
+public final class AttentionCalls {
+  private AttentionCalls() {}
+
+  public static Call<Reply> setJoined(ConversationId room, boolean joined) {
+    return Call.of(joined ? "PUT" : "DELETE", room.path() + "/members/me");
+  }
+
+  public static Call<Reply> setStarred(ConversationId conversation, boolean starred) {
+    return Call.of(starred ? "PUT" : "DELETE", conversation.path() + "/star");
+  }
+
+  public static Call<Reply> setLevel(ConversationId conversation, Level level) {
+    return Call.of(
+        "PUT", conversation.path() + "/notifications", object().put("level", level.wireName()));
+  }
+
+  /** Makes a message and all later ones unread again. */
+  public static Call<Reply> markUnread(ConversationId conversation, long index) {
+    return Call.of("PUT", conversation.path() + "/unread", object().put("index", index));
+  }
+
+  /** Marks all conversations as read up to a log index. */
+  public static Call<Reply> markAllRead(long index) {
+    return Call.of("PUT", "/v1/read-markers", object().put("index", index));
+  }
+}
