@@ -15,7 +15,6 @@ import dchat.client.tui.files.OutboxFolder;
 import dchat.client.tui.input.Enrolment;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
-import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
@@ -63,6 +62,7 @@ final class Effects implements AutoCloseable {
   private final ClusterClient client;
   private final Consumer<Msg> post;
   private final PeopleEffects people;
+  private final MessageEffects messages;
   private final FileEffects files;
   private final Unsent unsent;
   private final EventStream stream;
@@ -76,6 +76,7 @@ final class Effects implements AutoCloseable {
     this.client = session.client();
     this.post = post;
     this.people = new PeopleEffects(client, post);
+    this.messages = new MessageEffects(client, people, post);
     this.files = new FileEffects(client, post);
     this.unsent = new Unsent(client, session.outbox());
     this.stream = client.events(OptionalLong.empty(), this::streamed);
@@ -100,7 +101,7 @@ final class Effects implements AutoCloseable {
           threads.execute(this::poll);
         }
       }
-      case Cmd.ReadDisplayNames r -> threads.execute(this::readDisplayNames);
+      case Cmd.ReadDisplayNames r -> threads.execute(people::readProfiles);
       case Cmd.Search(String words) ->
           ask(() -> new Msg.Searched(words, client.library().search(words)));
       case Cmd.SignIn signIn -> threads.execute(() -> signIn(signIn));
@@ -152,7 +153,10 @@ final class Effects implements AutoCloseable {
       case Cmd.Bell b -> {}
       case Cmd.Notify(String title, String text, Optional<String> own) ->
           own.ifPresent(shell -> threads.execute(() -> notify(shell, title, text)));
-      case Cmd.Open(String url) -> threads.execute(() -> open(url));
+      case Cmd.Open(String url) -> threads.execute(() -> messages.open(url));
+      case Cmd.OfMessage about -> untilEnded(() -> messages.run(about));
+      case Cmd.CheckAudience(String id, ConversationId to, String text) ->
+          ask(() -> new Msg.AudienceCame(id, client.library().audience(to, text).answer()));
       case Cmd.Redraw r -> {}
       case Cmd.Suspend s -> {}
       case Cmd.Quit q -> {}
@@ -162,16 +166,6 @@ final class Effects implements AutoCloseable {
   /** Posts the answer to a question that blocks. */
   private void ask(Supplier<Msg> question) {
     threads.execute(() -> post.accept(question.get()));
-  }
-
-  private void readDisplayNames() {
-    client
-        .library()
-        .displayNames()
-        .answer()
-        .map(DisplayNames::new)
-        .map(Msg.DisplayNamesCame::new)
-        .ifPresent(post);
   }
 
   private void untilEnded(Runnable work) {
@@ -377,12 +371,6 @@ final class Effects implements AutoCloseable {
   private void notify(String command, String title, String text) {
     if (!Programs.notify(command, title, text)) {
       complain("notify-command fails: " + command);
-    }
-  }
-
-  private void open(String url) {
-    if (!Programs.open(url)) {
-      complain("can't open links on this machine: " + url);
     }
   }
 

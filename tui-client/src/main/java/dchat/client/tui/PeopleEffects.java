@@ -3,6 +3,9 @@ package dchat.client.tui;
 import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.accounts.GroupCalls.Group;
+import dchat.client.api.accounts.GroupCalls.Groups;
+import dchat.client.api.accounts.Profiles;
 import dchat.client.api.moderation.ModerationCalls;
 import dchat.client.api.moderation.ModerationCalls.Active;
 import dchat.client.api.moderation.ModerationCalls.Restrictions;
@@ -14,6 +17,8 @@ import dchat.client.text.ModerationText;
 import dchat.client.text.Warnings;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.DisplayNames;
+import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Msg;
 import dchat.client.unicode.Sanitizer;
 import java.time.Duration;
@@ -36,6 +41,17 @@ final class PeopleEffects {
 
   <T> void ask(ApiAction<T> action) {
     answer(action.call()).map(action.text()).ifPresent(this::tell);
+  }
+
+  /** Reads what people are called, their statuses and the groups. */
+  void readProfiles() {
+    Optional<Profiles> profiles = client.library().profiles().answer();
+    if (profiles.isPresent()) {
+      post.accept(new Msg.DisplayNamesCame(new DisplayNames(profiles.get().displayNames())));
+      Optional<List<Group>> groups =
+          client.session().flatMap(any -> client.library().groups().answer()).map(Groups::groups);
+      post.accept(new Msg.MentionableCame(new Mentionable(profiles.get().statuses(), groups)));
+    }
   }
 
   /** Says what a change takes away from people. If it is nothing, sends the change. */

@@ -4,6 +4,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessagePage;
@@ -34,6 +35,7 @@ import dchat.client.tui.view.ClusterPage;
 import dchat.client.tui.view.Help;
 import dchat.client.tui.view.InputLine;
 import dchat.client.tui.view.Layout;
+import dchat.client.tui.view.SavedPage;
 import dchat.client.tui.view.SearchPage;
 import dchat.client.tui.view.StatusLine;
 import dchat.client.tui.view.View;
@@ -282,6 +284,12 @@ public final class PlainChat {
       SearchPage.rows(view.timeline(), search, PLAIN_COLUMNS).forEach(this::printRow);
       model = model.mode(new Mode.Typing());
     }
+    if (model.pane().mode() instanceof Mode.Saved saved && saved.outcome().isPresent()) {
+      SavedPage.rows(view.timeline(), model, saved, PLAIN_COLUMNS, Integer.MAX_VALUE)
+          .forEach(this::printRow);
+      failed |= isPipe() && saved.outcome().get() instanceof Outcome.Failed;
+      model = model.mode(new Mode.Typing());
+    }
     over |= isPipe() && inCommand && model.outbox().rejected() > rejected;
     // Stop, because the room was deleted, and the following lines weren't meant for another one.
     boolean gone =
@@ -353,6 +361,10 @@ public final class PlainChat {
         case Cmd.Ask a -> ask(a, effects);
         case Cmd.Weigh w -> ask(w, effects);
         case Cmd.Restore r -> ask(r, effects);
+        case Cmd.OfMessage m -> ask(m, effects);
+        // Scripts are never asked.
+        case Cmd.CheckAudience check when isPipe() ->
+            inputs.add(new Msg.AudienceCame(check.id(), Optional.of(Audience.NOBODY)));
         case Cmd.Lift l -> ask(l, effects);
         default -> effects.run(command);
       }
@@ -383,6 +395,8 @@ public final class PlainChat {
               .forEach(message -> out.println(PlainFormat.line(message)));
       case Msg.Streamed(StreamEvent.Happened(ChatEvent event)) ->
           out.println(PlainFormat.line(event));
+      case Msg.MessageFound(Outcome.Done(ChatEvent message)) ->
+          out.println(PlainFormat.line(message));
       case Msg.Answered(String id, Outcome.Rejected(String code, String detail)) ->
           out.println("!! rejected: " + detail);
       default -> {}

@@ -1,5 +1,6 @@
 package dchat.client.tui;
 
+import dchat.client.api.messages.MessageLink;
 import dchat.client.api.messages.TimeOrderedIds;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
@@ -141,6 +142,10 @@ public final class ScreenChat {
             device.notify(n.title(), n.text());
           }
           effects.run(n);
+        }
+        case Cmd.CopyLink(long index) -> {
+          device.copy(MessageLink.of(session.client(), index).toString());
+          effects.run(command);
         }
         case Cmd.Suspend s -> {
           device.suspend();

@@ -7,11 +7,15 @@ import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.ActivePeople;
-import dchat.client.api.accounts.DisplayName;
+import dchat.client.api.accounts.GroupCalls;
+import dchat.client.api.accounts.ProfileCalls;
+import dchat.client.api.accounts.Profiles;
 import dchat.client.api.rooms.Room;
+import dchat.client.api.transport.Binding;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
 import dchat.client.api.transport.Request;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,9 +64,47 @@ public final class Library {
     return ask("/v1/users/active", "connected").map(Reply::body).map(Json::people);
   }
 
-  /** Returns all display names by account. */
-  public Outcome<Map<String, DisplayName>> displayNames() {
-    return ask("/v1/people", "people").map(Reply::body).map(Json::displayNames);
+  /** Returns all display names and statuses. */
+  public Outcome<Profiles> profiles() {
+    return ask("/v1/people", "people")
+        .flatMap(
+            reply ->
+                ProfileCalls.people()
+                    .read(reply)
+                    .map(all -> new Profiles(Json.displayNames(reply.body()), statuses(all))));
+  }
+
+  private static Map<String, ProfileCalls.Status> statuses(ProfileCalls.People all) {
+    Map<String, ProfileCalls.Status> statuses = new HashMap<>();
+    all.people().forEach(one -> one.status().ifPresent(has -> statuses.put(one.name(), has)));
+    return statuses;
+  }
+
+  /** Returns the groups that can be mentioned. Needs a session. */
+  public Outcome<GroupCalls.Groups> groups() {
+    return ask(GroupCalls.list().path(), "groups").flatMap(GroupCalls.list()::read);
+  }
+
+  /** Returns whom a text would reach. Stores nothing. */
+  public Outcome<Audience> audience(ConversationId conversation, String text) {
+    Request request =
+        new Request("POST", conversation.path() + "/audience")
+            .json(Map.of("text", text))
+            .expecting(body -> body.has("confirm"));
+    return cluster
+        .askAnyNode(request.as(cluster.session()))
+        .flatMap(reply -> Binding.read(reply.body(), Audience.class));
+  }
+
+  /** Reads the message with this log index. */
+  public Outcome<ChatEvent> message(long index) {
+    return ask("/v1/messages/" + index, body -> cluster.event(body).isPresent(), cluster.session())
+        .map(reply -> cluster.event(reply.body()).orElseThrow());
+  }
+
+  /** Reads the messages that the user has saved, the last saved first. */
+  public Outcome<List<ChatEvent>> saved() {
+    return askForMessages("/v1/saved").map(reply -> messages(reply.body()));
   }
 
   /** Reads one room, also an archived one, by its present or a former name. */

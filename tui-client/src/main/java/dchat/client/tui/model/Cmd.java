@@ -4,6 +4,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessageLink;
 import dchat.client.api.messages.Part;
 import dchat.client.api.moderation.Restriction;
 import dchat.client.api.rooms.RoomCalls;
@@ -23,7 +24,7 @@ public sealed interface Cmd {
   /** Stops sending a command. Its {@link Msg.Answered} still follows. */
   record Withdraw(String id) implements Cmd {}
 
-  /** Asks what people are called. */
+  /** Asks what people are called, and for statuses and groups. */
   record ReadDisplayNames() implements Cmd {}
 
   /** Asks for the cluster's state. */
@@ -164,6 +165,28 @@ public sealed interface Cmd {
 
   /** Opens a web address. */
   record Open(String url) implements Cmd {}
+
+  /** Asks whom a waiting command would reach. Ends in exactly one {@link Msg.AudienceCame}. */
+  record CheckAudience(String id, ConversationId conversation, String text) implements Cmd {}
+
+  /** A command about links or saved messages. Ends in exactly one {@link Msg.Ended}. */
+  sealed interface OfMessage extends Cmd {}
+
+  /**
+   * Reads a message, for {@link Msg.MessageFound}.
+   *
+   * @param url to open in a browser instead, if the link leads to another cluster
+   */
+  record FindMessage(MessageLink link, Optional<String> url) implements OfMessage {}
+
+  /** Shows a message's link, and puts it on the clipboard if there is a screen. */
+  record CopyLink(long index) implements OfMessage {}
+
+  /** Reads the saved messages, for {@link Msg.SavedCame}. */
+  record ReadSaved() implements OfMessage {}
+
+  /** Saves a message for later, or takes it off that list. */
+  record SetSaved(MessageLink link, boolean saved) implements OfMessage {}
 
   /** Draws the whole screen again. */
   record Redraw() implements Cmd {}

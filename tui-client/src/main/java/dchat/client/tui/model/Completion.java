@@ -63,7 +63,6 @@ public record Completion(String head, List<String> candidates, int at) {
       List<String> names =
           people(chat, begun.startsWith("@") ? "@" : "", begun, " ")
               .filter(name -> !listed.contains(name.replace("@", "").strip()))
-              .sorted()
               .toList();
       return names.isEmpty() ? Optional.empty() : Optional.of(new Completion(head, names, 0));
     }
@@ -72,7 +71,7 @@ public record Completion(String head, List<String> candidates, int at) {
     if (word.isEmpty()) {
       return Optional.empty();
     }
-    List<String> fitting = words(before, start, word, chat, commands).sorted().toList();
+    List<String> fitting = words(before, start, word, chat, commands).toList();
     return fitting.isEmpty()
         ? Optional.empty()
         : Optional.of(new Completion(before.substring(0, start), fitting, 0));
@@ -88,6 +87,8 @@ public record Completion(String head, List<String> candidates, int at) {
       case "KEY=VALUE..." -> fitting(POLICY.stream(), "", word, "");
       case "ROLE" -> fitting(ROLES.stream(), "", word, "");
       case "ROOM" -> fitting(chat.roomNames().stream(), word.startsWith("#") ? "#" : "", word, "");
+      case "GROUP" -> fitting(chat.presence().mentionable().groupNames(), "", word, " ");
+      case "", "TEXT" -> Stream.concat(inText(start, word, chat), collectives(word, chat));
       default -> inText(start, word, chat);
     };
   }
@@ -110,6 +111,16 @@ public record Completion(String head, List<String> candidates, int at) {
     return people(chat, "", word, start == 0 ? ": " : " ");
   }
 
+  /** These come after all people, so that nobody notifies a whole room by one Tab too few. */
+  private static Stream<String> collectives(String word, Chat chat) {
+    return word.startsWith("@") && !chat.current().isDirect()
+        ? chat.presence()
+            .mentionable()
+            .collectives()
+            .flatMap(name -> fitting(Stream.of(name), "@", word, " "))
+        : Stream.empty();
+  }
+
   /** Finds accounts by their names, and by the words of display names. */
   private static Stream<String> people(Chat chat, String sign, String word, String after) {
     String called = word.substring(sign.length());
@@ -118,7 +129,8 @@ public record Completion(String head, List<String> candidates, int at) {
             chat.people().stream()
                 .filter(name -> chat.displayNames().isCalled(name, called))
                 .map(name -> sign + name + after))
-        .distinct();
+        .distinct()
+        .sorted();
   }
 
   private static Stream<String> fitting(
@@ -127,7 +139,8 @@ public record Completion(String head, List<String> candidates, int at) {
     return names
         .map(name -> name.startsWith(sign) ? name : sign + name)
         .filter(name -> name.toLowerCase(Locale.ROOT).startsWith(lower))
-        .map(name -> name + after);
+        .map(name -> name + after)
+        .sorted();
   }
 
   public Completion next(int step) {

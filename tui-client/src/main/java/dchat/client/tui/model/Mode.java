@@ -84,6 +84,18 @@ public sealed interface Mode {
     }
   }
 
+  /**
+   * Reading the list of saved messages.
+   *
+   * @param outcome empty until a node has answered
+   * @param chosen the message that Enter opens, from 0
+   */
+  record Saved(Optional<Outcome<List<ChatEvent>>> outcome, int chosen) implements Mode {
+    public List<ChatEvent> messages() {
+      return outcome.flatMap(Outcome::answer).orElse(List.of());
+    }
+  }
+
   /** Looking at the members of the cluster. */
   record ClusterView() implements Mode {}
 }

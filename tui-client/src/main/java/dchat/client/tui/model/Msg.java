@@ -9,6 +9,8 @@ import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.Audience;
+import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
 import dchat.client.api.messages.SearchResults;
@@ -169,6 +171,18 @@ public sealed interface Msg {
 
   /** What people are called. */
   record DisplayNamesCame(DisplayNames names) implements Msg {}
+
+  /** The statuses and groups. */
+  record MentionableCame(Mentionable all) implements Msg {}
+
+  /** Whom a waiting command would reach; empty if no node has told. */
+  record AudienceCame(String id, Optional<Audience> audience) implements Msg {}
+
+  /** The message behind a link was read, or not. */
+  record MessageFound(Outcome<ChatEvent> outcome) implements Msg {}
+
+  /** The saved messages were read, or not. */
+  record SavedCame(Outcome<List<ChatEvent>> outcome) implements Msg {}
 
   /** A notice of the surrounding program. */
   record Told(String text, boolean bad) implements Msg {}

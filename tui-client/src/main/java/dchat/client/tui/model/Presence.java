@@ -22,6 +22,7 @@ import java.util.TreeSet;
  * @param skew how far the cluster's clock is ahead of this machine's
  * @param typing who is typing where
  * @param names what people are called
+ * @param mentionable statuses and groups
  */
 public record Presence(
     Map<String, Instant> lastSpoke,
@@ -29,7 +30,8 @@ public record Presence(
     Set<String> connected,
     Duration skew,
     Typing typing,
-    DisplayNames names) {
+    DisplayNames names,
+    Mentionable mentionable) {
   /** People who have posted within this time count as active. */
   static final Duration ACTIVE_FOR = Duration.ofMinutes(5);
 
@@ -40,7 +42,14 @@ public record Presence(
   private static final int MOST_PEOPLE = 500;
 
   static final Presence NOBODY =
-      new Presence(Map.of(), Set.of(), Set.of(), Duration.ZERO, Typing.NOBODY, DisplayNames.NONE);
+      new Presence(
+          Map.of(),
+          Set.of(),
+          Set.of(),
+          Duration.ZERO,
+          Typing.NOBODY,
+          DisplayNames.NONE,
+          Mentionable.UNKNOWN);
 
   public Presence {
     lastSpoke = Map.copyOf(lastSpoke);
@@ -93,7 +102,8 @@ public record Presence(
 
   /** Updates the difference of the clocks from an event that has just happened. */
   Presence at(Instant there, Instant now) {
-    return new Presence(lastSpoke, guests, connected, Duration.between(now, there), typing, names);
+    return new Presence(
+        lastSpoke, guests, connected, Duration.between(now, there), typing, names, mentionable);
   }
 
   /** Returns how long ago something happened, by the cluster's clock. */
@@ -118,21 +128,27 @@ public record Presence(
       stillGuests.remove(user);
     }
     stillGuests.retainAll(spoke.keySet());
-    return new Presence(spoke, stillGuests, connected, skew, typing.without(user), names);
+    return new Presence(
+        spoke, stillGuests, connected, skew, typing.without(user), names, mentionable);
   }
 
   public Presence typing(Typing next) {
-    return new Presence(lastSpoke, guests, connected, skew, next, names);
+    return new Presence(lastSpoke, guests, connected, skew, next, names, mentionable);
   }
 
   public Presence names(DisplayNames next) {
-    return new Presence(lastSpoke, guests, connected, skew, typing, next);
+    return new Presence(lastSpoke, guests, connected, skew, typing, next, mentionable);
+  }
+
+  public Presence mentionable(Mentionable next) {
+    return new Presence(lastSpoke, guests, connected, skew, typing, names, next);
   }
 
   /** Applies a report of the nodes. People seen posting here stay. */
   public Presence with(ActivePeople told) {
     Presence merged =
-        new Presence(lastSpoke, guests, Set.copyOf(told.connected()), skew, typing, names);
+        new Presence(
+            lastSpoke, guests, Set.copyOf(told.connected()), skew, typing, names, mentionable);
     for (Map.Entry<String, Instant> speaker : told.spoke().entrySet()) {
       String user = speaker.getKey();
       merged = merged.spoke(user, told.guests().contains(user), speaker.getValue());
@@ -144,6 +160,7 @@ public record Presence(
   List<String> people() {
     TreeSet<String> people = new TreeSet<>(lastSpoke.keySet());
     people.addAll(connected);
+    people.addAll(mentionable.statuses().keySet());
     people.addAll(names.byAccount().keySet());
     return List.copyOf(people);
   }

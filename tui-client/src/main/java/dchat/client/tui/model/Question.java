@@ -6,6 +6,7 @@ import dchat.client.tui.input.Secret;
 import dchat.client.tui.text.TextSplitter;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
+import java.util.List;
 import java.util.Locale;
 
 /**
@@ -35,6 +36,12 @@ public sealed interface Question {
    * Asks whether to send a password over an unencrypted connection. If so, runs {@code command}.
    */
   record SendUnencrypted(Cmd command, String node) implements Question {}
+
+  /** Asks whether to send the waiting command with this id despite a warning about its readers. */
+  record Notify(String id, String warning) implements Question {}
+
+  /** Asks whether to open one of a message's links and rooms. If not, the next one is offered. */
+  record Open(List<String> targets, int at) implements Question {}
 
   /** What a typed line means as an answer. */
   enum Answer {
@@ -70,6 +77,11 @@ public sealed interface Question {
       case GoOn(ApiAction<?> change) -> "go on? y/n ";
       case SendUnencrypted(Cmd command, String node) ->
           "send the password unencrypted to " + Grapheme.fit(node, columns / 3) + "? y/n ";
+      case Notify(String id, String warning) -> warning + ". Send? y/n ";
+      case Open(List<String> targets, int at) ->
+          "%d/%d open %s? y/n "
+              .formatted(
+                  at + 1, targets.size(), Grapheme.fit(targets.get(at), Math.max(8, columns - 28)));
       case AsFile(String text) -> "too long for a message; send it as a file? y/n ";
       case Paste(String text) ->
           text.length() > TextSplitter.LONGEST_MESSAGE

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param rejection why the cluster refused the command; if set, it waits for the reader
  * @param waitingFor what it waits for; may be empty
  * @param notBefore when the next attempt is due
+ * @param review whether the sender has to be asked about its audience
  */
 public record Pending(
     Command command,
@@ -22,17 +23,19 @@ public record Pending(
     boolean mayBeCommitted,
     Optional<String> rejection,
     String waitingFor,
-    Instant notBefore) {
+    Instant notBefore,
+    Review review) {
 
   public static Pending of(Command command) {
     return new Pending(
-        command, false, Optional.empty(), false, Optional.empty(), "", Instant.EPOCH);
+        command, false, Optional.empty(), false, Optional.empty(), "", Instant.EPOCH, Review.DUE);
   }
 
   /** Restores a stored command. */
   public static Pending kept(
       Command command, Optional<String> chat, boolean mayBeCommitted, Optional<String> rejection) {
-    return new Pending(command, true, chat, mayBeCommitted, rejection, "", Instant.EPOCH);
+    return new Pending(
+        command, true, chat, mayBeCommitted, rejection, "", Instant.EPOCH, Review.DUE);
   }
 
   public String id() {
@@ -53,7 +56,8 @@ public record Pending(
           case Command.AddRoom add -> new Command.AddRoom(add.id(), user, add.conversation());
           default -> command;
         };
-    return new Pending(next, isStored, chat, mayBeCommitted, rejection, waitingFor, notBefore);
+    return new Pending(
+        next, isStored, chat, mayBeCommitted, rejection, waitingFor, notBefore, review);
   }
 
   /** Returns the same command for its conversation under a new name. */
@@ -66,16 +70,23 @@ public record Pending(
           case Command.AddRoom add -> add;
           case Command.Change change -> change.to(renamed);
         };
-    return new Pending(next, isStored, chat, mayBeCommitted, rejection, waitingFor, notBefore);
+    return new Pending(
+        next, isStored, chat, mayBeCommitted, rejection, waitingFor, notBefore, review);
   }
 
   Pending chat(Optional<String> next) {
-    return new Pending(command, isStored, next, mayBeCommitted, rejection, waitingFor, notBefore);
+    return new Pending(
+        command, isStored, next, mayBeCommitted, rejection, waitingFor, notBefore, review);
+  }
+
+  public Pending review(Review next) {
+    return new Pending(
+        command, isStored, chat, mayBeCommitted, rejection, waitingFor, notBefore, next);
   }
 
   public Pending rejected(String reason) {
     return new Pending(
-        command, isStored, chat, mayBeCommitted, Optional.of(reason), "", Instant.EPOCH);
+        command, isStored, chat, mayBeCommitted, Optional.of(reason), "", Instant.EPOCH, review);
   }
 
   /**
@@ -83,21 +94,30 @@ public record Pending(
    * the same id.
    */
   public Pending unknown(String reason, Instant next) {
-    return new Pending(command, isStored, chat, true, Optional.empty(), reason, next);
+    return new Pending(command, isStored, chat, true, Optional.empty(), reason, next, review);
   }
 
   public Pending delayed(String reason, Instant next) {
-    return new Pending(command, isStored, chat, mayBeCommitted, Optional.empty(), reason, next);
+    return new Pending(
+        command, isStored, chat, mayBeCommitted, Optional.empty(), reason, next, review);
   }
 
   public Pending waitingFor(String what, boolean nowMayBeCommitted) {
     return new Pending(
-        command, isStored, chat, mayBeCommitted || nowMayBeCommitted, rejection, what, notBefore);
+        command,
+        isStored,
+        chat,
+        mayBeCommitted || nowMayBeCommitted,
+        rejection,
+        what,
+        notBefore,
+        review);
   }
 
   /** Resets the command for another attempt. It may still have been committed by an earlier one. */
   Pending again() {
+    Review next = review == Review.DONE ? review : Review.DUE;
     return new Pending(
-        command, isStored, chat, mayBeCommitted, Optional.empty(), "", Instant.EPOCH);
+        command, isStored, chat, mayBeCommitted, Optional.empty(), "", Instant.EPOCH, next);
   }
 }

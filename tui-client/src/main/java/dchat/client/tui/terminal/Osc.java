@@ -1,11 +1,13 @@
 package dchat.client.tui.terminal;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Control sequences for links, titles and notifications. Terminals ignore sequences that they don't
- * support. The texts must not contain control characters.
+ * Control sequences for links, titles, the clipboard and notifications. Terminals ignore sequences
+ * that they don't support. The texts must not contain control characters.
  */
 final class Osc {
   private static final String ESC = "\u001b";
@@ -28,6 +30,11 @@ final class Osc {
   static String link(String url) {
     String id = url.isEmpty() ? "" : "id=" + Integer.toHexString(url.hashCode());
     return BEGINS + "8;" + id + ";" + url + ENDS;
+  }
+
+  static String clipboard(String text) {
+    byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+    return BEGINS + "52;c;" + Base64.getEncoder().encodeToString(bytes) + ENDS;
   }
 
   static String title(String text) {

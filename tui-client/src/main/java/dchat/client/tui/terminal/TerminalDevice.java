@@ -137,6 +137,12 @@ public final class TerminalDevice implements AutoCloseable {
     tty.flush();
   }
 
+  /** Puts a text on the clipboard, if the terminal allows that. */
+  public synchronized void copy(String text) throws IOException {
+    tty.write(Osc.clipboard(text));
+    tty.flush();
+  }
+
   /** Sets the title of the window. */
   public synchronized void title(String text) throws IOException {
     if (!restored && !text.equals(title)) {

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,6 +62,19 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
       all.add(of(line));
     }
     return withLists(all);
+  }
+
+  /** Returns the pieces of all lines. */
+  public static List<Piece> pieces(String text) {
+    return in(text).stream().flatMap(line -> line.pieces.stream()).toList();
+  }
+
+  /** Returns the names that look like mentions, in lower case. Only the nodes know if they are. */
+  public static List<String> names(String text) {
+    return pieces(text).stream()
+        .filter(piece -> piece.kind() == Piece.Kind.MENTION)
+        .map(piece -> piece.text().replaceFirst("^@", "").toLowerCase(Locale.ROOT))
+        .toList();
   }
 
   private static Paragraph of(List<Token> line) {

@@ -1,6 +1,7 @@
 package dchat.client.tui.text;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -17,7 +18,13 @@ public record Piece(Kind kind, String text, Set<Look> looks) {
     SIGN,
     CODE,
     LINK,
-    MENTION
+    MENTION,
+    ROOM
+  }
+
+  /** Returns where a link leads. */
+  public Optional<String> url() {
+    return kind == Kind.LINK ? Links.url(text) : Optional.empty();
   }
 
   static List<Piece> of(Token token, Set<Look> looks) {

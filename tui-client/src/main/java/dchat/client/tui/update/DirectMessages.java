@@ -80,7 +80,8 @@ final class DirectMessages {
     if (obstacle.isPresent()) {
       return model.error(obstacle.get());
     }
-    return Rooms.enter(model.chat(model.chat().withRoom(conversation)), conversation);
+    return Statuses.opened(
+        Rooms.enter(model.chat(model.chat().withRoom(conversation)), conversation), conversation);
   }
 
   /** {@code /ignore NAME}: the direct messages of a person don't ring and aren't counted. */
@@ -167,11 +168,11 @@ final class DirectMessages {
    * Returns the name as others write it. The cluster ignores case, but here each spelling would be
    * a separate conversation.
    */
-  private static String known(Model model, String typed) {
+  static String known(Model model, String typed) {
     return model.chat().people().stream().filter(typed::equalsIgnoreCase).findFirst().orElse(typed);
   }
 
-  private static String bare(String person) {
+  static String bare(String person) {
     return person.startsWith("@") ? person.substring(1) : person;
   }
 }

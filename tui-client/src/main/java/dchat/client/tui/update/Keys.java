@@ -10,7 +10,6 @@ import dchat.client.tui.model.Completion;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Identity;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
@@ -18,7 +17,6 @@ import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Ui;
 import dchat.client.tui.text.Emoji;
-import dchat.client.tui.text.Links;
 import dchat.client.tui.text.TextSplitter;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.Timeline;
@@ -87,6 +85,7 @@ public final class Keys {
       case Mode.NewRoom n -> prompts.newRoom(model, key);
       case Mode.Help help -> pages.help(model, help, key);
       case Mode.Search search -> pages.search(model, search, key);
+      case Mode.Saved saved -> SavedMessages.press(model, saved, key, picker);
       case Mode.ClusterView c ->
           Prompts.isLeaving(key) ? Step.of(Prompts.back(model)) : Step.of(model);
     };
@@ -95,6 +94,7 @@ public final class Keys {
   private static boolean isPage(Mode mode) {
     return mode instanceof Mode.Help
         || mode instanceof Mode.Search
+        || mode instanceof Mode.Saved
         || mode instanceof Mode.ClusterView;
   }
 
@@ -188,22 +188,12 @@ public final class Keys {
       case "d" ->
           pane.editor().isEmpty() ? Leaving.leaveUnlessPending(model) : Step.of(edited(model, key));
       case "r" -> Step.of(Prompts.startRecalling(model));
-      case "o" -> openLink(model);
+      case "o" -> MessageLinks.openLast(model);
       case "x" -> Step.of(picker.open(Prompts.withoutAbout(model)));
       case "n" -> Step.of(Rooms.enter(model, model.listing().neighbour(1)));
       case "p" -> Step.of(Rooms.enter(model, model.listing().neighbour(-1)));
       default -> Step.of(edited(model, key));
     };
-  }
-
-  /** Opens the last link of the conversation. */
-  private static Step openLink(Model model) {
-    return model.chat().currentRoom().lines().reversed().stream()
-        .filter(Line::isSaid)
-        .flatMap(line -> Links.in(line.text()).reversed().stream())
-        .findFirst()
-        .map(link -> Step.of(model, new Cmd.Open(link.url())))
-        .orElseGet(() -> Step.of(model.note("there is no link here")));
   }
 
   private Step alt(Model model, Key key) {

@@ -150,12 +150,13 @@ final class Moderation {
           new ApiAction<>(
               AccountCalls.invite(Integer.parseInt(argument), "7d"), AccountText::invitation));
     }
-    return Names.isValid(argument) && isRoom(model)
+    String name = DirectMessages.known(model, DirectMessages.bare(argument));
+    return Names.isValid(name) && isRoom(model)
         ? ask(
             model,
             ApiAction.of(
-                RoomCalls.addMember(room(model), argument),
-                argument + " can read and write in #" + room(model)))
+                RoomCalls.addMember(room(model), name),
+                name + " can read and write in #" + room(model)))
         : error(
             model, "/invite creates an invitation; /invite NAME adds somebody to a private room");
   }

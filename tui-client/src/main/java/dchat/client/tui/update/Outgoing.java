@@ -46,7 +46,9 @@ public final class Outgoing {
   static Step say(
       Model model, String id, ConversationId conversation, String text, Optional<String> replyTo) {
     Model there = conversation.isDirect() ? model.chat(model.chat().withRoom(conversation)) : model;
-    return add(there, new Command.Say(id, model.me().orElse(""), conversation, text, replyTo));
+    return add(
+        Statuses.written(there, conversation, text),
+        new Command.Say(id, model.me().orElse(""), conversation, text, replyTo));
   }
 
   static Step add(Model model, Command command) {
@@ -60,11 +62,16 @@ public final class Outgoing {
     }
     Step step = Step.of(model);
     for (Command command : model.outbox().due(model.now())) {
-      step =
-          step.then(
-              m -> Step.of(m.outbox(m.outbox().sending(command, m.now())), new Cmd.Send(command)));
+      step = step.then(m -> send(m, command));
     }
     return step;
+  }
+
+  private static Step send(Model model, Command command) {
+    Pending pending = model.outbox().find(command.id()).orElseThrow();
+    return Audiences.isCleared(model, pending)
+        ? Step.of(model.outbox(model.outbox().sending(command, model.now())), new Cmd.Send(command))
+        : Audiences.advance(model, pending);
   }
 
   /** Adds the stored messages before the current ones, to be sent in this order. */

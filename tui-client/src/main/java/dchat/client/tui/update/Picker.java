@@ -26,7 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** {@code ^X}: chooses a message to answer, edit, delete or react to, or to save its files. */
+/**
+ * {@code ^X}: chooses a message to answer, edit, delete or react to, or to use its files and links.
+ */
 final class Picker {
   private static final int PAGE = 10;
 
@@ -157,7 +159,13 @@ final class Picker {
       case "p" -> pin(Prompts.back(model), line);
       case "v" -> Step.of(fold(model, line));
       case "s" -> Attachments.save(Prompts.back(model), line, false);
-      case "o" -> Attachments.save(Prompts.back(model), line, true);
+      case "o" ->
+          line.details().files().isEmpty()
+              ? MessageLinks.openIn(Prompts.back(model), line)
+              : Attachments.save(Prompts.back(model), line, true);
+      case "g" -> MessageLinks.openIn(Prompts.back(model), line);
+      case "l" -> Step.of(Prompts.back(model), new Cmd.CopyLink(line.index()));
+      case "b" -> SavedMessages.save(Prompts.back(model), line);
       case "+" -> Step.of(write(model, Mode.Act.REACTION, line));
       case "q" -> Step.of(Prompts.back(model));
       default -> {

@@ -109,7 +109,7 @@ final class Prompts {
     Model typing = back(model);
     return switch (question.answer(typed)) {
       case YES -> isLeaving(key) ? Step.of(refused(typing, question)) : agreed(typing, question);
-      case NO -> Step.of(refused(typing, question));
+      case NO -> Step.of(isLeaving(key) ? refused(typing, question) : declined(typing, question));
       case NEITHER ->
           Step.of(refused(Keys.edit(typing, typing.pane().editor().insert(typed)), question));
     };
@@ -122,11 +122,21 @@ final class Prompts {
       case Question.TakeBack(Command command, String text) -> Outgoing.add(model, command);
       case Question.DeleteRoom(ConversationId room) -> rooms.delete(model, room);
       case Question.GoOn(ApiAction<?> change) -> Step.of(model, new Cmd.Ask(change));
+      case Question.Notify(String id, String warning) -> Audiences.agreed(model, id);
+      case Question.Open(List<String> targets, int at) ->
+          MessageLinks.follow(model, targets.get(at));
       case Question.Paste(String text) -> insert(model, text);
       case Question.AsFile(String text) -> sendAsFile(model, text);
       case Question.SendUnencrypted(Cmd command, String node) ->
           Step.of(model, new Cmd.AllowUnencrypted(), command);
     };
+  }
+
+  private static Model declined(Model model, Question question) {
+    return question instanceof Question.Open(List<String> targets, int at)
+            && at + 1 < targets.size()
+        ? ask(model, new Question.Open(targets, at + 1))
+        : refused(model, question);
   }
 
   private static Model refused(Model model, Question question) {
@@ -136,6 +146,8 @@ final class Prompts {
           model.note(room.label() + " was not deleted");
       case Question.SendUnencrypted s -> model.note("the password was not sent");
       case Question.GoOn(ApiAction<?> change) -> model.note("nothing was changed");
+      case Question.Notify(String id, String warning) -> Audiences.refused(model, id);
+      case Question.Open o -> model;
       case Question.TakeBack t -> model;
       case Question.Paste p -> model;
       case Question.AsFile a -> model;
@@ -232,6 +244,12 @@ final class Prompts {
             query,
             found ? Optional.of(lines.get(at)) : Optional.empty(),
             found ? at : lines.size()));
+  }
+
+  /** Returns whether a question or a password prompt is open. */
+  static boolean isAsking(Model model) {
+    return model.pane().mode() instanceof Mode.Confirming
+        || model.pane().mode() instanceof Mode.Asking;
   }
 
   static boolean isLeaving(Key key) {

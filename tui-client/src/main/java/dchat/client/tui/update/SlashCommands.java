@@ -49,7 +49,7 @@ final class SlashCommands {
             "/query", "/dm", "/names", "/who", "/part", "/close", "/nick", "/name", "/whois",
             "/users")
         .forEach((alias, name) -> handlers.put(alias, handlers.get(name)));
-    handlers.put("/away", note(m -> "others see who is here; you needn't say that you are away"));
+    handlers.put("/away", handlers.get("/status"));
   }
 
   private void addConversations(RoomCommands rooms, DirectMessages directs) {
@@ -75,12 +75,21 @@ final class SlashCommands {
     add("/msg NAMES TEXT", "send one direct message", directs::say);
     add("/ignore NAME", "silence someone's direct messages", local(DirectMessages::ignore));
     add("/me TEXT", "describe an action", inRoom(this::act));
-    add("/who", "who is online, or in this group (also /names)", note(Rooms::who));
+    add(
+        "/who",
+        "who is online, or in this group (also /names)",
+        note(m -> Statuses.withAll(m, Rooms.who(m))));
     add("/users PREFIX", "find registered names (also /whois)", DirectMessages::find);
     add("/search WORDS", "search all rooms and direct messages", SlashCommands::search);
     add("/upload FILE", "send files", inRoom((m, a) -> Attachments.upload(m, newId.get(), a)));
     add("/save [FILE]", "save the last file of this conversation", Attachments::save);
     add("/pins [WHO]", "list pins; let moderators or members pin here", RoomCommands::pins);
+    add("/open LINK", "go to a message, by its link or number", MessageLinks::open);
+    add("/link [NAME]", "copy the link of the last message", MessageLinks::copy);
+    add(
+        "/saved [add or remove]",
+        "list the messages saved for later",
+        member(SavedMessages::command));
     add("/del", "delete your last message here", inRoom((m, a) -> directs.askToTakeBack(m)));
     add("/retry", "send rejected messages again", (m, a) -> Waiting.retry(m));
     add("/edit", "edit a waiting message", (m, a) -> Waiting.edit(m));
@@ -95,6 +104,10 @@ final class SlashCommands {
     add("/passwd", "change your password", (m, a) -> SigningIn.changePassword(m));
     add("/delete-account", "delete your account", (m, a) -> SigningIn.deleteAccount(m));
     add("/name NAME", "change the name that others see (also /nick)", SlashCommands::rename);
+    add(
+        "/status [END] [TEXT]",
+        "set your status: /status 3d on holiday",
+        member(Statuses::command));
     add(
         "/cluster",
         "show the nodes",
@@ -126,6 +139,10 @@ final class SlashCommands {
     people("/reports [ID]", "list reports; close one", member(Moderation::reports));
     people("/reset NAME", "help with a lost password", member(Moderation::reset));
     people("/restore [DELETED]", "restore a deleted room", member(Moderation::restore));
+    people(
+        "/group [GROUP]",
+        "list groups; change one: set, add, remove, delete",
+        member(GroupCommand::run));
     people("/audit", "show who did what", member(Moderation::audit));
     people("/mod [NAME [ROLE]]", "list bans and mutes; change a role", member(Moderation::mod));
     people(

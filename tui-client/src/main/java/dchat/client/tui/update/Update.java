@@ -19,6 +19,7 @@ import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Marks;
+import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
@@ -79,6 +80,7 @@ public final class Update {
     Step step =
         react(model, msg)
             .then(m -> Step.of(asksForPasswords ? SigningIn.askWhenDue(m) : m))
+            .then(m -> Step.of(Audiences.askWhenDue(m)))
             .then(Marks::update)
             .then(after -> Typing.report(model, after))
             .then(after -> Preferences.keepList(model, after));
@@ -125,6 +127,11 @@ public final class Update {
           Step.of(model.chat(model.chat().presence(model.chat().presence().with(people))));
       case Msg.DisplayNamesCame(DisplayNames names) ->
           Step.of(model.chat(model.chat().presence(model.chat().presence().names(names))));
+      case Msg.MentionableCame(Mentionable all) ->
+          Step.of(model.chat(model.chat().presence(model.chat().presence().mentionable(all))));
+      case Msg.AudienceCame came -> Audiences.onAnswer(model, came).then(Outgoing::pump);
+      case Msg.MessageFound found -> MessageLinks.onFound(model, found, picker);
+      case Msg.SavedCame came -> Step.of(SavedMessages.onList(model, came));
       case Msg.Told(String text, boolean bad) ->
           Step.of(bad ? model.error(text).link(model.link().notStarted()) : model.note(text));
       case Msg.Closed() -> Step.of(model, new Cmd.Quit());

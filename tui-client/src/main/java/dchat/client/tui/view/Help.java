@@ -16,11 +16,17 @@ public final class Help {
       List.of(
           new Entry("Enter, Alt-Enter or ^J", "send; start a new line"),
           new Entry("//text", "send text that begins with a slash"),
-          new Entry("^X", "choose a message: reply, edit, delete, pin, react, save, v view all"),
+          new Entry("^X", "choose a message, then press one of these keys:"),
+          new Entry("  r e d p, 1-6 +", "reply, edit, delete, pin; react"),
+          new Entry("  l b u", "copy its link; save it for later; mark it unread"),
+          new Entry(
+              "  o g s v",
+              "open its file or link; go to its link or #room; save its files; view all"),
           new Entry("^O", "open the last link"),
           new Entry(
               "Tab",
-              "complete names and :emoji:; on an empty line: choose a room, + new, - delete"),
+              "complete names, groups and :emoji:; on an empty line: choose a room, + new, -"
+                  + " delete"),
           new Entry("^N ^P, Alt-1..9", "next, previous, numbered room"),
           new Entry("F4, Alt-a", "next room with unread messages"),
           new Entry(

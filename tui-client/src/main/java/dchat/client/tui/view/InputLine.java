@@ -15,6 +15,7 @@ import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The last row of the screen: the prompt and the input. */
 public final class InputLine {
@@ -25,6 +26,8 @@ public final class InputLine {
 
   /** A long prompt leaves this many columns for the input. */
   private static final int LEAST_INPUT = 10;
+
+  private static final int LEAST_HINT = 12;
 
   private InputLine() {}
 
@@ -52,6 +55,13 @@ public final class InputLine {
       at = canvas.put(row, at, text, stands ? Tone.QUIET : Tone.NORMAL);
     }
     canvas.cursor(row, start + width(clusters, first, cursor));
+    drawHint(canvas, InputHint.of(model), row, at + 2, layout.columns() - 1);
+  }
+
+  private static void drawHint(Canvas canvas, String hint, int row, int from, int end) {
+    if (!hint.isEmpty() && end - from >= LEAST_HINT) {
+      canvas.putBefore(row, end, Grapheme.fit(hint, end - from), Tone.NOTICE);
+    }
   }
 
   /** Draws several lines below each other, as many as there is room for. */
@@ -100,6 +110,7 @@ public final class InputLine {
       case Mode.Picking p -> false;
       case Mode.Help h -> false;
       case Mode.Search s -> false;
+      case Mode.Saved s -> false;
       case Mode.ClusterView c -> false;
     };
   }
@@ -124,14 +135,7 @@ public final class InputLine {
               + ": "
               + recalling.found().map(Sanitizer::line).orElse("");
       case Mode.NewRoom n -> "new room> ";
-      case Mode.Picking(long index) when model.chat().currentRoom().isArchived() ->
-          hasFiles(model, index) ? "s save, o open, d delete, Esc " : "j k, d delete, Esc ";
-      case Mode.Picking(long index) when hasFiles(model, index) ->
-          layout.isNarrow() ? "s save, o open, Esc " : "s save, o open, r e d p, 1-6 +, Esc ";
-      case Mode.Picking p ->
-          layout.isNarrow()
-              ? "j k, r e d p, 1-6 +, Esc "
-              : "j k, r reply, e edit, d delete, p pin, " + keys() + "+, Esc ";
+      case Mode.Picking(long index) -> picking(model, index, layout);
       case Mode.Browsing b ->
           layout.isNarrow()
               ? brief(b.room(), layout) + "? arrows Enter + - Esc"
@@ -144,8 +148,35 @@ public final class InputLine {
               : layout.isNarrow()
                   ? "arrows Enter Esc "
                   : "arrows choose, Enter goes there, PgUp PgDn, Esc closes ";
+      case Mode.Saved s ->
+          s.messages().isEmpty()
+              ? "Esc closes "
+              : layout.isNarrow()
+                  ? "arrows Enter Delete Esc "
+                  : "arrows choose, Enter goes there, Delete removes, Esc closes ";
       case Mode.ClusterView c -> "Esc closes ";
     };
+  }
+
+  /** Returns the keys for the chosen message, with as many words as there is room for. */
+  private static String picking(Model model, long index, Layout layout) {
+    boolean hasFiles = hasFiles(model, index);
+    String open = hasFiles ? "s save, o open, " : "o open, ";
+    String keep = "l link, b later, u unread, ";
+    Stream<String> choices =
+        model.chat().currentRoom().isArchived()
+            ? Stream.of("j k, " + open + keep + "d delete", open + "l b u d")
+            : Stream.of(
+                "r reply, e edit, d delete, p pin, " + open + keep + keys() + "+",
+                "r reply, e edit, d delete, p pin, " + open + keep + "1-6 + react",
+                "r reply, e edit, d del, " + open + keep + "p, 1-6 +",
+                "r reply, " + open + keep + "e d p 1-6 +",
+                hasFiles ? open + "r e d p l b u" : "r e d p o l b u, 1-6 +");
+    List<String> all = choices.map(keys -> keys + ", Esc ").toList();
+    return all.stream()
+        .filter(keys -> Grapheme.width(keys) < layout.columns())
+        .findFirst()
+        .orElse(all.getLast());
   }
 
   /** Shortens the label of a group, which could fill the whole row. */

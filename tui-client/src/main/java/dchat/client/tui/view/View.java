@@ -48,6 +48,12 @@ public final class View {
               layout,
               SearchPage.rows(timeline, search, layout.columns() - 2),
               search.scroll());
+      case Mode.Saved saved ->
+          page(
+              canvas,
+              layout,
+              SavedPage.rows(timeline, model, saved, layout.columns() - 2, layout.height()),
+              0);
       case Mode.ClusterView() -> page(canvas, layout, ClusterPage.rows(model), 0);
       default -> {
         rooms(canvas, model, layout);

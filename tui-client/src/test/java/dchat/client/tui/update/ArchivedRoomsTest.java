@@ -97,7 +97,8 @@ class ArchivedRoomsTest {
         .send(new Msg.Searched("fish", new Outcome.Done<>(new SearchResults(List.of(hit)))));
     c.press(Key.Name.ENTER).found(found("old", true));
     assertThat(c.commands).contains(new Cmd.GetPart(old, new Part.Around(7)));
-    assertThat(c.screen()).contains("ARCHIVED, read-only", "j k, d delete, Esc");
+    assertThat(c.screen())
+        .contains("ARCHIVED, read-only", "j k, o open, l link, b later, u unread, d delete, Esc");
     c.press(Key.Name.ESCAPE).enter("/join ops");
     assertThat(c.listed()).doesNotContain("old");
   }

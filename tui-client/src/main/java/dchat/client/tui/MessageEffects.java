@@ -1,0 +1,78 @@
+package dchat.client.tui;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageLink;
+import dchat.client.api.messages.SavedCalls;
+import dchat.client.tui.model.ApiAction;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Msg;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Runs the commands about links and saved messages. */
+final class MessageEffects {
+  private final ClusterClient client;
+  private final PeopleEffects people;
+  private final Consumer<Msg> post;
+
+  MessageEffects(ClusterClient client, PeopleEffects people, Consumer<Msg> post) {
+    this.client = client;
+    this.people = people;
+    this.post = post;
+  }
+
+  void run(Cmd.OfMessage command) {
+    switch (command) {
+      case Cmd.FindMessage(MessageLink link, Optional<String> url) -> find(link, url);
+      case Cmd.CopyLink(long index) ->
+          post.accept(new Msg.Told("link: " + MessageLink.of(client, index), false));
+      case Cmd.ReadSaved() -> readSaved();
+      case Cmd.SetSaved(MessageLink link, boolean saved) -> setSaved(link, saved);
+    }
+  }
+
+  /** Opens a URL in the reader's browser. */
+  void open(String url) {
+    if (!Programs.open(url)) {
+      post.accept(new Msg.Told("can't open links on this machine: " + url, true));
+    }
+  }
+
+  private void find(MessageLink link, Optional<String> url) {
+    if (url.isPresent() && link.isForeignTo(client)) {
+      open(url.get());
+    } else {
+      post.accept(new Msg.MessageFound(message(link)));
+    }
+  }
+
+  private Outcome<ChatEvent> message(MessageLink link) {
+    return link.isForeignTo(client)
+        ? new Outcome.Rejected<>(
+            "foreign-link",
+            "%s isn't a known node of this chat. If it is this chat, give only the number %d"
+                .formatted(link.base().orElseThrow(), link.index()))
+        : client.library().message(link.index());
+  }
+
+  private void setSaved(MessageLink link, boolean saved) {
+    switch (message(link)) {
+      case Outcome.Failed<?> failed ->
+          post.accept(new Msg.Told("nothing was changed: " + failed.detail(), true));
+      case Outcome.Done(ChatEvent message) ->
+          people.ask(
+              ApiAction.of(
+                  SavedCalls.set(message.conversation(), message.id(), saved),
+                  saved ? "saved for later; /saved lists it" : "no longer saved"));
+    }
+    if (!saved) {
+      readSaved();
+    }
+  }
+
+  private void readSaved() {
+    post.accept(new Msg.SavedCame(client.library().saved()));
+  }
+}

@@ -1,0 +1,146 @@
+package dchat.client.tui.update;
+
+import dchat.client.api.messages.Audience;
+import dchat.client.api.messages.Command;
+import dchat.client.text.Formats;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.Mode;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Question;
+import dchat.client.tui.model.Step;
+import dchat.client.tui.outbox.Pending;
+import dchat.client.tui.outbox.Review;
+import dchat.client.tui.text.Paragraph;
+import dchat.client.unicode.Sanitizer;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
+/**
+ * Asks the sender before a message or an edit notifies many people, or names somebody who can't
+ * read it. Meanwhile it waits in the outbox, so it is stored and later messages don't overtake it.
+ */
+final class Audiences {
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  /** A question waits for a pause, so that it doesn't take keys that belong to the next message. */
+  private static final Duration TYPING_PAUSE = Duration.ofSeconds(1);
+
+  /** Nodes ask for confirmation above this number of people. */
+  private static final int FEW = 20;
+
+  private static final Set<String> WHOLE_ROOM = Set.of("here", "channel", "all", "everyone");
+
+  private Audiences() {}
+
+  /** Returns whether a command whose turn has come can be sent without further steps. */
+  static boolean isCleared(Model model, Pending pending) {
+    return pending.review() == Review.DONE
+        || pending.mayBeCommitted()
+        || !(model.identity() instanceof Identity.Member)
+        || !text(pending.command()).contains("@");
+  }
+
+  /** Takes the next step for a command whose turn has come, but which isn't cleared. */
+  static Step advance(Model model, Pending pending) {
+    Command command = pending.command();
+    return switch (pending.review()) {
+      case DUE ->
+          Step.of(
+              change(
+                  model,
+                  command.id(),
+                  p -> p.review(Review.RUNNING).delayed("", model.now().plus(TIMEOUT))),
+              new Cmd.CheckAudience(command.id(), command.conversation(), text(command)));
+      // Its turn comes again only after the timeout.
+      case RUNNING -> onAnswer(model, new Msg.AudienceCame(command.id(), Optional.empty()));
+      case QUESTION, DONE -> Step.of(model);
+    };
+  }
+
+  static Step onAnswer(Model model, Msg.AudienceCame came) {
+    Optional<Command> waiting =
+        model
+            .outbox()
+            .find(came.id())
+            .filter(pending -> pending.review() == Review.RUNNING && !pending.isRejected())
+            .map(Pending::command);
+    if (waiting.isEmpty()) {
+      return Step.of(model);
+    }
+    Command command = waiting.get();
+    Optional<String> warning =
+        came.audience().isPresent() ? warning(command, came.audience().get()) : guess(command);
+    Review next = warning.isPresent() ? Review.QUESTION : Review.DONE;
+    return Step.of(
+        change(model, came.id(), p -> p.review(next).delayed(warning.orElse(""), Instant.EPOCH)));
+  }
+
+  private static Optional<String> warning(Command command, Audience audience) {
+    String where = command.conversation().label();
+    List<String> parts = new ArrayList<>();
+    if (audience.notified() > FEW || audience.unreachable().isEmpty()) {
+      parts.add(
+          "notifies " + Formats.count(audience.notified(), "person", "people") + " in " + where);
+    }
+    if (!audience.unreachable().isEmpty()) {
+      String place = command.conversation().isDirect() ? "these direct messages" : where;
+      parts.add(String.join(", ", audience.unreachable()) + " can't read " + place);
+    }
+    return Optional.of(String.join("; ", parts)).filter(words -> audience.confirm());
+  }
+
+  private static Optional<String> guess(Command command) {
+    return Paragraph.names(Sanitizer.text(text(command))).stream()
+        .filter(WHOLE_ROOM::contains)
+        .findFirst()
+        .map(name -> "@" + name + " may notify everybody in " + command.conversation().label());
+  }
+
+  /** Opens the next question, also again if something else has closed it without an answer. */
+  static Model askWhenDue(Model model) {
+    boolean isFree =
+        model.pane().mode() instanceof Mode.Typing
+            && model.identity() instanceof Identity.Member
+            && (model.pane().editor().isEmpty()
+                || model.ui().touched().plus(TYPING_PAUSE).isBefore(model.now()));
+    return model.outbox().pending().stream()
+        .filter(pending -> isFree && isAsked(pending))
+        .findFirst()
+        .map(pending -> Prompts.ask(model, new Question.Notify(pending.id(), pending.waitingFor())))
+        .orElse(model);
+  }
+
+  private static boolean isAsked(Pending pending) {
+    return pending.review() == Review.QUESTION && !pending.isRejected();
+  }
+
+  static Step agreed(Model model, String id) {
+    return Outgoing.pump(
+        change(model, id, p -> isAsked(p) ? p.review(Review.DONE).delayed("", Instant.EPOCH) : p));
+  }
+
+  /** Keeps the message like a rejected one, so that the sender can edit, send or drop it. */
+  static Model refused(Model model, String id) {
+    return change(model, id, p -> isAsked(p) ? p.review(Review.DONE).rejected(p.waitingFor()) : p)
+        .note("not sent: /edit changes it, /retry sends it, /drop discards it");
+  }
+
+  private static Model change(Model model, String id, UnaryOperator<Pending> change) {
+    return model.outbox(model.outbox().update(id, change));
+  }
+
+  private static String text(Command command) {
+    return switch (command) {
+      case Command.Say say -> say.text();
+      case Command.Change change -> change.body().getOrDefault("text", "");
+      case Command.AddRoom add -> "";
+    };
+  }
+}

@@ -1,0 +1,108 @@
+package dchat.client.tui.update;
+
+import dchat.client.api.Outcome;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageLink;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Question;
+import dchat.client.tui.model.Step;
+import dchat.client.tui.text.Links;
+import dchat.client.tui.text.Paragraph;
+import dchat.client.tui.text.Piece;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Opens the links and rooms that messages name, and the links to messages. */
+final class MessageLinks {
+  private MessageLinks() {}
+
+  /** {@code ^O}: opens the last link of the conversation. */
+  static Step openLast(Model model) {
+    return model.chat().currentRoom().lines().reversed().stream()
+        .filter(Line::isSaid)
+        .flatMap(line -> Paragraph.pieces(line.text()).reversed().stream())
+        .flatMap(piece -> piece.url().stream())
+        .findFirst()
+        .map(url -> follow(model, url))
+        .orElseGet(() -> Step.of(model.note("there is no link here")));
+  }
+
+  /** Opens the link or the room in a message. If there are several, offers each in turn. */
+  static Step openIn(Model model, Line line) {
+    List<String> targets = targets(model, line);
+    return switch (targets.size()) {
+      case 0 -> Step.of(model.error("this message has no link, room or file"));
+      case 1 -> follow(model, targets.getFirst());
+      default -> Step.of(Prompts.ask(model, new Question.Open(targets, 0)));
+    };
+  }
+
+  /** Returns the URLs in a message, and its rooms with their {@code #}. */
+  static List<String> targets(Model model, Line line) {
+    return Paragraph.pieces(line.text()).stream()
+        .flatMap(piece -> isRoom(model, piece) ? Stream.of(piece.text()) : piece.url().stream())
+        .distinct()
+        .toList();
+  }
+
+  private static boolean isRoom(Model model, Piece piece) {
+    return piece.kind() == Piece.Kind.ROOM
+        && model.chat().roomNamed(piece.text().substring(1)).isPresent();
+  }
+
+  /** Opens one of the {@link #targets}. */
+  static Step follow(Model model, String target) {
+    if (target.startsWith("#")) {
+      return RoomCommands.join(model, target);
+    }
+    return Step.of(
+        model,
+        MessageLink.parse(target)
+            .<Cmd>map(link -> new Cmd.FindMessage(link, Optional.of(target)))
+            .orElseGet(() -> new Cmd.Open(target)));
+  }
+
+  /** {@code /open}. */
+  static Step open(Model model, String typed) {
+    Optional<MessageLink> link = MessageLink.parse(typed);
+    if (link.isPresent()) {
+      return Step.of(model, new Cmd.FindMessage(link.get(), Optional.empty()));
+    }
+    return Optional.of(typed)
+        .filter(room -> room.startsWith("#"))
+        .or(() -> Links.in(typed).stream().findFirst().map(Links.Link::url))
+        .map(target -> follow(model, target))
+        .orElseGet(() -> Step.of(model.error("add a message's link or its number: /open LINK")));
+  }
+
+  static Step onFound(Model model, Msg.MessageFound found, Picker picker) {
+    return switch (found.outcome()) {
+      case Outcome.Done(ChatEvent message) ->
+          Prompts.isAsking(model)
+              ? Step.of(model.note("answer the question first, then open the link again"))
+              : picker.open(Prompts.back(model), message.conversation(), message.index());
+      case Outcome.Failed<?> failed ->
+          Step.of(model.error("can't open the message: " + failed.detail()));
+    };
+  }
+
+  /** {@code /link}: copies the link of the last message here, or of somebody's last one. */
+  static Step copy(Model model, String name) {
+    return last(model, name)
+        .map(line -> Step.of(model, new Cmd.CopyLink(line.index())))
+        .orElseGet(() -> Step.of(model.error("there is no such message here")));
+  }
+
+  /** Returns the last message here, or the last one of a person if the name isn't empty. */
+  static Optional<Line> last(Model model, String name) {
+    String author = name.replaceFirst("^@", "");
+    return model.chat().currentRoom().lines().reversed().stream()
+        .filter(line -> line.isSaid() && !line.isTakenBack())
+        .filter(line -> author.isEmpty() || author.equalsIgnoreCase(line.user()))
+        .findFirst();
+  }
+}

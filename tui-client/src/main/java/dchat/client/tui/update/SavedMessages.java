@@ -1,0 +1,84 @@
+package dchat.client.tui.update;
+
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageLink;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Mode;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Step;
+import dchat.client.tui.view.Layout;
+import dchat.client.tui.view.SavedPage;
+import java.util.List;
+import java.util.Optional;
+
+/** Saves messages for later, and handles the page that lists them. */
+final class SavedMessages {
+  private SavedMessages() {}
+
+  /** {@code /saved}. Its arguments serve the plain chat, which can't choose a message. */
+  static Step command(Model model, String argument) {
+    if (argument.isEmpty()) {
+      return Step.of(model.mode(new Mode.Saved(Optional.empty(), 0)), new Cmd.ReadSaved());
+    }
+    String[] words = argument.split("\\s+", 2);
+    String which = words.length > 1 ? words[1] : "";
+    boolean adds = "add".equals(words[0]);
+    return MessageLink.parse(which)
+        .or(
+            () ->
+                MessageLinks.last(model, which)
+                    .map(line -> new MessageLink(Optional.empty(), line.index())))
+        .filter(link -> adds || "remove".equals(words[0]))
+        .map(link -> Step.of(model, new Cmd.SetSaved(link, adds)))
+        .orElseGet(
+            () ->
+                Step.of(
+                    model.error(
+                        "/saved add and /saved remove take a link, a message's number, or the"
+                            + " name of somebody who has written here")));
+  }
+
+  static Step save(Model model, Line line) {
+    return model.identity() instanceof Identity.Member
+        ? Step.of(model, new Cmd.SetSaved(new MessageLink(Optional.empty(), line.index()), true))
+        : Step.of(model.error("sign in to save messages: /login"));
+  }
+
+  /** Shows the list, unless the reader has closed the page. */
+  static Model onList(Model model, Msg.SavedCame came) {
+    return model.pane().mode() instanceof Mode.Saved open
+        ? choose(model, new Mode.Saved(Optional.of(came.outcome()), open.chosen()), 0)
+        : model;
+  }
+
+  static Step press(Model model, Mode.Saved page, Key key, Picker picker) {
+    List<ChatEvent> all = page.messages();
+    if (all.isEmpty()) {
+      return Step.of(Prompts.back(model));
+    }
+    ChatEvent chosen = all.get(page.chosen());
+    int screen = SavedPage.perScreen(Layout.of(model).height());
+    return switch (key.name()) {
+      case ENTER -> picker.open(Prompts.back(model), chosen.conversation(), chosen.index());
+      case DELETE ->
+          Step.of(
+              model, new Cmd.SetSaved(new MessageLink(Optional.empty(), chosen.index()), false));
+      case UP, WHEEL_UP -> Step.of(choose(model, page, -1));
+      case DOWN, WHEEL_DOWN -> Step.of(choose(model, page, 1));
+      case PAGE_UP -> Step.of(choose(model, page, -screen));
+      case PAGE_DOWN -> Step.of(choose(model, page, screen));
+      case HOME -> Step.of(choose(model, page, -all.size()));
+      case END -> Step.of(choose(model, page, all.size()));
+      default -> Step.of(Prompts.back(model));
+    };
+  }
+
+  private static Model choose(Model model, Mode.Saved page, int step) {
+    int last = Math.max(0, page.messages().size() - 1);
+    return model.mode(new Mode.Saved(page.outcome(), Math.clamp(page.chosen() + step, 0, last)));
+  }
+}

@@ -1,0 +1,128 @@
+package dchat.client.tui.update;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.accounts.ProfileCalls;
+import dchat.client.api.accounts.ProfileCalls.Status;
+import dchat.client.tui.model.ApiAction;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Step;
+import dchat.client.tui.text.Paragraph;
+import dchat.client.tui.view.InputHint;
+import dchat.client.unicode.Sanitizer;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Sets the reader's status, and reports that of the people to whom the reader writes. */
+final class Statuses {
+  private static final String USAGE =
+      "/status TEXT sets it, and /status - clears it. To let it expire, begin with 30m, 2h, 3d,"
+          + " 17:00 or a date: /status 2027-01-04 on holiday";
+
+  private static final Pattern END =
+      Pattern.compile(
+          "(?:(?<number>\\d{1,4})(?<unit>[mhdw])|(?<time>\\d\\d?:\\d\\d)|\\d{4}-\\d\\d-\\d\\d)");
+
+  private Statuses() {}
+
+  /** {@code /status}. */
+  static Step command(Model model, String argument) {
+    if (argument.isEmpty()) {
+      String mine = InputHint.status(model, model.me().orElse("")).orElse("you have no status");
+      return Step.of(model.note(mine + "; " + USAGE));
+    }
+    if ("-".equals(argument)) {
+      return Step.of(
+          model, new Cmd.Ask(ApiAction.of(ProfileCalls.clearStatus(), "your status is cleared")));
+    }
+    String[] words = argument.split("\\s+", 2);
+    Matcher end = END.matcher(words[0]);
+    if (!end.matches()) {
+      return set(model, new Status(argument, Optional.empty()));
+    }
+    Optional<Instant> until =
+        end(end, model.now().atZone(ZoneId.systemDefault())).filter(model.now()::isBefore);
+    if (until.isEmpty()) {
+      return Step.of(model.error(words[0] + " isn't a time in the future"));
+    }
+    return words.length == 1
+        ? Step.of(model.error("add a text: /status " + words[0] + " in a meeting"))
+        : set(model, new Status(words[1], until));
+  }
+
+  private static Step set(Model model, Status status) {
+    return Step.of(
+        model,
+        new Cmd.Ask(
+            ApiAction.of(
+                ProfileCalls.setStatus(status.text(), status.until()),
+                "your status: " + InputHint.describe(status))));
+  }
+
+  /** A time of day means the next one, and a date its beginning. */
+  private static Optional<Instant> end(Matcher typed, ZonedDateTime now) {
+    if (typed.group("unit") != null) {
+      Duration unit =
+          switch (typed.group("unit")) {
+            case "m" -> Duration.ofMinutes(1);
+            case "h" -> Duration.ofHours(1);
+            case "d" -> Duration.ofDays(1);
+            default -> Duration.ofDays(7);
+          };
+      return Optional.of(
+          now.toInstant().plus(unit.multipliedBy(Long.parseLong(typed.group("number")))));
+    }
+    try {
+      if (typed.group("time") == null) {
+        return Optional.of(LocalDate.parse(typed.group()).atStartOfDay(now.getZone()).toInstant());
+      }
+      ZonedDateTime today = now.with(LocalTime.parse(typed.group().replaceFirst("^(?=\\d:)", "0")));
+      return Optional.of((today.isAfter(now) ? today : today.plusDays(1)).toInstant());
+    } catch (DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Reports the status of the other people in a direct conversation. */
+  static Model opened(Model model, ConversationId conversation) {
+    return report(model, InputHint.partners(conversation).stream());
+  }
+
+  /** Reports the status of those whom a message names, or who get it in another conversation. */
+  static Model written(Model model, ConversationId conversation, String text) {
+    List<String> elsewhere =
+        conversation.equals(model.chat().current()) ? List.of() : InputHint.partners(conversation);
+    return report(
+        model, Stream.concat(elsewhere.stream(), Paragraph.names(Sanitizer.text(text)).stream()));
+  }
+
+  private static Model report(Model model, Stream<String> names) {
+    List<String> notices =
+        names
+            .filter(name -> !name.equalsIgnoreCase(model.me().orElse("")))
+            .flatMap(name -> InputHint.status(model, name).stream())
+            .distinct()
+            .toList();
+    return notices.isEmpty() ? model : model.note(String.join("\n", notices));
+  }
+
+  /** Adds everybody's status to the answer to {@code /who}, because those who are away matter. */
+  static String withAll(Model model, String who) {
+    List<String> all =
+        model.chat().presence().mentionable().statuses().keySet().stream()
+            .sorted()
+            .flatMap(name -> InputHint.status(model, name).stream())
+            .toList();
+    return all.isEmpty() ? who : who + "\n" + String.join("\n", all);
+  }
+}

@@ -1,0 +1,96 @@
+package dchat.client.tui.view;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.accounts.ProfileCalls.Status;
+import dchat.client.text.Formats;
+import dchat.client.tui.model.Conversation;
+import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Mentionable;
+import dchat.client.tui.model.Mode;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.text.Paragraph;
+import dchat.client.unicode.Sanitizer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What stands at the end of the input's row: mostly the status of those who are written to. */
+public final class InputHint {
+  private static final Duration NOTICE_TIME = Duration.ofSeconds(10);
+
+  private InputHint() {}
+
+  /** Returns the hint, or an empty string. */
+  static String of(Model model) {
+    if (!(model.pane().mode() instanceof Mode.Typing)) {
+      return "";
+    }
+    String typed = Sanitizer.text(model.pane().editor().text());
+    Stream<String> answered =
+        model.pane().about().filter(about -> about.act() == Mode.Act.REPLY).stream()
+            .map(about -> about.line().user());
+    // The name that was typed last comes first, because the end may not fit.
+    Stream<String> names =
+        Stream.of(
+                Paragraph.names(typed).reversed().stream(),
+                answered,
+                partners(model.chat().current()).stream())
+            .flatMap(some -> some);
+    return hiddenNotice(model)
+        .filter(notice -> typed.isEmpty())
+        .orElseGet(
+            () ->
+                names
+                    .flatMap(name -> about(model, name).stream())
+                    .distinct()
+                    .collect(Collectors.joining("; ")));
+  }
+
+  /** Returns a new notice that the reader has scrolled away from, such as a copied link. */
+  private static Optional<String> hiddenNotice(Model model) {
+    Conversation room = model.chat().currentRoom();
+    return room.lines().reversed().stream()
+        .takeWhile(line -> model.pane().scroll().back() > 0)
+        .filter(Line::isLocal)
+        .findFirst()
+        .filter(notice -> notice.at().plus(NOTICE_TIME).isAfter(model.now()))
+        .map(notice -> Sanitizer.line(notice.text()));
+  }
+
+  /** Returns the other people of a direct conversation; nobody for a room. */
+  public static List<String> partners(ConversationId conversation) {
+    return conversation instanceof ConversationId.Direct(List<String> others) ? others : List.of();
+  }
+
+  private static Optional<String> about(Model model, String name) {
+    Mentionable known = model.chat().presence().mentionable();
+    return switch (name) {
+      case "here" -> known.groups().map(any -> "@here: those in this room who are online");
+      case "channel", "all", "everyone" ->
+          known.groups().map(any -> "@" + name + ": everybody in this room");
+      default ->
+          known
+              .group(name)
+              .map(group -> "@" + group.name() + ": " + String.join(", ", group.members()))
+              .or(() -> status(model, name));
+    };
+  }
+
+  /** Returns a person's name and status, if there is one. */
+  public static Optional<String> status(Model model, String name) {
+    return model
+        .chat()
+        .presence()
+        .mentionable()
+        .status(name, model.now())
+        .map(status -> name + ": " + describe(status));
+  }
+
+  /** Returns a status with its end. */
+  public static String describe(Status status) {
+    return status.text()
+        + status.until().map(end -> " (until " + Formats.time(end) + ")").orElse("");
+  }
+}

@@ -1,0 +1,93 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.Session;
+import dchat.client.api.messages.Audience;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.fake.Examples;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Mode;
+import dchat.client.tui.model.Msg;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class AudiencesTest {
+  private static final Audience MANY = new Audience(34, List.of(), true);
+
+  private final TestClient c =
+      TestClient.live(100, 24).signedIn(new Session("ann", "token")).connect();
+
+  private TestClient reaches(Audience audience) {
+    String id = c.requested(Cmd.CheckAudience.class).getLast().id();
+    return c.send(new Msg.AudienceCame(id, Optional.of(audience)));
+  }
+
+  @Test
+  void a_message_to_a_few_is_sent_without_a_question() {
+    assertThat(c.enter("hi @bob").sent()).isEmpty();
+    assertThat(reaches(new Audience(1, List.of(), false)).sent()).containsExactly("id-1");
+  }
+
+  @Test
+  void later_messages_wait_behind_the_question() {
+    c.enter("@here lunch").enter("second");
+    assertThat(reaches(MANY).screen()).contains("notifies 34 people in #general. Send? y/n");
+    assertThat(c.pass(Duration.ofMinutes(1)).sent()).isEmpty();
+    assertThat(c.enter("y").sent()).containsExactly("id-1");
+    assertThat(c.answered("id-1", Examples.committed(9, false)).sent())
+        .containsExactly("id-1", "id-2");
+  }
+
+  @Test
+  void a_refused_message_can_be_edited() {
+    c.enter("ask @bob");
+    assertThat(reaches(new Audience(0, List.of("bob"), true)).screen())
+        .contains("bob can't read #general. Send? y/n");
+    assertThat(c.press(Key.Name.ESCAPE).pass(Duration.ofMinutes(1)).sent()).isEmpty();
+    assertThat(c.enter("/edit").model.pane().editor().text()).isEqualTo("ask @bob");
+  }
+
+  @Test
+  void a_refused_message_is_sent_on_request_without_another_question() {
+    c.enter("@here lunch");
+    assertThat(reaches(MANY).enter("n").enter("/retry").sent()).containsExactly("id-1");
+  }
+
+  @Test
+  void the_question_waits_for_a_pause_and_keeps_the_next_draft() {
+    c.enter("@here lunch").type("and th");
+    assertThat(reaches(MANY).model.pane().mode()).isInstanceOf(Mode.Typing.class);
+    c.pass(Duration.ofSeconds(2)).enter("y");
+    assertThat(c.sent()).containsExactly("id-1");
+    assertThat(c.model.pane().editor().text()).isEqualTo("and th");
+  }
+
+  @Test
+  void without_an_answer_only_a_mention_of_the_whole_room_needs_confirmation() {
+    c.enter("@bob types `@here`").pass(Duration.ofSeconds(2)).pass(Duration.ofMillis(100));
+    assertThat(c.sent()).containsExactly("id-1");
+    c.answered("id-1", Examples.committed(9, false));
+    assertThat(c.enter("*@All* look").pass(Duration.ofSeconds(2)).screen())
+        .contains("@all may notify everybody in #general. Send? y/n");
+    // A late answer doesn't send what the sender is being asked about.
+    assertThat(reaches(Audience.NOBODY).sent()).containsExactly("id-1");
+  }
+
+  @Test
+  void an_edit_is_checked_too() {
+    c.happened(ChatEvent.Type.CHAT, "ann", "general", "lunch", "m1");
+    c.press(Key.control('x')).type("e").enter(" @channel");
+    assertThat(c.requested(Cmd.CheckAudience.class).getLast().text()).isEqualTo("lunch @channel");
+    assertThat(reaches(MANY).sent()).isEmpty();
+    assertThat(c.enter("yes").sent()).hasSize(1);
+  }
+
+  @Test
+  void guests_are_not_asked() {
+    assertThat(TestClient.live(80, 24).enter("@here hi").sent()).hasSize(1);
+  }
+}
