@@ -2,6 +2,8 @@ package dchat.chat;
 
 import dchat.chat.account.Account;
 import dchat.chat.account.AccountRules;
+import dchat.chat.account.GroupRules;
+import dchat.chat.account.ProfileRules;
 import dchat.chat.account.SignInRules;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AsMember;
@@ -20,6 +22,7 @@ import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.ModerationCommand.Note;
 import dchat.chat.command.Once;
 import dchat.chat.command.Origin;
+import dchat.chat.command.PeopleCommand;
 import dchat.chat.command.PushCommand;
 import dchat.chat.command.RetentionCommand;
 import dchat.chat.command.RetentionCommand.CleanUp;
@@ -60,6 +63,8 @@ final class Rules {
   private final RoomRules rooms;
   private final AccountRules accounts;
   private final SignInRules signIns;
+  private final ProfileRules profiles;
+  private final GroupRules groups;
   private final PolicyRules policy;
   private final RestrictionRules restrictions;
   private final ReportRules reports;
@@ -79,6 +84,8 @@ final class Rules {
     rooms = version.rooms(batch, roomMembers, version.visibility(batch));
     accounts = version.accounts(batch, roomMembers);
     signIns = version.signIns(batch, accounts);
+    profiles = new ProfileRules(batch);
+    groups = new GroupRules(batch);
     policy = new PolicyRules(batch, accounts);
     restrictions = version.restrictions(batch, signIns, roomMembers);
     reports = version.reports(batch);
@@ -111,6 +118,7 @@ final class Rules {
       }
       case Once once -> batch.once(once, now.index(), change -> apply(change, now));
       case AccountCommand account -> apply(account, now);
+      case PeopleCommand people -> apply(people, now);
       case RoomCommand room -> apply(room, now);
       case MessageCommand message -> apply(message, now);
       case FileCommand file -> apply(file, now);
@@ -157,6 +165,16 @@ final class Rules {
       case AccountCommand.ChangePassword change -> accounts.changePassword(change, now);
       case AccountCommand.AllowReset allow -> authorized(allow, now, signIns::allowReset);
       case AccountCommand.ResetPassword reset -> signIns.resetPassword(reset, now);
+    };
+  }
+
+  private ChatResult apply(PeopleCommand command, Moment now) throws SQLException {
+    return switch (command) {
+      case PeopleCommand.SetStatus set -> authorized(set, now, profiles::setStatus);
+      case PeopleCommand.SetPause set -> authorized(set, now, profiles::setPause);
+      case PeopleCommand.SetGroup set -> authorized(set, now, groups::set);
+      case PeopleCommand.ChangeGroup change -> authorized(change, now, groups::change);
+      case PeopleCommand.DeleteGroup delete -> authorized(delete, now, groups::delete);
     };
   }
 

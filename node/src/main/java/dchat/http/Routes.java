@@ -5,10 +5,12 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import dchat.http.api.Context;
 import dchat.http.endpoint.account.AccountEndpoints;
 import dchat.http.endpoint.account.BotEndpoint;
+import dchat.http.endpoint.account.GroupEndpoints;
 import dchat.http.endpoint.account.InvitationEndpoints;
 import dchat.http.endpoint.account.PersonEndpoints;
 import dchat.http.endpoint.account.PortraitEndpoints;
 import dchat.http.endpoint.account.SessionEndpoints;
+import dchat.http.endpoint.account.StatusEndpoints;
 import dchat.http.endpoint.cluster.AddressEndpoint;
 import dchat.http.endpoint.cluster.BackupEndpoint;
 import dchat.http.endpoint.cluster.ClusterEndpoints;
@@ -84,6 +86,8 @@ final class Routes {
                     new ClockEndpoints(context).routes(),
                     new PreviewEndpoints(context).routes(),
                     new PersonEndpoints(context).routes(),
+                    new StatusEndpoints(context).routes(),
+                    new GroupEndpoints(context).routes(),
                     new RestrictionEndpoints(context).routes(),
                     new ReportEndpoints(context).routes(),
                     new InvitationEndpoints(context).routes(),

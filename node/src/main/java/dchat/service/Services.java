@@ -25,6 +25,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -89,6 +90,11 @@ public record Services(
   /** Returns the roles, bans and webhooks after the last applied batch. */
   public Moderation moderation() {
     return chat.get().moderation();
+  }
+
+  /** Returns the names of all groups, in lower case. Cheap. */
+  public Set<String> groups() {
+    return moderation().groups();
   }
 
   /** Finds a room by its present or a former name, whoever may see it. */

@@ -1282,12 +1282,12 @@ paths:
   /v1/people:
     get:
       operationId: getPeople
-      summary: The display names and pictures of people
+      summary: The display names, pictures and statuses of people
       description: Read it again after an event `people`.
       security: [{}, {session: []}]
       responses:
         "200":
-          description: People without a display name and a picture are missing
+          description: People who have none of them are missing
           content: {application/json: {schema: {$ref: "#/components/schemas/People"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{name}/display-name:
@@ -1315,6 +1315,113 @@ paths:
         - {$ref: "#/components/parameters/idempotencyKey"}
       responses:
         "200": {$ref: "#/components/responses/Index", description: Removed}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/{name}/status:
+    parameters: [{$ref: "#/components/parameters/path-name"}]
+    put:
+      operationId: setStatus
+      summary: Set your status; `me` is your account
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/Status"}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Everybody who is signed in sees it}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: clearStatus
+      summary: Clear your status, or as a moderator that of someone else
+      security: [{session: []}, {admin: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Cleared}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/accounts/me/pause:
+    put:
+      operationId: pauseNotifications
+      summary: Pause notifications on all of your devices
+      description: Badges stay. `GET /v1/unread` has `pausedUntil` while the pause lasts.
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/Pause"}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Paused}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: resumeNotifications
+      summary: End the pause
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Ended}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/groups:
+    get:
+      operationId: getGroups
+      summary: The groups that can be mentioned, with their members
+      description: Read it again after an event `people`.
+      security: [{session: []}, {admin: []}]
+      responses:
+        "200":
+          description: Groups and members are sorted by name
+          content: {application/json: {schema: {$ref: "#/components/schemas/Groups"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/groups/{name}:
+    parameters: [{$ref: "#/components/parameters/path-name"}]
+    put:
+      operationId: setGroup
+      summary: Create a group, or replace its members (moderators)
+      description: The name is stored in lower case. It can't be that of an account, nor `here`, `channel`, `all` or `everyone`.
+      security: [{session: []}, {admin: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/GroupMembers"}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Stored}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    patch:
+      operationId: changeGroup
+      summary: Add and remove members of a group (moderators)
+      security: [{session: []}, {admin: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody:
+        required: true
+        content: {application/json: {schema: {$ref: "#/components/schemas/GroupChange"}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Stored}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: deleteGroup
+      summary: Delete a group (moderators)
+      security: [{session: []}, {admin: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Deleted}
         "307": {$ref: "#/components/responses/Redirect"}
         default: {$ref: "#/components/responses/Problem"}
   /v1/accounts/{name}/picture:
@@ -1904,6 +2011,7 @@ components:
             - unknown-message
             - unknown-file
             - unknown-hook
+            - unknown-group
             - method-not-allowed
             - redirected-as-get
             - request-timeout
@@ -1914,6 +2022,7 @@ components:
             - room-archived
             - room-protected
             - room-limit
+            - group-limit
             - file-limit
             - last-owner
             - change-under-way
@@ -2080,6 +2189,43 @@ components:
                 type: boolean
                 description: "others have the same name or a similar one, so show the account's name, too"
               picture: {type: string, description: the id of the file}
+              status: {$ref: "#/components/schemas/Status", description: only with a session}
+    Status:
+      type: object
+      additionalProperties: false
+      required: [text]
+      properties:
+        text: {type: string, maxLength: 100, description: one line}
+        until: {type: string, format: date-time, description: "when it expires, which no event announces"}
+    Pause:
+      type: object
+      additionalProperties: false
+      required: [until]
+      properties: {until: {type: string, format: date-time, description: at most a year ahead}}
+    Groups:
+      type: object
+      required: [groups]
+      properties:
+        groups:
+          type: array
+          maxItems: 200
+          items:
+            type: object
+            required: [name, members]
+            properties:
+              name: {type: string, description: in lower case}
+              members: {type: array, items: {type: string}, description: names of accounts}
+    GroupMembers:
+      type: object
+      additionalProperties: false
+      required: [members]
+      properties: {members: {type: array, maxItems: 1000, items: {type: string}, description: names of accounts}}
+    GroupChange:
+      type: object
+      additionalProperties: false
+      properties:
+        add: {type: array, maxItems: 1000, items: {type: string}, description: names of accounts}
+        remove: {type: array, maxItems: 1000, items: {type: string}, description: removed even if they are in `add`}
     DisplayName:
       type: object
       additionalProperties: false
@@ -2439,6 +2585,9 @@ components:
         createdAt: {type: string, format: date-time, description: missing for guests}
         deletedAt: {type: string, format: date-time, description: if the account was deleted}
         role: {type: string, description: missing for guests and deleted accounts}
+        status: {$ref: "#/components/schemas/Status"}
+        pausedUntil: {type: string, format: date-time, description: the end of the pause of notifications}
+        groups: {type: array, items: {type: string}, description: the names of the person's groups}
         sessions:
           type: array
           items:

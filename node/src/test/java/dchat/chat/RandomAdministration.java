@@ -27,6 +27,11 @@ import dchat.chat.command.ModerationCommand.Note;
 import dchat.chat.command.ModerationCommand.Report;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.ModerationCommand.SetRole;
+import dchat.chat.command.PeopleCommand.ChangeGroup;
+import dchat.chat.command.PeopleCommand.DeleteGroup;
+import dchat.chat.command.PeopleCommand.SetGroup;
+import dchat.chat.command.PeopleCommand.SetPause;
+import dchat.chat.command.PeopleCommand.SetStatus;
 import dchat.chat.command.PushCommand.FoundPush;
 import dchat.chat.command.PushCommand.RecordPush;
 import dchat.chat.command.PushCommand.SetPush;
@@ -52,6 +57,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Stream;
 
 /** Random commands about accounts, moderation and programs. */
 final class RandomAdministration {
@@ -68,6 +75,7 @@ final class RandomAdministration {
 
   void addAll() {
     addAccounts();
+    addPeople();
     addModeration();
     addPrograms();
   }
@@ -152,6 +160,43 @@ final class RandomAdministration {
         1,
         RevokeInvitation.class,
         () -> new RevokeInvitation(a.by(Role.MODERATOR), a.earlier(Invite.class).code()));
+  }
+
+  private void addPeople() {
+    all.add(
+        2,
+        SetStatus.class,
+        a::session,
+        s ->
+            new SetStatus(
+                a.below(4) > 0 ? a.by(s) : a.by(Role.MODERATOR),
+                s.account(),
+                a.oneOf("away", "für 🙂", ""),
+                until()));
+    all.add(1, SetPause.class, () -> new SetPause(a.by(a.session()), until()));
+    all.add(
+        2,
+        SetGroup.class,
+        () ->
+            new SetGroup(
+                a.by(Role.MODERATOR), a.oneOf("oncall", "sre", Account.key(a.name())), accounts()));
+    all.add(
+        1,
+        ChangeGroup.class,
+        () -> new ChangeGroup(a.by(Role.MODERATOR), group(), accounts(), accounts()));
+    all.add(1, DeleteGroup.class, () -> new DeleteGroup(a.by(Role.MODERATOR), group()));
+  }
+
+  private OptionalLong until() {
+    return a.below(3) > 0 ? OptionalLong.of(a.now() + a.duration()) : OptionalLong.empty();
+  }
+
+  private String group() {
+    return a.any(a.view().moderation().groups().stream().sorted());
+  }
+
+  private List<Long> accounts() {
+    return Stream.generate(a::accountId).limit(a.below(4)).toList();
   }
 
   /** Returns an account that may have been deleted. */

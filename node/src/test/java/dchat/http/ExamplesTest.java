@@ -140,6 +140,13 @@ class ExamplesTest extends HttpTest {
       -                   administrator PUT /v1/cluster/members/node2 {"raft":"127.0.0.1:19002"}
       -                   administrator DELETE /v1/cluster/members/node2
       announced-address   administrator PUT /v1/cluster/members/node1/address {"ip":"127.0.0.1"}
+
+      -                   ann PUT /v1/accounts/me/status {"text":"away until Monday","until":"2023-11-20T08:00:00.000Z"}
+      people-with-status  ann GET /v1/people
+      -                   ann PUT /v1/accounts/me/pause {"until":"2023-11-20T08:00:00.000Z"}
+      -                   ann PUT /v1/groups/oncall {"members":["ann"]}
+      -                   ann PATCH /v1/groups/oncall {"add":["bob"]}
+      groups              ann GET /v1/groups
       """;
 
   private static final String ON_A_FOLLOWER =

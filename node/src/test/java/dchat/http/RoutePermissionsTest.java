@@ -128,6 +128,15 @@ class RoutePermissionsTest extends HttpTest {
       PUT /v1/accounts/me/display-name {"displayName":"Me"} | 401 200 200 200 200 200 403 401 401
       PUT /v1/accounts/{target}/display-name {"displayName":"Nice"} | 401 403 403 403 200 403 403 401 401
       DELETE /v1/accounts/{target}/display-name | 401 403 403 200 200 403 403 401 401
+      PUT /v1/accounts/me/status {"text":"away"} | 401 200 200 200 200 403 403 401 401
+      PUT /v1/accounts/{target}/status {"text":"away"} | 401 403 403 403 403 403 403 401 401
+      DELETE /v1/accounts/{target}/status | 401 403 403 200 200 403 403 401 401
+      PUT /v1/accounts/me/pause {"until":"soon"} | 401 400 400 400 400 400 403 401 401
+      DELETE /v1/accounts/me/pause | 401 200 200 200 200 200 403 401 401
+      GET /v1/groups | 401 200 200 200 200 200 403 401 401
+      PUT /v1/groups/{id} {"members":["{target}"]} | 401 403 403 200 200 403 403 401 401
+      PATCH /v1/groups/{id} {"add":["{target}"]} | 401 403 403 404 404 403 403 401 401
+      DELETE /v1/groups/{id} | 401 403 403 404 404 403 403 401 401
       GET /v1/files | 401 403 403 200 200 403 403 401 401
       GET /v1/restrictions | 401 200 200 200 200 200 403 401 401
       PUT /v1/restrictions/{id} {"kind":"ban","account":"{target}","duration":"1h"} | 401 403 403 200 200 403 403 401 401

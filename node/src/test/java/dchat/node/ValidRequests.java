@@ -42,7 +42,10 @@ final class ValidRequests {
       .* /v1/cluster/(members/.*|leader) | id=node0 ip=127.0.0.1 to=<leader>
       POST /v1/(accounts|bots|hooks) | name=<new> to=<url>
       .* /v1/accounts/me.*|.* /v1/session.* | as=<session> id=1 address=<url>
-      PUT /v1/accounts/.name./picture | name=olga
+      PUT /v1/accounts/.name./(picture|status) | name=olga
+      PUT /v1/accounts/.*/(status|pause) | until=<later>
+      PUT /v1/groups/.* | name=<new>
+      .* /v1/groups/.* | name=<group> add=<account> remove=<account>
       .* /v1/hooks/.name./.token. | token=<token>
       .* /v1/hooks/.* | name=<hook>
       PUT /v1/imports/.id. | room=<new>
@@ -133,6 +136,8 @@ final class ValidRequests {
   private String create(String kind, String name) {
     return switch (kind) {
       case "now" -> Instant.now().toString();
+      case "later" -> Instant.now().plusSeconds(3_600).toString();
+      case "group" -> put("/v1/groups/", name, "{'members':[]}");
       case "password" -> PASSWORD;
       case "secret" -> name + "s".repeat(32);
       case "address" -> cluster.programAddress();

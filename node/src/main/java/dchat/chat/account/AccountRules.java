@@ -106,9 +106,10 @@ public class AccountRules {
     }
   }
 
-  /** Returns whether an account has this name, or one that people would mistake for it. */
+  /** Returns whether a group or an account has this name, or an account has a similar one. */
   boolean isTaken(String name) {
-    return batch.accounts().named(name).or(() -> lookalike(name)).isPresent();
+    return batch.moderation().groups().contains(Account.key(name))
+        || batch.accounts().named(name).or(() -> lookalike(name)).isPresent();
   }
 
   protected Optional<Account> lookalike(String name) {
@@ -298,7 +299,7 @@ public class AccountRules {
     batch.tables().memberships().forgetMarkers(leaving.id());
     roomMembers.leaveAll(leaving.id(), now);
     batch.tell(new PersonalEvent.SessionsChanged(now.index(), leaving.id()));
-    if (leaving.displayName().isPresent()) {
+    if (new ProfileRules(batch).forget(leaving.id()) || leaving.displayName().isPresent()) {
       batch.tell(new PersonalEvent.PeopleChanged(now.index()));
     }
   }

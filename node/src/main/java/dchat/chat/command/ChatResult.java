@@ -37,6 +37,9 @@ public sealed interface ChatResult {
     UNKNOWN_FILE("unknown-file"),
     /** There is no such webhook, or its token was renewed. */
     UNKNOWN_HOOK("unknown-hook"),
+    UNKNOWN_GROUP("unknown-group"),
+    /** There are too many groups, or the group would have too many members. */
+    GROUP_LIMIT("group-limit"),
     /** Another bot or webhook has the token that the client has chosen. */
     TOKEN_TAKEN("token-taken"),
     /** The message belongs to someone else. */

@@ -19,6 +19,7 @@ public sealed interface LogCommand extends Sent
         AsMember,
         Once,
         AccountCommand,
+        PeopleCommand,
         RoomCommand,
         MessageCommand,
         FileCommand,

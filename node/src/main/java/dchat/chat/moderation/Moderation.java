@@ -9,34 +9,38 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Policy, roles, restrictions and webhooks as of one applied index. Immutable.
+ * Policy, roles, restrictions, webhooks and the names of groups as of one applied index. Immutable.
  *
  * @param founded the policy, once the log contains one. Until then, everything works as in the
  *     version without roles
  * @param roles the roles of moderators and owners, by account
  * @param restrictions all restrictions by id, including expired ones
  * @param hooks by {@link Hook#key}
+ * @param groups in lower case
  */
 public record Moderation(
     Optional<Policy> founded,
     Map<Long, Role> roles,
     Map<String, Restriction> restrictions,
-    Map<String, Hook> hooks) {
+    Map<String, Hook> hooks,
+    Set<String> groups) {
   static final Moderation NONE = new Moderation(Optional.empty(), Map.of(), Map.of());
 
-  /** Creates one without webhooks. */
+  /** Creates one without webhooks and groups. */
   public Moderation(
       Optional<Policy> founded, Map<Long, Role> roles, Map<String, Restriction> restrictions) {
-    this(founded, roles, restrictions, Map.of());
+    this(founded, roles, restrictions, Map.of(), Set.of());
   }
 
   public Moderation {
     roles = Map.copyOf(roles);
     restrictions = Map.copyOf(restrictions);
     hooks = Map.copyOf(hooks);
+    groups = Set.copyOf(groups);
   }
 
   /** Returns the webhook with this name, ignoring case. */
@@ -65,7 +69,7 @@ public record Moderation(
   }
 
   Moderation with(Policy policy) {
-    return new Moderation(Optional.of(policy), roles, restrictions, hooks);
+    return new Moderation(Optional.of(policy), roles, restrictions, hooks, groups);
   }
 
   public Moderation with(long account, Role role) {
@@ -75,30 +79,34 @@ public record Moderation(
     } else {
       changed.put(account, role);
     }
-    return new Moderation(founded, changed, restrictions, hooks);
+    return new Moderation(founded, changed, restrictions, hooks, groups);
   }
 
   Moderation with(Restriction restriction) {
     Map<String, Restriction> changed = new HashMap<>(restrictions);
     changed.put(restriction.id(), restriction);
-    return new Moderation(founded, roles, changed, hooks);
+    return new Moderation(founded, roles, changed, hooks, groups);
   }
 
   public Moderation without(Predicate<Restriction> lifted) {
     Map<String, Restriction> changed = new HashMap<>(restrictions);
     changed.values().removeIf(lifted);
-    return new Moderation(founded, roles, changed, hooks);
+    return new Moderation(founded, roles, changed, hooks, groups);
+  }
+
+  public Moderation withGroups(Set<String> names) {
+    return new Moderation(founded, roles, restrictions, hooks, names);
   }
 
   public Moderation with(Hook hook) {
     Map<String, Hook> changed = new HashMap<>(hooks);
     changed.put(hook.key(), hook);
-    return new Moderation(founded, roles, restrictions, changed);
+    return new Moderation(founded, roles, restrictions, changed, groups);
   }
 
   public Moderation without(Hook hook) {
     Map<String, Hook> changed = new HashMap<>(hooks);
     changed.remove(hook.key());
-    return new Moderation(founded, roles, restrictions, changed);
+    return new Moderation(founded, roles, restrictions, changed, groups);
   }
 }

@@ -1,6 +1,7 @@
 package dchat.chat.moderation;
 
 import dchat.chat.account.Account;
+import dchat.chat.account.GroupTables;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Restriction;
 import dchat.chat.command.Role;
@@ -37,7 +38,8 @@ public record ModerationTables(Statements sql) {
         policy.isEmpty() ? Optional.empty() : Optional.of(Policy.DEFAULT.with(policy)),
         roles,
         restrictions,
-        new HookTables(sql).load());
+        new HookTables(sql).load(),
+        new GroupTables(sql).names());
   }
 
   private static Restriction restriction(ResultSet row) throws SQLException {

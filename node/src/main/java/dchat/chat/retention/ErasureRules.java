@@ -6,6 +6,7 @@ import dchat.chat.Moment;
 import dchat.chat.account.Account;
 import dchat.chat.account.AccountRules;
 import dchat.chat.account.Accounts;
+import dchat.chat.account.ProfileTables;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
@@ -269,6 +270,7 @@ public class ErasureRules {
     }
     batch.tables().moderation().forgetWhatHasEnded(dueAt);
     batch.tables().codes().deleteExpired(dueAt);
+    new ProfileTables(batch.tables().sql()).forgetExpired(dueAt);
     tables.freeNamesDeletedBefore(dueAt - Accounts.RESERVED_AFTER_DELETION_MILLIS);
     List<Account> expired =
         batch

@@ -63,6 +63,10 @@ public final class SnapshotRows {
           "chat_hook_holder",
           "chat_bot_maker",
           "chat_display_name",
+          "chat_status",
+          "chat_pause",
+          "chat_group",
+          "chat_group_member",
           "chat_push",
           "chat_push_sender");
 

@@ -8,6 +8,7 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.FileCommand;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
+import dchat.chat.command.PeopleCommand;
 import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand;
 import dchat.chat.command.Sent;
@@ -98,6 +99,13 @@ public final class Rejections {
               ProblemType.UNKNOWN_HOOK,
               "There is no webhook with this name or address. It may have been removed or"
                   + " stopped, or have a new address.");
+      case UNKNOWN_GROUP ->
+          Problem.ofField(ProblemType.UNKNOWN_GROUP, "name", "There is no group " + about + ".");
+      case GROUP_LIMIT ->
+          Problem.of(
+              ProblemType.GROUP_LIMIT,
+              "There can be at most %d groups, with %d members each."
+                  .formatted(PeopleCommand.MAX_GROUPS, PeopleCommand.MAX_GROUP_MEMBERS));
       case TOKEN_TAKEN ->
           Problem.ofField(
               ProblemType.WRONG_FIELD_TYPE,
@@ -150,6 +158,7 @@ public final class Rejections {
               "Only owners may change somebody else's display name.";
           case AccountCommand.SetDisplayName remove ->
               "Only moderators may remove somebody else's display name.";
+          case PeopleCommand.SetStatus clear -> "Only moderators may clear somebody else's status.";
           case FileCommand.SetPicture picture ->
               "Only moderators may remove somebody else's picture.";
           case RoomCommand.RestoreRoom restore ->

@@ -90,9 +90,14 @@ public final class JsonFields {
     return optional(field).map(value -> Valid.id(field, value));
   }
 
+  /** An optional list of names of accounts. */
+  public List<String> names(String field, int max) {
+    return strings(field, max, "names", value -> Valid.name(field, value));
+  }
+
   /** An optional list of ids. */
   public List<String> ids(String field, int max) {
-    return strings(field, max, value -> Valid.id(field, value));
+    return strings(field, max, "ids", value -> Valid.id(field, value));
   }
 
   /**
@@ -103,13 +108,14 @@ public final class JsonFields {
     return strings(
         field,
         max,
+        "ids",
         value ->
             Stream.of(value.split(",", Conversation.MAX_PARTICIPANTS))
                 .map(part -> Valid.id(field, part))
                 .collect(Collectors.joining(",")));
   }
 
-  private List<String> strings(String field, int max, UnaryOperator<String> valid) {
+  private List<String> strings(String field, int max, String what, UnaryOperator<String> valid) {
     if (!has(field)) {
       return List.of();
     }
@@ -121,7 +127,7 @@ public final class JsonFields {
       }
     }
     if (!values.isArray() || ids.size() < values.size() || ids.size() > max) {
-      throw wrongType(field, "a list of at most " + max + " ids");
+      throw wrongType(field, "a list of at most " + max + " " + what);
     }
     return ids;
   }

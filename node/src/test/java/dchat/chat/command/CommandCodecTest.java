@@ -79,6 +79,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -192,6 +193,11 @@ class CommandCodecTest {
         new RegisterFrom(REGISTER, Optional.empty(), "192.0.2.1", Optional.of("Ann Müller")),
         new SetDisplayName(MEMBER, 23, Optional.of("Ann Müller")),
         new SetDisplayName(ADMINISTRATOR, 23, Optional.empty()),
+        new PeopleCommand.SetStatus(MEMBER, 3, "away", OptionalLong.of(86_400_000)),
+        new PeopleCommand.SetPause(MEMBER, OptionalLong.empty()),
+        new PeopleCommand.SetGroup(ADMINISTRATOR, "oncall", List.of(3L, 23L)),
+        new PeopleCommand.ChangeGroup(MEMBER, "oncall", List.of(24L), List.of(3L)),
+        new PeopleCommand.DeleteGroup(MEMBER, "oncall"),
         new SignIn(LOG_IN, "terminal on laptop", "192.0.2.1"),
         new SignInFailed(3, "192.0.2.1"),
         new EndSession(MEMBER, 70_000),

@@ -8,6 +8,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.Account;
+import dchat.chat.account.PeopleQueries;
 import dchat.chat.account.PersonHistory;
 import dchat.chat.account.PersonHistory.Detail;
 import dchat.chat.account.PersonHistory.Details;
@@ -51,11 +52,13 @@ public final class PersonEndpoints extends Endpoint {
   private static final int AT_A_TIME = 500;
 
   private final PersonHistory history;
+  private final PeopleQueries people;
   private final Tokens tokens = new Tokens();
 
   public PersonEndpoints(Context context) {
     super(context);
     history = new PersonHistory(services.history());
+    people = new PeopleQueries(services.history());
   }
 
   @Override
@@ -137,7 +140,7 @@ public final class PersonEndpoints extends Endpoint {
   private CompletionStage<HttpResponse> export(Request request, Authority by, String name) {
     request.parameters();
     return find(name)
-        .thenCompose(
+        .thenComposeAsync(
             person -> {
               boolean own = by.member().isPresent() && by.id() == person.account();
               if (!own) {
@@ -149,7 +152,8 @@ public final class PersonEndpoints extends Endpoint {
               }
               // Owners see no more than elsewhere. Administrators could read a backup anyway.
               return export(person, own ? OptionalLong.empty() : by.account());
-            });
+            },
+            blocking);
   }
 
   /**
@@ -180,6 +184,7 @@ public final class PersonEndpoints extends Endpoint {
     LongAnswer answer =
         new LongAnswer(blocking)
             .with(about(person))
+            .with(profile(person.account(), reader.isEmpty()))
             .<Written>with(
                 "messages",
                 last ->
@@ -217,6 +222,21 @@ public final class PersonEndpoints extends Endpoint {
     account.ifPresent(present -> json.put("role", services.moderation().role(present.id()).code()));
     List<Session> sessions = account.map(Account::sessions).orElse(List.of());
     return json.putPOJO("sessions", sessions.stream().map(SessionEndpoints::json).toList());
+  }
+
+  /**
+   * @param complete whether to include what others can't see: the pause, and a status that has
+   *     expired but is still stored
+   */
+  private ObjectNode profile(long account, boolean complete) {
+    ObjectNode json = Json.object();
+    Optional.ofNullable(people.statuses(complete ? 0 : services.clock().millis()).get(account))
+        .ifPresent(status -> json.set("status", StatusEndpoints.json(status)));
+    if (complete) {
+      people.pausedUntil(account, 0).ifPresent(at -> json.put("pausedUntil", Json.time(at)));
+    }
+    people.groupsOf(account).forEach(json.putArray("groups")::add);
+    return json;
   }
 
   private static ObjectNode json(Detail detail) {

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.Account;
 import dchat.chat.account.Accounts;
+import dchat.chat.account.PeopleQueries;
 import dchat.chat.command.AccountCommand.SetDisplayName;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.FileCommand.SetPicture;
@@ -34,24 +35,27 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /**
- * {@code /v1/people}: how people look, with their display names and pictures. Clients read that
- * once instead of getting it with each message. A picture is a file that belongs to an account.
+ * {@code /v1/people}: how people look, with their display names, pictures and statuses. Clients
+ * read that once instead of getting it with each message. A picture is a file that belongs to an
+ * account.
  */
 public final class PortraitEndpoints extends Endpoint {
   /** Everybody loads the pictures of everybody. */
   private static final int MAX_BYTES = 128 * 1024;
 
   private final FileHistory history;
+  private final PeopleQueries queries;
 
   public PortraitEndpoints(Context context) {
     super(context);
     history = new FileHistory(services.history());
+    queries = new PeopleQueries(services.history());
   }
 
   @Override
   public Route routes() {
     return concat(
-        api.resource("/v1/people", () -> get(() -> api.reader((request, reader) -> list(request)))),
+        api.resource("/v1/people", () -> get(() -> api.reader(this::list))),
         api.resource(
             "/v1/accounts/{name}/picture",
             name ->
@@ -70,12 +74,15 @@ public final class PortraitEndpoints extends Endpoint {
                                     rename(request, by, name, Optional.<String>empty()))))));
   }
 
-  private CompletionStage<HttpResponse> list(Request request) {
+  private CompletionStage<HttpResponse> list(Request request, Optional<Caller> reader) {
     request.parameters();
-    return answerFromDatabase(this::people);
+    return answerFromDatabase(() -> people(reader.isPresent()));
   }
 
-  private ObjectNode people() {
+  /** A status can say that somebody isn't at home, so guests don't get it. */
+  private ObjectNode people(boolean withStatus) {
+    Map<Long, PeopleQueries.Status> statuses =
+        withStatus ? queries.statuses(services.clock().millis()) : Map.of();
     Accounts accounts = services.accounts();
     Set<Long> mistakable = accounts.mistakable(services.clock().millis());
     Map<String, String> pictures = new HashMap<>();
@@ -84,13 +91,15 @@ public final class PortraitEndpoints extends Endpoint {
     ArrayNode people = body.putArray("people");
     for (Account account : accounts.beginningWith("").toList()) {
       Optional<String> picture = Optional.ofNullable(pictures.get(account.name()));
-      if (account.displayName().isPresent() || picture.isPresent()) {
+      Optional<PeopleQueries.Status> status = Optional.ofNullable(statuses.get(account.id()));
+      if (account.displayName().isPresent() || picture.isPresent() || status.isPresent()) {
         ObjectNode person = people.addObject().put("name", account.name());
         account.displayName().ifPresent(name -> person.put("displayName", name));
         if (mistakable.contains(account.id())) {
           person.put("mistakable", true);
         }
         picture.ifPresent(file -> person.put("picture", file));
+        status.ifPresent(shown -> person.set("status", StatusEndpoints.json(shown)));
       }
     }
     return body;

@@ -1,0 +1,98 @@
+package dchat.chat.account;
+
+import dchat.chat.ReadOnlyJdbi;
+import dchat.chat.event.PublicHistory;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/** Reads statuses, pauses and groups. All methods block on the disk. */
+public final class PeopleQueries {
+  private final ReadOnlyJdbi reading;
+
+  /** Reads from the database of this history. */
+  public PeopleQueries(PublicHistory history) {
+    reading = history.reading();
+  }
+
+  /**
+   * A line that others see beside a name.
+   *
+   * @param untilMillis empty if it lasts until it is cleared
+   */
+  public record Status(String text, OptionalLong untilMillis) {}
+
+  /** Returns the statuses that last at this time, by account. */
+  public Map<Long, Status> statuses(long atMillis) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery(
+                    "SELECT account, text, until_at FROM chat_status"
+                        + " WHERE until_at IS NULL OR until_at > :at")
+                .bind("at", atMillis)
+                .map((row, context) -> Map.entry(row.getLong(1), status(row)))
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue)));
+  }
+
+  private static Status status(ResultSet row) throws SQLException {
+    String text = row.getString(2);
+    long until = row.getLong(3);
+    return new Status(text, row.wasNull() ? OptionalLong.empty() : OptionalLong.of(until));
+  }
+
+  /** Returns when an account's pause ends, if it lasts at this time. */
+  public Optional<Long> pausedUntil(long account, long atMillis) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery(
+                    "SELECT until_at FROM chat_pause WHERE account = :account AND until_at > :at")
+                .bind("account", account)
+                .bind("at", atMillis)
+                .map((row, context) -> row.getLong(1))
+                .findFirst());
+  }
+
+  /** Returns the names of each group's members. Groups and members are sorted by name. */
+  public Map<String, List<String>> groups() {
+    Map<String, List<String>> groups = new LinkedHashMap<>();
+    reading
+        .withHandle(
+            handle ->
+                handle
+                    .createQuery(
+                        "SELECT g.name, a.name FROM chat_group g"
+                            + " LEFT JOIN chat_group_member m ON m.name = g.name"
+                            + " LEFT JOIN chat_account a ON a.id = m.account"
+                            + " ORDER BY g.name, lower(a.name)")
+                    .map(
+                        (row, context) ->
+                            Map.entry(row.getString(1), Optional.ofNullable(row.getString(2))))
+                    .list())
+        .forEach(
+            row -> {
+              List<String> members = groups.computeIfAbsent(row.getKey(), g -> new ArrayList<>());
+              row.getValue().ifPresent(members::add);
+            });
+    return groups;
+  }
+
+  /** Returns the names of an account's groups, sorted. */
+  public List<String> groupsOf(long account) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery(
+                    "SELECT name FROM chat_group_member WHERE account = :account ORDER BY name")
+                .bind("account", account)
+                .map((row, context) -> row.getString(1))
+                .list());
+  }
+}

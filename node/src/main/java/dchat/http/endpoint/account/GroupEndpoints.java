@@ -1,0 +1,123 @@
+package dchat.http.endpoint.account;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.patch;
+import static org.apache.pekko.http.javadsl.server.Directives.put;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.account.Account;
+import dchat.chat.account.PeopleQueries;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.PeopleCommand;
+import dchat.chat.command.PeopleCommand.ChangeGroup;
+import dchat.chat.command.PeopleCommand.DeleteGroup;
+import dchat.chat.command.PeopleCommand.SetGroup;
+import dchat.http.api.Authority;
+import dchat.http.api.Context;
+import dchat.http.api.Rejections;
+import dchat.http.api.Request;
+import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.http.message.Responses;
+import dchat.http.message.Valid;
+import java.util.List;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** {@code /v1/groups}: names such as {@code @oncall} that mention several people. */
+public final class GroupEndpoints extends Endpoint {
+  private final PeopleQueries queries;
+
+  /** Creates the routes of one node. */
+  public GroupEndpoints(Context context) {
+    super(context);
+    queries = new PeopleQueries(services.history());
+  }
+
+  @Override
+  public Route routes() {
+    return concat(
+        api.resource("/v1/groups", () -> get(() -> asAuthority((request, by) -> list(request)))),
+        api.resource(
+            "/v1/groups/{name}",
+            name ->
+                concat(
+                    put(() -> asAuthority((request, by) -> set(request, by, key(name)))),
+                    patch(() -> asAuthority((request, by) -> change(request, by, key(name)))),
+                    delete(() -> asAuthority((request, by) -> remove(request, by, key(name)))))));
+  }
+
+  private static String key(String name) {
+    return Account.key(Valid.name("name", name));
+  }
+
+  private HttpResponse list(Request request) {
+    request.parameters();
+    ObjectNode body = Json.object();
+    ArrayNode groups = body.putArray("groups");
+    query(queries::groups)
+        .forEach(
+            (name, members) ->
+                members.forEach(groups.addObject().put("name", name).putArray("members")::add));
+    return Json.response(body);
+  }
+
+  private HttpResponse set(Request request, Authority by, String name) {
+    JsonFields fields = await(request.fields("members"));
+    if (!fields.has("members")) {
+      throw JsonFields.missing("members");
+    }
+    return submit(request, new SetGroup(by.origin(), name, accounts(fields, "members")), name);
+  }
+
+  private HttpResponse change(Request request, Authority by, String name) {
+    JsonFields fields = await(request.fields("add", "remove"));
+    return submit(
+        request,
+        new ChangeGroup(by.origin(), name, accounts(fields, "add"), accounts(fields, "remove")),
+        name);
+  }
+
+  private HttpResponse remove(Request request, Authority by, String name) {
+    return submit(request, new DeleteGroup(by.origin(), name), name);
+  }
+
+  private List<Long> accounts(JsonFields fields, String field) {
+    return fields.names(field, PeopleCommand.MAX_GROUP_MEMBERS).stream()
+        .map(
+            name ->
+                await(
+                    lookups.inMemory(
+                        () -> services.accounts().named(name),
+                        () -> Rejections.of(Reason.UNKNOWN_ACCOUNT, name).about(field))))
+        .map(Account::id)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private HttpResponse submit(Request request, PeopleCommand command, String name) {
+    return await(
+        proposals.submit(
+            request, command, Responses::ok, reason -> problem(reason, name).response()));
+  }
+
+  private static Problem problem(Reason reason, String name) {
+    return switch (reason) {
+      case NAME_TAKEN ->
+          Problem.ofField(
+              ProblemType.NAME_TAKEN,
+              "name",
+              "An account has the name " + name + ". Choose another for the group.");
+      case UNKNOWN_ACCOUNT ->
+          Problem.of(ProblemType.UNKNOWN_ACCOUNT, "One of these accounts has just been deleted.");
+      default -> Rejections.of(reason, name);
+    };
+  }
+}
