@@ -3,10 +3,13 @@ package dchat.client.cli;
 import dchat.client.bench.Bench;
 import dchat.client.cli.accounts.AccountCommand;
 import dchat.client.cli.accounts.AuditCommand;
+import dchat.client.cli.accounts.AwayCommand;
+import dchat.client.cli.accounts.GroupCommand;
 import dchat.client.cli.accounts.HookCommand;
 import dchat.client.cli.accounts.InviteCommand;
 import dchat.client.cli.accounts.LoginCommand;
 import dchat.client.cli.accounts.LogoutCommand;
+import dchat.client.cli.accounts.PauseCommand;
 import dchat.client.cli.accounts.PolicyCommand;
 import dchat.client.cli.cluster.BackupCommand;
 import dchat.client.cli.cluster.ClockCommand;
@@ -80,7 +83,10 @@ public final class Main implements Runnable {
           RoomCommand.class,
           LoginCommand.class,
           LogoutCommand.class,
+          AwayCommand.class,
+          PauseCommand.class,
           AccountCommand.class,
+          GroupCommand.class,
           PolicyCommand.class,
           InviteCommand.class,
           HookCommand.class,

@@ -37,6 +37,10 @@ public final class AuditText {
           actor + " created an invitation " + target.replace("for 1 people", "for 1 person");
       case "revoke-invitation" -> actor + " revoked an invitation";
       case "bot-add" -> actor + " created the bot " + target;
+      case "group-add" -> actor + " created the group " + target + ": " + reason;
+      case "group-change" -> actor + " changed the group " + target + ": " + reason;
+      case "group-delete" -> actor + " deleted the group " + target;
+      case "remove-status" -> actor + " cleared the status of " + target;
       case "hook-add" -> actor + " created the webhook " + target;
       case "hook-renew" -> actor + " renewed the webhook " + target;
       case "hook-stop" -> "the webhook " + target + " stopped until somebody renews it";

@@ -3,6 +3,7 @@ package dchat.client.tui.update;
 import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.ProfileCalls;
 import dchat.client.api.accounts.ProfileCalls.Status;
+import dchat.client.text.EndTime;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Model;
@@ -10,17 +11,10 @@ import dchat.client.tui.model.Step;
 import dchat.client.tui.text.Paragraph;
 import dchat.client.tui.view.InputHint;
 import dchat.client.unicode.Sanitizer;
-import java.time.DateTimeException;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Sets the reader's status, and reports that of the people to whom the reader writes. */
@@ -28,10 +22,6 @@ final class Statuses {
   private static final String USAGE =
       "/status TEXT sets it, and /status - clears it. To let it expire, begin with 30m, 2h, 3d,"
           + " 17:00 or a date: /status 2027-01-04 on holiday";
-
-  private static final Pattern END =
-      Pattern.compile(
-          "(?:(?<number>\\d{1,4})(?<unit>[mhdw])|(?<time>\\d\\d?:\\d\\d)|\\d{4}-\\d\\d-\\d\\d)");
 
   private Statuses() {}
 
@@ -46,12 +36,10 @@ final class Statuses {
           model, new Cmd.Ask(ApiAction.of(ProfileCalls.clearStatus(), "your status is cleared")));
     }
     String[] words = argument.split("\\s+", 2);
-    Matcher end = END.matcher(words[0]);
-    if (!end.matches()) {
+    if (!EndTime.isMeant(words[0])) {
       return set(model, new Status(argument, Optional.empty()));
     }
-    Optional<Instant> until =
-        end(end, model.now().atZone(ZoneId.systemDefault())).filter(model.now()::isBefore);
+    Optional<Instant> until = EndTime.parse(words[0], model.now().atZone(ZoneId.systemDefault()));
     if (until.isEmpty()) {
       return Step.of(model.error(words[0] + " isn't a time in the future"));
     }
@@ -67,30 +55,6 @@ final class Statuses {
             ApiAction.of(
                 ProfileCalls.setStatus(status.text(), status.until()),
                 "your status: " + InputHint.describe(status))));
-  }
-
-  /** A time of day means the next one, and a date its beginning. */
-  private static Optional<Instant> end(Matcher typed, ZonedDateTime now) {
-    if (typed.group("unit") != null) {
-      Duration unit =
-          switch (typed.group("unit")) {
-            case "m" -> Duration.ofMinutes(1);
-            case "h" -> Duration.ofHours(1);
-            case "d" -> Duration.ofDays(1);
-            default -> Duration.ofDays(7);
-          };
-      return Optional.of(
-          now.toInstant().plus(unit.multipliedBy(Long.parseLong(typed.group("number")))));
-    }
-    try {
-      if (typed.group("time") == null) {
-        return Optional.of(LocalDate.parse(typed.group()).atStartOfDay(now.getZone()).toInstant());
-      }
-      ZonedDateTime today = now.with(LocalTime.parse(typed.group().replaceFirst("^(?=\\d:)", "0")));
-      return Optional.of((today.isAfter(now) ? today : today.plusDays(1)).toInstant());
-    } catch (DateTimeException e) {
-      return Optional.empty();
-    }
   }
 
   /** Reports the status of the other people in a direct conversation. */
