@@ -1701,6 +1701,7 @@ paths:
       parameters:
         - {$ref: "#/components/parameters/q"}
         - {$ref: "#/components/parameters/room"}
+        - {$ref: "#/components/parameters/timeZone"}
         - {$ref: "#/components/parameters/before"}
         - {$ref: "#/components/parameters/searchLimit"}
         - {$ref: "#/components/parameters/consistency"}
@@ -1827,9 +1828,15 @@ components:
       in: query
       required: true
       description: >-
-        At least one word. Words are found in any order; those in quotes must follow each other. The last may be
-        the beginning of a word
+        Words, filters or both. Words are found in texts and file names, in any order; those in quotes must follow each
+        other. The last may be the beginning of a word. The filters are `from:ann`, `in:ops`, `in:@bob`, `has:file`,
+        `before:2026-03-01`, `after:` and `on:`
       schema: {type: string, minLength: 1, maxLength: 256}
+    timeZone:
+      name: timeZone
+      in: query
+      description: "For the dates in `q`: a name such as Europe/Berlin, or an offset such as -05:00"
+      schema: {type: string, default: UTC}
     path-name:
       name: name
       in: path
@@ -2521,11 +2528,27 @@ components:
             type: object
             properties: {user: {type: string}, at: {type: string, format: date-time}, member: {type: boolean}}
             required: [user, at]
+    Ranges:
+      type: array
+      description: "the first 50 matches in order, each with its start and its exclusive end in UTF-16 code units"
+      items: {type: array, items: {type: integer}, minItems: 2, maxItems: 2}
     Found:
       type: object
-      required: [messages, more, prev, indexedUpTo]
+      required: [messages, matches, more, prev, indexedUpTo]
       properties:
         messages: {type: array, items: {$ref: "#/components/schemas/Event"}}
+        matches:
+          type: array
+          description: one entry for each message, in the same order
+          items:
+            type: object
+            required: [text]
+            properties:
+              text: {$ref: "#/components/schemas/Ranges"}
+              files:
+                type: array
+                description: the matches in the name of each file; absent if the message has no files
+                items: {$ref: "#/components/schemas/Ranges"}
         more: {$ref: "#/components/schemas/More"}
         prev: {type: [string, "null"], description: the cursor for before; null if nothing older was found}
         indexedUpTo: {type: integer, description: "newer messages can't be found yet", format: int64}

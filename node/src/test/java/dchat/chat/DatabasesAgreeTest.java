@@ -10,16 +10,19 @@ import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.SessionRef;
-import dchat.chat.event.Event;
+import dchat.chat.event.ChatEvent;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
 import dchat.chat.push.PushHistory;
 import dchat.chat.search.SearchIndex;
+import dchat.chat.search.SearchQuery;
 import dchat.process.Await;
 import dchat.storage.Postgres;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -188,7 +191,7 @@ class DatabasesAgreeTest {
           for (OptionalLong who :
               List.of(OptionalLong.empty(), OptionalLong.of(1), OptionalLong.of(2))) {
             for (Optional<String> room : List.of(Optional.<String>empty(), Optional.of("ops"))) {
-              if (SearchIndex.hasWords(query)) {
+              if (!new SearchQuery(query, ZonedDateTime.now(ZoneOffset.UTC)).isEmpty()) {
                 assertThat(found(postgresIndex, query, who, room))
                     .as("%s by %s in %s", query, who, room)
                     .isEqualTo(found(sqliteIndex, query, who, room));
@@ -229,7 +232,7 @@ class DatabasesAgreeTest {
     }
   }
 
-  private static List<Event> found(
+  private static List<ChatEvent> found(
       SearchIndex index, String words, OptionalLong account, Optional<String> room) {
     return index.search(new SearchIndex.Question(words, account, room, Long.MAX_VALUE), 10).items();
   }

@@ -61,19 +61,20 @@ final class EarlierIndex {
             .createQuery(
                 "SELECT log_index FROM search_line"
                     + matching
-                    + (scope.room().isPresent()
-                        ? " AND room = :room"
-                        : " AND (low IS NULL OR low = :me OR high = :me)")
+                    + (scope.places().isEmpty()
+                        ? " AND (low IS NULL OR low = :me OR high = :me)"
+                        : " AND room IN (<places>)")
                     + " AND log_index < :before AND log_index > :after"
                     + " ORDER BY log_index DESC LIMIT :max")
             .bind("query", query(words))
             .bind("before", before)
             .bind("after", Math.max(after, scope.after()))
             .bind("max", max);
-    scope
-        .room()
-        .ifPresentOrElse(
-            name -> query.bind("room", name), () -> query.bind("me", scope.reader().orElse(-1)));
+    if (scope.places().isEmpty()) {
+      query.bind("me", scope.reader().orElse(-1));
+    } else {
+      query.bindList("places", scope.places());
+    }
     return query.mapTo(Long.class).list();
   }
 

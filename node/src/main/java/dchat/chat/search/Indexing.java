@@ -5,14 +5,16 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.RequestIds;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.search.SearchWords.Indexed;
 import dchat.chat.search.SearchWords.Line;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
@@ -33,6 +35,17 @@ final class Indexing {
    * The number of parts in one transaction. Both databases are faster with many messages at once.
    */
   private static final int PARTS_TOGETHER = 10;
+
+  /** The author of a row of {@code chat_event}, as in {@link Line}. */
+  static final String AUTHOR = "coalesce('=' || chat_event.account, lower(chat_event.author))";
+
+  /**
+   * Changes when a repeated import adds the author's account or files, when files expire, and when
+   * a time in the future is corrected.
+   */
+  private static final String CHECKSUM =
+      "at + coalesce(account, 0) + (SELECT coalesce(sum(f.log_index), 0) FROM chat_file f"
+          + " WHERE f.message = chat_event.log_index)";
 
   private final Jdbi index;
   private final ReadOnlyJdbi chat;
@@ -104,11 +117,7 @@ final class Indexing {
             long first = some.getFirst().index();
             var known =
                 new HashSet<>(
-                    words.inRoom(
-                        handle,
-                        some.getFirst().room().orElseThrow(),
-                        first,
-                        some.getLast().index()));
+                    words.inRoom(handle, some.getFirst().place(), first, some.getLast().index()));
             put(handle, some.stream().filter(line -> !known.contains(line.index())).toList());
           });
     }
@@ -150,9 +159,7 @@ final class Indexing {
     List<Line> lines = lines(handle, "log_index > %d AND log_index <= %d".formatted(after, upTo));
     lines.forEach(line -> changed.remove(line.index()));
     if (!changed.isEmpty()) {
-      List<Line> edited = lines(handle, "log_index IN (%s)".formatted(joined(changed)));
-      edited.forEach(line -> changed.remove(line.index()));
-      lines.addAll(edited);
+      lines.addAll(takeExisting(handle, changed));
     }
     return new Part(after, upTo, lines, changed, returned(handle, after, upTo));
   }
@@ -181,7 +188,12 @@ final class Indexing {
                 + Conversations.ROOM_NOW
                 + ", "
                 + Conversations.participantsOf("chat_event.conversation")
-                + ", text FROM chat_event WHERE type = 'chat' AND text IS NOT NULL AND "
+                + ", text, conversation, at, (SELECT string_agg(f.name, '\n') FROM chat_file f"
+                + " WHERE f.message = chat_event.log_index), "
+                + AUTHOR
+                + ", "
+                + CHECKSUM
+                + " FROM chat_event WHERE type = 'chat' AND text IS NOT NULL AND "
                 + condition
                 + " ORDER BY log_index LIMIT "
                 + PART)
@@ -191,20 +203,21 @@ final class Indexing {
 
   private static Line line(ResultSet row) throws SQLException {
     String participants = row.getString(3);
-    return participants == null
-        ? new Line(
-            row.getLong(1),
-            Optional.of(Objects.toString(row.getString(2), "")),
-            List.of(),
-            row.getString(4))
-        : new Line(
-            row.getLong(1),
-            Optional.empty(),
-            Conversations.participants(participants).stream()
+    boolean isInRoom = participants == null;
+    return new Line(
+        row.getLong(1),
+        isInRoom ? Objects.toString(row.getString(2), "") : SearchWords.direct(row.getLong(5)),
+        isInRoom
+            ? List.of()
+            : Conversations.participants(participants).stream()
                 .map(Conversation.With::partner)
                 .sorted()
                 .toList(),
-            row.getString(4));
+        row.getString(8),
+        row.getLong(6),
+        row.getString(4),
+        Objects.toString(row.getString(7), "").lines().toList(),
+        row.getLong(9));
   }
 
   /** Returns earlier messages that were edited or deleted in a part of the log. */
@@ -254,32 +267,57 @@ final class Indexing {
   }
 
   /**
-   * Removes a part of the messages that no longer exist.
+   * Compares a part of the index with the chat's tables. Removes messages that no longer exist, and
+   * indexes those again that have changed without an event.
    *
    * @return the last message that was compared, or {@link Long#MAX_VALUE} after the last one
    */
   long sweep(long after) {
-    List<Long> indexed = index.withHandle(handle -> words.after(handle, after, PART));
+    List<Indexed> indexed = index.withHandle(handle -> words.after(handle, after, PART));
     if (indexed.isEmpty()) {
       return Long.MAX_VALUE;
     }
-    Set<Long> gone = new HashSet<>(indexed);
-    chat.withHandle(handle -> existing(handle, indexed.getFirst(), indexed.getLast()))
-        .forEach(gone::remove);
-    if (!gone.isEmpty()) {
-      index.useTransaction(handle -> words.remove(handle, gone));
+    long last = indexed.getLast().index();
+    Map<Long, Long> existing =
+        chat.withHandle(handle -> checksums(handle, indexed.getFirst().index(), last));
+    Set<Long> outdated = new HashSet<>();
+    for (Indexed message : indexed) {
+      if (!Objects.equals(existing.get(message.index()), message.checksum())) {
+        outdated.add(message.index());
+      }
     }
-    return indexed.size() < PART ? Long.MAX_VALUE : indexed.getLast();
+    if (!outdated.isEmpty()) {
+      List<Line> changed = chat.withHandle(handle -> takeExisting(handle, outdated));
+      index.useTransaction(
+          handle -> {
+            put(handle, changed);
+            words.remove(handle, outdated);
+          });
+    }
+    return indexed.size() < PART ? Long.MAX_VALUE : last;
   }
 
-  private static List<Long> existing(Handle handle, long first, long last) {
+  /** Reads those of the messages that exist, and removes them from the set. */
+  private static List<Line> takeExisting(Handle handle, Set<Long> messages) {
+    List<Line> lines = lines(handle, "log_index IN (%s)".formatted(joined(messages)));
+    lines.forEach(line -> messages.remove(line.index()));
+    return lines;
+  }
+
+  private static Map<Long, Long> checksums(Handle handle, long first, long last) {
     return handle
         .createQuery(
-            "SELECT log_index FROM chat_event WHERE log_index BETWEEN :first AND :last"
+            "SELECT log_index, "
+                + CHECKSUM
+                + " FROM chat_event WHERE log_index BETWEEN :first AND :last"
                 + " AND type = 'chat' AND text IS NOT NULL")
         .bind("first", first)
         .bind("last", last)
-        .mapTo(Long.class)
-        .list();
+        .reduceResultSet(
+            new HashMap<>(),
+            (checksums, row, context) -> {
+              checksums.put(row.getLong(1), row.getLong(2));
+              return checksums;
+            });
   }
 }

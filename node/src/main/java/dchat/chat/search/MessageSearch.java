@@ -2,20 +2,24 @@ package dchat.chat.search;
 
 import dchat.chat.Page;
 import dchat.chat.ReadOnlyJdbi;
-import dchat.chat.command.Conversation;
+import dchat.chat.command.ChatSyntax;
+import dchat.chat.command.SharedFile;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.event.ChatEvent;
-import dchat.chat.event.Event;
 import dchat.chat.event.EventRows;
+import dchat.chat.search.FilterNames.Place;
 import dchat.chat.search.SearchIndex.Question;
 import dchat.chat.search.SearchWords.Scope;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
 /** Finds messages with the {@link SearchIndex}, and reads them from the chat's tables. */
 final class MessageSearch {
@@ -30,6 +34,9 @@ final class MessageSearch {
 
   /** With more hidden rooms than this, their messages are looked up in vain. */
   private static final int MAX_HIDDEN_ROOMS = 200;
+
+  /** A search with its names looked up. The index uses the scope, the chat's tables the rest. */
+  private record Plan(String words, Wanted wanted, Scope scope, List<Place> places) {}
 
   private final ReadOnlyJdbi index;
   private final ReadOnlyJdbi chat;
@@ -57,20 +64,44 @@ final class MessageSearch {
    * Returns matches in rooms and direct messages that the reader may see, newest first. Whether
    * there are more doesn't depend on messages that are hidden from the reader.
    */
-  Page<Event> run(Question question, int limit) {
-    Wanted wanted = Wanted.of(question.text());
-    Optional<Scope> scope = chat.inTransaction(handle -> scope(handle, question));
-    if (scope.isEmpty()) {
+  Page<ChatEvent> run(Question question, int limit) {
+    SearchQuery query = question.query();
+    OptionalLong reader = question.account();
+    Optional<List<Place>> only = lookUp(reader, names -> places(names, question));
+    List<Place> places = only.orElse(List.of());
+    List<String> hidden =
+        only.isPresent() && query.authors().isEmpty() ? List.of() : hidden(reader);
+    List<String> authors =
+        query.authors().stream()
+            .flatMap(name -> authors(FilterNames.bare(name), reader, hidden).stream())
+            .distinct()
+            .toList();
+    if (only.isPresent() && places.isEmpty()) {
       return Page.of(List.of(), limit);
     }
-    List<Event> found = new ArrayList<>();
-    long before = question.before();
+    // Earlier rooms may have had the same name.
+    long after = places.stream().mapToLong(place -> Math.max(0, place.id())).min().orElse(0);
+    var scope =
+        new Scope(
+            reader,
+            places.stream().map(Place::name).toList(),
+            hidden,
+            after,
+            authors,
+            query.needsFile(),
+            query.period());
+    return find(new Plan(query.words(), query.wanted(), scope, places), question.before(), limit);
+  }
+
+  private Page<ChatEvent> find(Plan plan, long olderThan, int limit) {
+    List<ChatEvent> found = new ArrayList<>();
+    long before = olderThan;
     int max = limit + 1;
     for (int lookup = 0; lookup < MAX_LOOKUPS && found.size() <= limit; lookup++) {
-      List<Long> candidates = candidates(question.text(), wanted, scope.get(), before, max);
+      List<Long> candidates = candidates(plan, before, max);
       if (!candidates.isEmpty()) {
-        chat.inTransaction(handle -> readable(handle, candidates, question.account())).stream()
-            .filter(event -> wanted.matches(event.text().orElseThrow()))
+        chat.inTransaction(handle -> readable(handle, candidates, plan)).stream()
+            .filter(event -> matches(event, plan))
             .forEach(found::add);
       }
       if (candidates.size() < max) {
@@ -80,6 +111,12 @@ final class MessageSearch {
       max = Math.min(2 * max, MAX_CANDIDATES);
     }
     return Page.of(found, limit);
+  }
+
+  private static boolean matches(ChatEvent message, Plan plan) {
+    List<String> files = message.details().files().stream().map(SharedFile::name).toList();
+    return !(plan.scope().needsFile() && files.isEmpty())
+        && plan.wanted().matches(message.text().orElseThrow(), files);
   }
 
   /** Returns the time of the first message after a log index. */
@@ -95,38 +132,81 @@ final class MessageSearch {
                 .findOne());
   }
 
-  /** Returns where to search, or empty if the reader can't see the room. */
-  private static Optional<Scope> scope(Handle handle, Question question) {
-    if (question.room().isPresent()) {
-      return Visibility.find(
-              handle, new Conversation.InRoom(question.room().get()), question.account().orElse(0))
-          .map(
-              id -> {
-                String name =
-                    handle
-                        .select("SELECT name FROM chat_conversation WHERE id = ?", id)
-                        .mapTo(String.class)
-                        .one();
-                return new Scope(question.account(), Optional.of(name), List.of(), id);
-              });
-    }
-    List<String> hidden =
-        handle
-            .createQuery(
-                "SELECT name FROM chat_conversation WHERE id >= 0 EXCEPT SELECT name FROM"
-                    + " chat_conversation c WHERE "
-                    + Conversations.IS_ROOM
-                    + " AND "
-                    + Visibility.KNOWN
-                    + " LIMIT :max")
-            .bind("me", question.account().orElse(0))
-            .bind("max", MAX_HIDDEN_ROOMS)
-            .mapTo(String.class)
-            .list();
-    return Optional.of(new Scope(question.account(), Optional.empty(), hidden, 0));
+  private <T> T lookUp(OptionalLong reader, Function<FilterNames, T> lookUp) {
+    return chat.inTransaction(handle -> lookUp.apply(new FilterNames(handle, reader)));
   }
 
-  private List<Long> candidates(String text, Wanted wanted, Scope scope, long before, int max) {
+  /** Returns the conversations to search, or empty for all. */
+  private static Optional<List<Place>> places(FilterNames names, Question question) {
+    Optional<List<Place>> room = question.room().map(name -> names.room(name).stream().toList());
+    if (question.query().places().isEmpty()) {
+      return room;
+    }
+    return Optional.of(
+        question.query().places().stream()
+            .flatMap(value -> names.places(value).stream())
+            .filter(place -> room.isEmpty() || room.get().contains(place))
+            .distinct()
+            .toList());
+  }
+
+  /**
+   * Returns the authors for a value of {@code from:}. A name without an account counts only if the
+   * reader can see one of its messages, so the answer reveals nothing about private rooms.
+   */
+  private List<String> authors(String name, OptionalLong reader, List<String> hidden) {
+    List<String> authors = new ArrayList<>();
+    if (ChatSyntax.isName(name) && !name.equalsIgnoreCase("me")) {
+      authors.add(SearchWords.guest(name));
+      lookUp(reader, names -> names.deletedAccounts(name))
+          .forEach(account -> authors.add(SearchWords.member(account)));
+    }
+    Optional<Long> account = lookUp(reader, names -> names.account(name));
+    account.map(SearchWords::member).ifPresent(authors::add);
+    if (account.isPresent() || !authors.isEmpty() && hasWritten(authors, reader, hidden)) {
+      return authors;
+    }
+    List<Long> similar = lookUp(reader, names -> names.accountsLike(name));
+    if (similar.isEmpty()) {
+      throw FilterNames.unknownPerson(name);
+    }
+    return similar.stream().map(SearchWords::member).toList();
+  }
+
+  private boolean hasWritten(List<String> authors, OptionalLong reader, List<String> hidden) {
+    long complete = indexed.getAsLong();
+    var scope = new Scope(reader, List.of(), hidden, 0, authors, false, Period.ALWAYS);
+    var plan = new Plan("", Wanted.of(""), scope, List.of());
+    return !find(plan, Long.MAX_VALUE, 1).items().isEmpty()
+        || chat.withHandle(
+            handle ->
+                select(handle, "SELECT 1 FROM chat_event WHERE log_index > :after", plan, "LIMIT 1")
+                    .bind("after", complete)
+                    .mapTo(Integer.class)
+                    .findOne()
+                    .isPresent());
+  }
+
+  private List<String> hidden(OptionalLong reader) {
+    return chat.withHandle(
+        handle ->
+            handle
+                .createQuery(
+                    "SELECT name FROM chat_conversation WHERE id >= 0 EXCEPT SELECT name FROM"
+                        + " chat_conversation c WHERE "
+                        + Conversations.IS_ROOM
+                        + " AND "
+                        + Visibility.KNOWN
+                        + " LIMIT :max")
+                .bind("me", reader.orElse(0))
+                .bind("max", MAX_HIDDEN_ROOMS)
+                .mapTo(String.class)
+                .list());
+  }
+
+  private List<Long> candidates(Plan plan, long before, int max) {
+    Wanted wanted = plan.wanted();
+    Scope scope = plan.scope();
     return index.withHandle(
         handle -> {
           long complete = indexed.getAsLong();
@@ -135,7 +215,7 @@ final class MessageSearch {
           }
           // The present index doesn't contain the newest messages yet.
           List<Long> found =
-              new ArrayList<>(earlier.find(handle, text, scope, before, complete, max));
+              new ArrayList<>(earlier.find(handle, plan.words(), scope, before, complete, max));
           found.addAll(
               words.find(
                   handle, wanted, scope, Math.min(before, complete + 1), max - found.size()));
@@ -143,19 +223,40 @@ final class MessageSearch {
         });
   }
 
-  /** Returns the messages that the reader may see, newest first. */
-  private static List<ChatEvent> readable(
-      Handle handle, List<Long> candidates, OptionalLong account) {
-    return handle
-        .createQuery(
-            EventRows.MESSAGES
-                + " WHERE log_index IN (<candidates>) AND text IS NOT NULL AND conversation IS NOT"
-                + " NULL AND "
-                + Visibility.READABLE
-                + " ORDER BY log_index DESC")
-        .bind("me", account.orElse(0))
+  /** Returns the messages that the reader may see and that pass the filters, newest first. */
+  private static List<ChatEvent> readable(Handle handle, List<Long> candidates, Plan plan) {
+    return select(
+            handle,
+            EventRows.MESSAGES + " WHERE log_index IN (<candidates>)",
+            plan,
+            "ORDER BY log_index DESC")
         .bindList("candidates", candidates)
         .map((row, context) -> EventRows.read(row))
         .list();
+  }
+
+  /** Adds the conditions of a plan to a query of {@code chat_event}. The index may be outdated. */
+  private static Query select(Handle handle, String select, Plan plan, String end) {
+    Scope scope = plan.scope();
+    String places =
+        plan.places().stream().map(place -> "" + place.id()).collect(Collectors.joining(", "));
+    Query query =
+        handle
+            .createQuery(
+                select
+                    + " AND type = 'chat' AND text IS NOT NULL AND conversation IS NOT NULL"
+                    + " AND at >= :from AND at < :until AND "
+                    + Visibility.READABLE
+                    // Adding 0 keeps the database from reading a whole room by its index.
+                    + (places.isEmpty() ? "" : " AND conversation + 0 IN (" + places + ")")
+                    + (scope.authors().isEmpty()
+                        ? ""
+                        : " AND " + Indexing.AUTHOR + " IN (<authors>)")
+                    + " "
+                    + end)
+            .bind("me", scope.reader().orElse(0))
+            .bind("from", scope.period().from())
+            .bind("until", scope.period().until());
+    return scope.authors().isEmpty() ? query : query.bindList("authors", scope.authors());
   }
 }

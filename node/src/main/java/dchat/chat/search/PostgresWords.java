@@ -2,8 +2,11 @@ package dchat.chat.search;
 
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -42,17 +45,25 @@ final class PostgresWords implements SearchWords {
   public void put(Handle handle, List<Line> lines) {
     handle
         .createUpdate(
-            "INSERT INTO search_message (log_index, room, low, high, terms)"
-                + " SELECT i, room, low, high, CAST(terms AS tsvector)"
-                + " FROM unnest(:indexes, :rooms, :lows, :highs, :terms)"
-                + " AS line (i, room, low, high, terms)"
-                + " ON CONFLICT (log_index) DO UPDATE SET room = excluded.room,"
-                + " terms = excluded.terms")
+            """
+            INSERT INTO search_message
+              (log_index, room, low, high, terms, author, at, has_file, checksum)
+            SELECT i, room, low, high, CAST(terms AS tsvector), author, at, has_file, checksum
+              FROM unnest(:indexes, :rooms, :lows, :highs, :terms, :authors, :times, :files, :sums)
+              AS line (i, room, low, high, terms, author, at, has_file, checksum)
+            ON CONFLICT (log_index) DO UPDATE SET room = excluded.room, terms = excluded.terms,
+              author = excluded.author, at = excluded.at, has_file = excluded.has_file,
+              checksum = excluded.checksum
+            """)
         .bind("indexes", array("bigint", lines, Line::index))
-        .bind("rooms", array("text", lines, line -> line.room().orElse(null)))
+        .bind("rooms", array("text", lines, Line::place))
         .bind("lows", array("bigint", lines, line -> inPair(line, List::getFirst)))
         .bind("highs", array("bigint", lines, line -> inPair(line, List::getLast)))
         .bind("terms", array("text", lines, PostgresWords::vector))
+        .bind("authors", array("text", lines, Line::author))
+        .bind("times", array("bigint", lines, Line::atMillis))
+        .bind("files", array("boolean", lines, line -> !line.fileNames().isEmpty()))
+        .bind("sums", array("bigint", lines, Line::checksum))
         .execute();
   }
 
@@ -66,7 +77,7 @@ final class PostgresWords implements SearchWords {
    * Groups have 0 instead, because the columns have room for only two. Their terms name everybody.
    */
   private static Long inPair(Line line, Function<List<Long>, Long> which) {
-    if (line.room().isPresent()) {
+    if (line.isInRoom()) {
       return null;
     }
     return line.participants().size() > 2 ? 0L : which.apply(line.participants());
@@ -74,7 +85,7 @@ final class PostgresWords implements SearchWords {
 
   private static String vector(Line line) {
     return Stream.concat(
-            Words.terms(line.text()).stream(),
+            Words.terms(line.text(), line.fileNames()).stream(),
             line.participants().stream().map(SearchWords::person))
         .distinct()
         .map(PostgresWords::quoted)
@@ -107,14 +118,14 @@ final class PostgresWords implements SearchWords {
   }
 
   @Override
-  public List<Long> after(Handle handle, long index, int max) {
+  public List<Indexed> after(Handle handle, long index, int max) {
     return handle
         .createQuery(
-            "SELECT log_index FROM search_message WHERE log_index > :after"
+            "SELECT log_index, checksum FROM search_message WHERE log_index > :after"
                 + " ORDER BY log_index LIMIT :max")
         .bind("after", index)
         .bind("max", max)
-        .mapTo(Long.class)
+        .map((row, context) -> new Indexed(row.getLong(1), row.getLong(2)))
         .list();
   }
 
@@ -133,37 +144,58 @@ final class PostgresWords implements SearchWords {
 
   @Override
   public List<Long> find(Handle handle, Wanted wanted, Scope scope, long before, int max) {
-    String query =
-        wanted.terms().stream()
-            .map(term -> quoted(term.text()) + (term.isBeginning() ? ":*" : ""))
-            .collect(Collectors.joining(" & "));
+    List<String> conditions = new ArrayList<>(List.of("log_index < :before", "log_index > :after"));
+    Map<String, Object> values =
+        new HashMap<>(Map.of("before", before, "after", scope.after(), "max", max));
+    Map<String, List<String>> lists = new HashMap<>();
+    if (!wanted.phrases().isEmpty()) {
+      conditions.add("terms @@ CAST(:query AS tsquery)");
+      values.put("query", query(wanted));
+    }
+    if (scope.places().isEmpty()) {
+      long me = scope.reader().orElse(-1);
+      conditions.add(
+          "(low IS NULL OR low = :me OR high = :me"
+              + " OR low = 0 AND terms @@ CAST(:person AS tsquery))");
+      values.putAll(Map.of("me", me, "person", quoted(SearchWords.person(me))));
+      if (!scope.hidden().isEmpty()) {
+        conditions.add("(room IS NULL OR room NOT IN (<hidden>))");
+        lists.put("hidden", scope.hidden());
+      }
+    } else {
+      conditions.add("room IN (<places>)");
+      lists.put("places", scope.places());
+    }
+    if (!scope.authors().isEmpty()) {
+      conditions.add("author IN (<authors>)");
+      lists.put("authors", scope.authors());
+    }
+    if (scope.needsFile()) {
+      conditions.add("has_file");
+    }
+    if (!scope.period().equals(Period.ALWAYS)) {
+      conditions.add("at >= :from AND at < :until");
+      values.putAll(Map.of("from", scope.period().from(), "until", scope.period().until()));
+    }
     var statement =
         handle
             .createQuery(
-                "SELECT log_index FROM search_message WHERE terms @@ CAST(:query AS tsquery)"
-                    + (scope.room().isPresent()
-                        ? " AND room = :room"
-                        : " AND (low IS NULL OR low = :me OR high = :me OR low = 0 AND terms @@"
-                            + " CAST(:person AS tsquery))"
-                            + (scope.hidden().isEmpty()
-                                ? ""
-                                : " AND (room IS NULL OR room NOT IN (<hidden>))"))
-                    + " AND log_index < :before AND log_index > :after"
+                "SELECT log_index FROM search_message WHERE "
+                    + String.join(" AND ", conditions)
                     + " ORDER BY log_index DESC LIMIT :max")
             .addCustomizer(PLANNED_EACH_TIME)
-            .bind("query", query)
-            .bind("before", before)
-            .bind("after", scope.after())
-            .bind("max", max);
-    if (scope.room().isPresent()) {
-      statement.bind("room", scope.room().get());
-    } else {
-      long me = scope.reader().orElse(-1);
-      statement.bind("me", me).bind("person", quoted(SearchWords.person(me)));
-      if (!scope.hidden().isEmpty()) {
-        statement.bindList("hidden", scope.hidden());
-      }
-    }
+            .bindMap(values);
+    lists.forEach(statement::bindList);
     return statement.mapTo(Long.class).list();
+  }
+
+  private static String query(Wanted wanted) {
+    return wanted.terms().stream()
+        .map(
+            term ->
+                term.alternatives().stream()
+                    .map(form -> quoted(form.text()) + (form.isBeginning() ? ":*" : ""))
+                    .collect(Collectors.joining(" | ", "(", ")")))
+        .collect(Collectors.joining(" & "));
   }
 }

@@ -5,6 +5,7 @@ import dchat.chat.ChatStorageException;
 import dchat.chat.Page;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.SqlDialect;
+import dchat.chat.event.ChatEvent;
 import dchat.chat.event.Event;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.event.PublicHistory;
@@ -13,6 +14,8 @@ import dchat.storage.NodeData;
 import dchat.storage.RootCause;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -124,9 +127,13 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
     return Math.max(indexed, earlier.end());
   }
 
-  /** Returns the time of the first message that can't be found yet, or empty if all can be. */
-  public Optional<Long> missingSinceMillis() {
-    long complete = indexedIndex();
+  /** Returns the same for one search. The index of earlier versions knows no filters. */
+  public long indexedIndex(SearchQuery query) {
+    return query.hasFilters() ? indexed : indexedIndex();
+  }
+
+  /** Returns the time of the first message after {@code complete}, or empty if there is none. */
+  public Optional<Long> missingSinceMillis(long complete) {
     return complete < wanted ? search.firstTimeAfter(complete) : Optional.empty();
   }
 
@@ -221,8 +228,8 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
   }
 
   /**
-   * Removes the words of erased messages. The chat's tables no longer contain these messages, so
-   * the index has to be compared with them.
+   * Removes the words of erased messages and files. The chat's tables no longer contain them, so
+   * the index has to be compared with the tables.
    */
   private final class Sweep {
     /** How far the index has been compared; empty between two sweeps. */
@@ -308,27 +315,27 @@ public final class SearchIndex implements ChatListener, AutoCloseable {
   // --- searching
 
   /**
-   * Returns whether a text contains anything to search for.
-   *
-   * @param text words in any form; never treated as a query language
-   */
-  public static boolean hasWords(String text) {
-    return !Wanted.of(text).phrases().isEmpty();
-  }
-
-  /**
    * A search.
    *
-   * @param text the words that a message must contain, in any order unless they are in quotes; the
-   *     last one may be the beginning of a word
    * @param account whose direct messages are searched as well; empty for a guest
    * @param room the only room to search in
    * @param before only messages older than this log index
    */
-  public record Question(String text, OptionalLong account, Optional<String> room, long before) {}
+  public record Question(
+      SearchQuery query, OptionalLong account, Optional<String> room, long before) {
 
-  /** Returns matches that the reader may see, newest first. */
-  public Page<Event> search(Question question, int limit) {
+    /** Parses a search whose dates are in UTC. */
+    public Question(String text, OptionalLong account, Optional<String> room, long before) {
+      this(new SearchQuery(text, ZonedDateTime.now(ZoneOffset.UTC)), account, room, before);
+    }
+  }
+
+  /**
+   * Returns matches that the reader may see, newest first.
+   *
+   * @throws InvalidSearchException if a filter names a person or a room that the reader can't know
+   */
+  public Page<ChatEvent> search(Question question, int limit) {
     try {
       return search.run(question, limit);
     } catch (RuntimeException e) {

@@ -1,19 +1,24 @@
 package dchat.chat.search;
 
+import dchat.chat.search.Wanted.Term;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 import org.jdbi.v3.core.statement.PreparedBatch;
 
 /**
- * SQLite's FTS5. It gets terms instead of texts, and also the place of each message as terms, which
- * no word can be equal to. So a search in one room, or without someone else's room, stays fast.
+ * SQLite's FTS5. It gets terms instead of texts, and also the place, author and time of each
+ * message as terms, which no word can be equal to. So a search with filters stays fast.
  */
 final class SqliteWords implements SearchWords {
   /** Every message in a room has this term. */
   private static final String ROOMS = "-";
+
+  /** Every message with a file has this term. */
+  private static final String FILE = "--";
 
   /** FTS5 gathers this many bytes in memory. By default, it writes and merges a part per MiB. */
   private static final int GATHERED_BYTES = 16 << 20;
@@ -28,25 +33,38 @@ final class SqliteWords implements SearchWords {
   public void put(Handle handle, List<Line> lines) {
     PreparedBatch batch =
         handle.prepareBatch("INSERT OR REPLACE INTO search_message (rowid, terms) VALUES (?, ?)");
+    PreparedBatch checksums =
+        handle.prepareBatch(
+            "INSERT OR REPLACE INTO search_checksum (log_index, checksum) VALUES (?, ?)");
     for (Line line : lines) {
       batch.add(line.index(), String.join(" ", terms(line)));
+      checksums.add(line.index(), line.checksum());
     }
     batch.execute();
+    checksums.execute();
   }
 
   private static List<String> terms(Line line) {
-    List<String> terms = Words.terms(line.text());
-    if (line.room().isPresent()) {
+    List<String> terms = Words.terms(line.text(), line.fileNames());
+    terms.add(place(line.place()));
+    terms.add(author(line.author()));
+    terms.add(TimeTerms.of(line.atMillis()));
+    if (line.isInRoom()) {
       terms.add(ROOMS);
-      terms.add(room(line.room().get()));
-    } else {
-      line.participants().forEach(account -> terms.add(SearchWords.person(account)));
+    }
+    line.participants().forEach(account -> terms.add(SearchWords.person(account)));
+    if (!line.fileNames().isEmpty()) {
+      terms.add(FILE);
     }
     return terms;
   }
 
+  private static String author(String name) {
+    return "-." + name;
+  }
+
   /** FTS5 ignores case, but names of rooms don't. */
-  private static String room(String name) {
+  private static String place(String name) {
     return "_"
         + name.chars()
             .mapToObj(c -> Character.isUpperCase(c) ? "=" + (char) c : "" + (char) c)
@@ -55,21 +73,25 @@ final class SqliteWords implements SearchWords {
 
   @Override
   public void remove(Handle handle, Collection<Long> messages) {
-    PreparedBatch batch = handle.prepareBatch("DELETE FROM search_message WHERE rowid = ?");
-    messages.forEach(batch::add);
-    if (!messages.isEmpty()) {
+    if (messages.isEmpty()) {
+      return;
+    }
+    for (String table : List.of("search_message", "search_checksum")) {
+      PreparedBatch batch = handle.prepareBatch("DELETE FROM " + table + " WHERE rowid = ?");
+      messages.forEach(batch::add);
       batch.execute();
     }
   }
 
   @Override
-  public List<Long> after(Handle handle, long index, int max) {
+  public List<Indexed> after(Handle handle, long index, int max) {
     return handle
         .createQuery(
-            "SELECT rowid FROM search_message WHERE rowid > :after ORDER BY rowid LIMIT :max")
+            "SELECT m.rowid, checksum FROM search_message m LEFT JOIN search_checksum"
+                + " ON log_index = m.rowid WHERE m.rowid > :after ORDER BY m.rowid LIMIT :max")
         .bind("after", index)
         .bind("max", max)
-        .mapTo(Long.class)
+        .map((row, context) -> new Indexed(row.getLong(1), row.getLong(2)))
         .list();
   }
 
@@ -79,7 +101,7 @@ final class SqliteWords implements SearchWords {
         .createQuery(
             "SELECT rowid FROM search_message WHERE search_message MATCH :query"
                 + " AND rowid BETWEEN :first AND :last")
-        .bind("query", quoted(room(room)))
+        .bind("query", quoted(place(room)))
         .bind("first", first)
         .bind("last", last)
         .mapTo(Long.class)
@@ -102,32 +124,36 @@ final class SqliteWords implements SearchWords {
 
   private static String query(Wanted wanted, Scope scope) {
     List<String> conditions = new ArrayList<>();
-    for (Wanted.Term term : wanted.terms()) {
-      conditions.add(quoted(term.text()) + (term.isBeginning() ? "*" : ""));
+    wanted.terms().forEach(term -> conditions.add(anyOf(term.alternatives())));
+    if (scope.places().isEmpty()) {
+      Stream<String> direct = scope.reader().stream().mapToObj(SearchWords::person);
+      conditions.add(anyOf(Stream.concat(Stream.of(ROOMS), direct)));
+    } else {
+      conditions.add(anyOf(scope.places().stream().map(SqliteWords::place)));
     }
-    conditions.add(
-        scope
-            .room()
-            .map(name -> quoted(room(name)))
-            .orElseGet(
-                () ->
-                    scope.reader().isPresent()
-                        ? "("
-                            + quoted(ROOMS)
-                            + " OR "
-                            + quoted(SearchWords.person(scope.reader().getAsLong()))
-                            + ")"
-                        : quoted(ROOMS)));
+    if (!scope.authors().isEmpty()) {
+      conditions.add(anyOf(scope.authors().stream().map(SqliteWords::author)));
+    }
+    if (scope.needsFile()) {
+      conditions.add(quoted(FILE));
+    }
+    if (!scope.period().equals(Period.ALWAYS)) {
+      conditions.add(anyOf(TimeTerms.covering(scope.period())));
+    }
     String query = String.join(" AND ", conditions);
-    return scope.hidden().isEmpty() || scope.room().isPresent()
+    return scope.hidden().isEmpty() || !scope.places().isEmpty()
         ? query
-        : "("
-            + query
-            + ") NOT ("
-            + scope.hidden().stream()
-                .map(name -> quoted(room(name)))
-                .collect(Collectors.joining(" OR "))
-            + ")";
+        : "(" + query + ") NOT " + anyOf(scope.hidden().stream().map(SqliteWords::place));
+  }
+
+  private static String anyOf(Stream<String> terms) {
+    return anyOf(terms.map(term -> new Term(term, false)).toList());
+  }
+
+  private static String anyOf(List<Term> terms) {
+    return terms.stream()
+        .map(term -> quoted(term.text()) + (term.isBeginning() ? "*" : ""))
+        .collect(Collectors.joining(" OR ", "(", ")"));
   }
 
   /** Terms contain no quotation marks. */

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * What someone searches for. The index only finds candidates; {@link #matches} decides, so every
- * database gives the same answers.
+ * The words that someone searches for. The index only finds candidates; {@link #matches} decides,
+ * so every database gives the same answers.
  *
  * @param phrases a message must contain all of them
  */
@@ -17,14 +17,41 @@ record Wanted(List<Phrase> phrases) {
    *
    * @param words not empty
    * @param isOpen whether the last one may be the beginning of a longer word
+   * @param otherForms whole words that may stand in place of a single word
    */
-  record Phrase(List<String> words, boolean isOpen) {
+  record Phrase(List<String> words, boolean isOpen, List<String> otherForms) {
+
+    /** Returns the strings of which a normalized text must contain one. */
+    private List<String> patterns() {
+      boolean partly = isOpen || Words.isWithoutSpaces(words.getLast());
+      List<String> patterns = new ArrayList<>();
+      patterns.add(
+          (Words.isWithoutSpaces(words.getFirst()) ? "" : " ")
+              + String.join(" ", words)
+              + (partly ? "" : " "));
+      otherForms.forEach(form -> patterns.add(" " + form + " "));
+      return patterns;
+    }
 
     boolean isIn(String normalized) {
-      String text = String.join(" ", words);
-      boolean partly = isOpen || Words.isWithoutSpaces(words.getLast());
-      return normalized.contains(
-          (Words.isWithoutSpaces(words.getFirst()) ? "" : " ") + text + (partly ? "" : " "));
+      return patterns().stream().anyMatch(normalized::contains);
+    }
+
+    /** Adds the first matches. The beginning of a word matches the whole word. */
+    private void addMatches(String normalized, List<Match> matches) {
+      boolean endsAnywhere = Words.isWithoutSpaces(words.getLast());
+      for (String pattern : patterns()) {
+        int at = normalized.indexOf(pattern);
+        for (int count = 0; at >= 0 && count < Match.MAX_PER_TEXT; count++) {
+          int start = pattern.startsWith(" ") ? at + 1 : at;
+          int end =
+              endsAnywhere
+                  ? at + pattern.length()
+                  : normalized.indexOf(' ', at + pattern.length() - 1);
+          matches.add(new Match(start, end));
+          at = normalized.indexOf(pattern, end);
+        }
+      }
     }
   }
 
@@ -32,10 +59,24 @@ record Wanted(List<Phrase> phrases) {
    * A term of the index.
    *
    * @param isBeginning whether it stands for all longer terms, too
+   * @param otherForms whole terms that may stand in its place
    */
-  record Term(String text, boolean isBeginning) {}
+  record Term(String text, boolean isBeginning, List<String> otherForms) {
+    Term(String text, boolean isBeginning) {
+      this(text, isBeginning, List.of());
+    }
 
-  private static final Pattern QUOTE = Pattern.compile("[\"“”„‟«»]");
+    /** Returns this term and its other forms, each as a term. */
+    List<Term> alternatives() {
+      List<Term> all = new ArrayList<>(List.of(new Term(text, isBeginning)));
+      otherForms.forEach(form -> all.add(new Term(form, false)));
+      return all;
+    }
+  }
+
+  static final String QUOTES = "\"“”„‟«»";
+
+  private static final Pattern QUOTE = Pattern.compile("[" + QUOTES + "]");
 
   /** Parses words and phrases in quotes. Nothing else has a special meaning. */
   static Wanted of(String text) {
@@ -49,22 +90,32 @@ record Wanted(List<Phrase> phrases) {
       // Too many words begin with the same letter.
       boolean isOpen = i == parts.length - 1 && words.getLast().length() > 1;
       if (i % 2 == 1) {
-        phrases.add(new Phrase(words, isOpen));
+        phrases.add(new Phrase(words, isOpen, List.of()));
       } else {
         for (int w = 0; w < words.size(); w++) {
-          phrases.add(new Phrase(List.of(words.get(w)), isOpen && w == words.size() - 1));
+          String word = words.get(w);
+          phrases.add(
+              new Phrase(List.of(word), isOpen && w == words.size() - 1, Plurals.otherForms(word)));
         }
       }
     }
     return new Wanted(List.copyOf(phrases));
   }
 
-  boolean matches(String text) {
-    String normalized = Words.normalized(text);
-    return phrases.stream().allMatch(phrase -> phrase.isIn(normalized));
+  /** Returns whether each phrase is in the text or in the name of one of the files. */
+  boolean matches(String text, List<String> fileNames) {
+    List<String> normalized = Words.normalized(text, fileNames);
+    return phrases.stream().allMatch(phrase -> normalized.stream().anyMatch(phrase::isIn));
   }
 
-  /** Returns the terms that every matching message has. */
+  /** Returns where the phrases are in a normalized text, in no order. */
+  List<Match> matchesIn(String normalized) {
+    List<Match> matches = new ArrayList<>();
+    phrases.forEach(phrase -> phrase.addMatches(normalized, matches));
+    return matches;
+  }
+
+  /** Returns the terms that every matching message has, in one of their forms. */
   List<Term> terms() {
     List<Term> terms = new ArrayList<>();
     for (Phrase phrase : phrases) {
@@ -74,7 +125,7 @@ record Wanted(List<Phrase> phrases) {
         Words.addTerms(word, own);
         boolean isBeginning =
             phrase.isOpen() && i == phrase.words().size() - 1 && !Words.isWithoutSpaces(word);
-        own.forEach(term -> terms.add(new Term(term, isBeginning)));
+        own.forEach(term -> terms.add(new Term(term, isBeginning, phrase.otherForms())));
       }
     }
     return terms;

@@ -7,6 +7,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Splits texts into words. Does this itself, because databases disagree about it, and search
@@ -39,7 +41,28 @@ final class Words {
   /** The databases limit the length of a term. */
   private static final int MAX_TERM_CHARACTERS = 64;
 
+  /** Between the parts of {@code Q3BudgetPDFExport2027}. */
+  private static final Pattern INSIDE_FILE_NAME =
+      Pattern.compile(
+          "(?<=\\p{Ll})(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})"
+              + "|(?<=\\p{L})(?=\\d)|(?<=\\d)(?=\\p{L})");
+
   private Words() {}
+
+  /** Returns the normal forms of a message's text and of the names of its files. */
+  static List<String> normalized(String text, List<String> fileNames) {
+    List<String> all = new ArrayList<>(List.of(normalized(text)));
+    fileNames.forEach(name -> all.addAll(normalizedFileName(name)));
+    return all;
+  }
+
+  /** Returns a name's words as they are, and split where people leave out spaces. */
+  static List<String> normalizedFileName(String name) {
+    return Stream.of(name, INSIDE_FILE_NAME.matcher(name).replaceAll(" "))
+        .map(Words::normalized)
+        .distinct()
+        .toList();
+  }
 
   /**
    * Returns the words in their normal form, each between two single spaces. A change between
@@ -155,11 +178,11 @@ final class Words {
     return words;
   }
 
-  /** Returns the terms under which a text is found. */
-  static List<String> terms(String text) {
+  /** Returns the terms under which a message is found. */
+  static List<String> terms(String text, List<String> fileNames) {
     List<String> terms = new ArrayList<>();
-    for (String word : of(normalized(text))) {
-      addTerms(word, terms);
+    for (String normalized : normalized(text, fileNames)) {
+      of(normalized).forEach(word -> addTerms(word, terms));
     }
     return terms;
   }

@@ -12,7 +12,6 @@ import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.RoomCommand;
 import dchat.chat.command.RoomCommand.AddPrivateRoom;
 import dchat.chat.command.RoomCommand.RestoreRoomAs;
-import dchat.chat.event.ChatEvent;
 import dchat.process.Await;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -84,7 +83,7 @@ class SearchIndexTest {
       SearchIndex index, String words, OptionalLong reader, Optional<String> room) {
     var question = new SearchIndex.Question(words, reader, room, Long.MAX_VALUE);
     return index.search(question, 10).items().stream()
-        .map(event -> ((ChatEvent) event).text().orElseThrow())
+        .map(event -> event.text().orElseThrow())
         .toList();
   }
 
@@ -152,7 +151,7 @@ class SearchIndexTest {
       assertThat(found(waiting, "koln gru")).containsExactly("Grüße aus Köln");
       assertThat(found(waiting, "berlin")).isEmpty();
       assertThat(waiting.indexedIndex()).isEqualTo(message);
-      assertThat(waiting.missingSinceMillis()).isEmpty();
+      assertThat(waiting.missingSinceMillis(waiting.indexedIndex())).isEmpty();
     }
     long newer = people.accepted(people.post("ann", "general", "Grüße aus Bonn"));
     try (SearchIndex index = index(ForkJoinPool.commonPool())) {

@@ -45,8 +45,8 @@ class WantedTest {
           deployment finished                  | finished deplo
           """)
   void a_message_is_found(String text, String question) {
-    assertThat(Wanted.of(question).matches(text)).isTrue();
-    assertThat(Words.terms(text)).containsAll(wholeTerms(question));
+    assertThat(Wanted.of(question).matches(text, List.of())).isTrue();
+    assertThat(Words.terms(text, List.of())).containsAll(wholeTerms(question));
   }
 
   @ParameterizedTest
@@ -63,9 +63,18 @@ class WantedTest {
           red quick        | "quick red"
           a quickly red    | "quick red"
           reddish          | "red"
+          two invoices     | "invoice"
+          it is here       | its here
           """)
   void another_message_is_not_found(String text, String question) {
-    assertThat(Wanted.of(question).matches(text)).isFalse();
+    assertThat(Wanted.of(question).matches(text, List.of())).isFalse();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"invoice, invoices", "patch, patches", "policy, policies", "key, keys"})
+  void singular_and_plural_find_each_other(String singular, String plural) {
+    assertThat(Wanted.of(singular + " ok").matches("ok " + plural, List.of())).isTrue();
+    assertThat(Wanted.of(plural).matches(singular, List.of())).isTrue();
   }
 
   private static List<String> wholeTerms(String question) {
@@ -79,9 +88,11 @@ class WantedTest {
   void words_in_quotes_follow_each_other() {
     for (String question :
         List.of("\"quick red\"", "fox \"quick red\"", "“Quick red”", "„quick red“", "\"quick re")) {
-      assertThat(Wanted.of(question).matches("the quick, red fox")).as(question).isTrue();
+      assertThat(Wanted.of(question).matches("the quick, red fox", List.of()))
+          .as(question)
+          .isTrue();
     }
-    assertThat(Wanted.of("\"明天开会\"").matches("我们明天开会吧")).isTrue();
+    assertThat(Wanted.of("\"明天开会\"").matches("我们明天开会吧", List.of())).isTrue();
   }
 
   @Test
@@ -97,7 +108,7 @@ class WantedTest {
     Locale before = Locale.getDefault();
     try {
       Locale.setDefault(Locale.forLanguageTag("tr"));
-      assertThat(Wanted.of("IRIS").matches("iris")).isTrue();
+      assertThat(Wanted.of("IRIS").matches("iris", List.of())).isTrue();
     } finally {
       Locale.setDefault(before);
     }

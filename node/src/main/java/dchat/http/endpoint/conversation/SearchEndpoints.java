@@ -7,8 +7,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Page;
 import dchat.chat.account.Account;
-import dchat.chat.event.Event;
+import dchat.chat.command.SharedFile;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.search.InvalidSearchException;
+import dchat.chat.search.Match;
 import dchat.chat.search.SearchIndex;
+import dchat.chat.search.SearchQuery;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
@@ -18,9 +22,16 @@ import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.presence.ActiveUsers;
 import dchat.service.Caller;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -71,45 +82,82 @@ public final class SearchEndpoints extends Endpoint {
 
   private CompletionStage<HttpResponse> search(Request request, Optional<Caller> reader) {
     QueryParameters parameters =
-        request.parameters("q", "room", "before", "limit", Consistency.PARAMETER);
-    String words = parameters.text("q").orElse("");
-    if (words.length() > MAX_QUERY_LENGTH || !SearchIndex.hasWords(words)) {
-      throw QueryParameters.invalid(
-          "q", "q must have at least one word and at most " + MAX_QUERY_LENGTH + " characters.");
-    }
+        request.parameters("q", "room", "timeZone", "before", "limit", Consistency.PARAMETER);
     var question =
         new SearchIndex.Question(
-            words,
+            searchQuery(parameters),
             Caller.idOf(reader),
             parameters.text("room").map(name -> Valid.name("room", name)),
             Pages.index(parameters, "before").orElse(Long.MAX_VALUE));
     int limit = parameters.number("limit", 1, MAX_RESULTS, DEFAULT_RESULTS);
     return consistency
         .await(request, parameters)
-        .thenApplyAsync(
-            fresh -> {
-              // Read this first, because messages indexed during the search may be missing from the
-              // result.
-              long indexedIndex = services.search().indexedIndex();
-              Optional<Long> missingSince =
-                  services
-                      .search()
-                      .missingSinceMillis()
-                      .filter(at -> at < services.clock().millis() - FOUND_WITHIN.toMillis());
-              return found(services.search().search(question, limit), indexedIndex, missingSince);
-            },
-            blocking);
+        .thenApplyAsync(fresh -> found(question, limit), blocking);
   }
 
-  private static HttpResponse found(
-      Page<Event> found, long indexedIndex, Optional<Long> missingSince) {
-    ObjectNode body =
-        Json.object()
-            .putPOJO("messages", found.items())
-            .put("more", found.more())
-            .put("prev", found.more() ? Pages.cursor(found.items().getLast().index()) : null)
-            .put("indexedUpTo", indexedIndex);
+  private SearchQuery searchQuery(QueryParameters parameters) {
+    String text = parameters.text("q").orElse("");
+    if (text.length() > MAX_QUERY_LENGTH) {
+      throw QueryParameters.invalid(
+          "q", "A search has at most " + MAX_QUERY_LENGTH + " characters.");
+    }
+    ZonedDateTime now = Instant.ofEpochMilli(services.clock().millis()).atZone(zone(parameters));
+    SearchQuery query = checked(() -> new SearchQuery(text, now));
+    if (query.isEmpty()) {
+      throw QueryParameters.invalid("q", "A search needs a word, or a filter such as from:ann.");
+    }
+    return query;
+  }
+
+  private static ZoneId zone(QueryParameters parameters) {
+    try {
+      // In a query, a plus sign that isn't encoded stands for a space.
+      return parameters
+          .text("timeZone")
+          .map(name -> ZoneId.of(name.replace(' ', '+')))
+          .orElse(ZoneOffset.UTC);
+    } catch (DateTimeException e) {
+      throw QueryParameters.invalid(
+          "timeZone",
+          "timeZone must be a name such as Europe/Berlin, or an offset such as -05:00.");
+    }
+  }
+
+  private static <T> T checked(Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (InvalidSearchException e) {
+      throw QueryParameters.invalid("q", e.getMessage());
+    }
+  }
+
+  private HttpResponse found(SearchIndex.Question question, int limit) {
+    SearchIndex index = services.search();
+    // Read this first, because messages indexed during the search may be missing from the result.
+    long complete = index.indexedIndex(question.query());
+    Optional<Long> missingSince =
+        index
+            .missingSinceMillis(complete)
+            .filter(at -> at < services.clock().millis() - FOUND_WITHIN.toMillis());
+    Page<ChatEvent> found = checked(() -> index.search(question, limit));
+    ObjectNode body = Json.object().putPOJO("messages", found.items());
+    ArrayNode matches = body.putArray("matches");
+    found.items().forEach(message -> addMatches(matches.addObject(), message, question.query()));
+    body.put("more", found.more())
+        .put("prev", found.more() ? Pages.cursor(found.items().getLast().index()) : null)
+        .put("indexedUpTo", complete);
     missingSince.ifPresent(at -> body.put("missingSince", Json.time(at)));
     return Json.response(body);
+  }
+
+  private static void addMatches(ObjectNode matches, ChatEvent message, SearchQuery query) {
+    addRanges(matches.putArray("text"), query.matchesIn(message.text().orElseThrow()));
+    for (SharedFile file : message.details().files()) {
+      addRanges(matches.withArray("files").addArray(), query.matchesInFileName(file.name()));
+    }
+  }
+
+  private static void addRanges(ArrayNode ranges, List<Match> matches) {
+    matches.forEach(match -> ranges.addArray().add(match.start()).add(match.end()));
   }
 }
