@@ -6,12 +6,12 @@ import { clean } from './messages/text.js';
 
 /** Writes lines as the examples do. */
 function written({ kind, depth, pieces }) {
-  if (kind === 'block') return { block: pieces.find((piece) => piece.kind === 'code').text };
+  if (kind === 'block') return { block: pieces.map((piece) => (piece.kind === 'sign' ? '' : piece.text)).join('') };
   const all = [];
-  for (const { kind: what, text, looks } of pieces.filter((piece) => piece.kind !== 'sign')) {
+  for (const { kind: what, text, looks, url } of pieces.filter((piece) => piece.kind !== 'sign')) {
     const name = [...(what === 'text' ? [] : [what]), ...looks].join(' ');
     if (!name && typeof all.at(-1) === 'string') all.push(all.pop() + text);
-    else all.push(name ? { [name]: text } : text);
+    else all.push(name ? { [name]: text, ...(url && { url }) } : text);
   }
   return kind === 'plain' ? all : { [kind]: all, ...(depth && { depth }) };
 }
@@ -19,10 +19,11 @@ function written({ kind, depth, pieces }) {
 /** What somebody gets who copies the text from the page. */
 const copied = (lines) => lines.map(({ sign, pieces }) => sign + pieces.map(({ text }) => text).join('').replace(/\n$/, '')).join('\n');
 
-for (const { rule, text, lines } of JSON.parse(readFileSync(process.env.EXAMPLES + '/texts.json', 'utf8'))) {
+for (const { rule, text, lines, mentions, rooms = [] } of JSON.parse(readFileSync(process.env.EXAMPLES + '/texts.json', 'utf8'))) {
   test(rule, () => {
-    assert.deepEqual(linesOf(text).map(written), lines);
-    assert.equal(copied(linesOf(text)), clean(text));
+    const found = linesOf(text, { mentions, isRoom: (name) => rooms.includes(name) });
+    assert.deepEqual(found.map(written), lines);
+    assert.equal(copied(found), clean(text));
   });
 }
 

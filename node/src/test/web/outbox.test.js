@@ -61,7 +61,7 @@ test('edits, reactions and deletions are repeated with the same key until a node
 
 test('a message is already deleted if a repeated request doesn’t find it', async () => {
   const model = after(firstModel({ ...kept, me: MEMBER }), { type: 'remove', chat: '#general', at: AT, target: 'm9', id: 'k3' });
-  assert.equal((await deliver(model, () => problem(404, 'unknown-message'))).page.notice, '');
+  assert.equal((await deliver(model, () => problem(404, 'unknown-message'))).page.problem, '');
 });
 
 test('an answer to a deleted message can be sent without it', async () => {
@@ -84,6 +84,34 @@ test('a message that another tab is sending is left to it, unless that tab is go
   ];
   const { requests } = await deliver(firstModel({ ...kept, outbox }), () => ok, (now) => now.outbox.length === 3);
   assert.deepEqual(texts(requests), ['old']);
+});
+
+const queued = (...all) => after(firstModel({ ...kept, me: MEMBER }), ...all.map((text, i) => sent(text, { who: 'ann', id: 'x' + i })));
+const audience = (data) => (_, path) => (path.endsWith('/audience') ? { ...ok, data } : ok);
+const asks = (now) => now.outbox[0]?.state === 'asking';
+const posted = (requests) => texts(requests.filter(({ path }) => !path.endsWith('/audience')));
+
+test('a message that notifies many waits for its sender, and so do the later ones', async () => {
+  const many = audience({ notified: 34, unreachable: [], confirm: true });
+  const { page, requests } = await deliver(queued('@channel lunch', 'later'), many, asks);
+  assert.deepEqual([page.outbox[0].reason, posted(requests)], ['This notifies 34 people.', []]);
+  assert.deepEqual(posted((await deliver(page, many, () => true)).requests), []);
+  assert.deepEqual(posted((await deliver(after(page, { type: 'confirm', id: 'x0' }), many)).requests), ['@channel lunch', 'later']);
+  const taken = after(page, { type: 'rewrite', id: 'x0' });
+  assert.deepEqual([taken.drafts['#general'].text, posted((await deliver(taken, many)).requests)], ['@channel lunch', ['later']]);
+});
+
+test('the sender learns who can’t read a mention, and is otherwise not asked', async () => {
+  const { page } = await deliver(queued('@bob look'), audience({ notified: 0, unreachable: ['bob'], confirm: true }), asks);
+  assert.equal(page.outbox[0].reason, '@bob can’t read this conversation, and won’t be notified.');
+  const { requests } = await deliver(queued('@bob look', 'no name'), audience({ notified: 1, unreachable: [], confirm: false }));
+  assert.deepEqual([requests.length, posted(requests)], [3, ['@bob look', 'no name']]);
+});
+
+test('if no node says who is notified, only a mention of everybody is asked about', async () => {
+  const unknown = (_, path) => (path.endsWith('/audience') ? problem(404, 'not-found') : ok);
+  const { page, requests } = await deliver(queued('@bob and `@all`', 'hi @Here.'), unknown, asks);
+  assert.deepEqual([posted(requests), page.outbox[0].reason], [['@bob and `@all`'], '@Here may notify many people.']);
 });
 
 const withFile = (id, size) => after(firstModel({ ...kept, me: MEMBER }),

@@ -1,9 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parser } from './api/stream.js';
+import { placeInChat } from './messages/links.js';
+import { cellsOf } from './messages/pasted.js';
 import { clean, initialsOf, mentions, oneLine, parts, timeOf, writable } from './messages/text.js';
 
-const kinds = (text) => parts(text).map((part) => [part.kind, part.text]);
+const kinds = (text) => parts(text, { mentions: ['bob'] }).map((part) => [part.kind, part.text]);
 
 test('code, links and mentions are recognised, and nothing else', () => {
   assert.deepEqual(kinds('see `a*b`, https://example.org/a_(b). @bob **no**'), [
@@ -57,7 +59,7 @@ test('times follow the device into another time zone', () => {
 
 test('columns stay columns', () => {
   const disks = 'Filesystem      Size  Used Avail\n/dev/sda1        50G   20G   30G\ntmpfs           1.0G     0  1.0G\n';
-  assert.deepEqual(kinds(disks), [['block', disks]]);
+  assert.deepEqual(kinds(disks), [['block', disks.trimEnd()]]);
   assert.equal(parts('one.  Two.\nthree\nfour').length, 1);
   assert.equal(parts('one.  Two.\nthree\nfour')[0].kind, 'text');
 });
@@ -82,7 +84,21 @@ test('where there is room for one line, only words are left', () => {
   assert.equal(oneLine('> **see** `x*`\n- a\n- b\n```sh\nls  *a*\n```\n2*3*4'), 'see x* - a - b ls *a* 2*3*4');
 });
 
-test('mentions of ann are recognised', () => {
+test('links and mentions in pasted output stay what they are', () => {
+  const [{ inside }] = parts('ERROR see https://a.test/1\nERROR `ask` @bob', { mentions: ['bob'] });
+  assert.deepEqual(inside.map(({ kind, text }) => [kind, text]), [['text', 'ERROR see '], ['link', 'https://a.test/1'], ['text', '\nERROR `ask` '], ['mention', '@bob']]);
+});
+
+test('a table has cells, which may be empty or contain a bar', () => {
+  assert.deepEqual(cellsOf('| a | b |\n|--|--|\n|| x \\| y | '), [['a', 'b'], ['', 'x | y']]);
+});
+
+test('only links to this chat open in place', () => {
+  const urls = ['https://chat.test/#/message/7', 'https://chat.test.example/#/message/7', 'https://chat.test/v1/rooms#/x', 'https://chat.test/#invite=abc'];
+  assert.deepEqual(urls.map((url) => placeInChat(url, ['https://chat.test'])), ['#/message/7', '', '', '']);
+});
+
+test('a guest named ann finds her mentions', () => {
   for (const text of ['@ann look', 'hey @Ann.', 'ann: look', 'Ann, look']) assert.equal(mentions(text, 'ann'), true, text);
   for (const text of ['annual', '@anna', 'ann said', 'mail@ann', '`@ann`']) assert.equal(mentions(text, 'ann'), false, text);
 });

@@ -137,7 +137,7 @@ test('a reaction is shown at once, and a second click takes it back', () => {
 
 test('a refused reaction says why', () => {
   const model = after(opened({ me: MEMBER }), { type: 'react', chat: '#general', line: line(1), emoji: '👍', id: 'r1', at: AT }, { type: 'delivery', id: 'r1', change: { state: 'rejected', reason: 'Too many.' } });
-  assert.deepEqual([model.outbox, model.notice], [[], 'Too many.']);
+  assert.deepEqual([model.outbox, model.problem], [[], 'Too many.']);
 });
 
 test('a message that an earlier visit had already sent leaves the outbox', () => {

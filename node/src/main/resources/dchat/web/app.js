@@ -20,6 +20,7 @@ import { Reach } from './api/reach.js';
 import { keep, onKept, recall } from './storage/storage.js';
 import { onWritten, read, write } from './storage/store.js';
 import { update } from './state/update.js';
+import { loadTheRest } from './page/lazy.js';
 import { App } from './page/view.js';
 import { Watcher } from './cluster/watcher.js';
 import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
@@ -71,7 +72,8 @@ const connection = new Connection(world, () => {
   setTimeout(people, 500);
   // It may have been opened while no node answered.
   if (model.started) Object.values(model.panes).forEach(({ chat }) => run({ do: 'open', chat }));
-  if (model.me?.token) load(api.me());
+  if (model.me?.token) [api.me(), api.saved()].forEach(load);
+  load(api.policy());
 });
 
 let preparing = 0;
@@ -107,23 +109,23 @@ function actionsIn(pane) {
     toQuoted(line) {
       const quoted = model.chats[here()].lines.find((other) => other.id === line.replyTo);
       if (quoted) this.jump(here(), quoted);
-      else actions.set({ notice: 'That message is older than those loaded here. Scroll up to find it.' });
+      else actions.set({ problem: 'That message is older than those loaded here. Scroll up to find it.' });
     },
   };
 }
 
 /** Adds files to the next message, one after the other. @param {string} pane @param {Key} chat @param {File[]} files @returns {Promise<unknown>} */
 function attach(pane, chat, files) {
-  if (!model.me?.token) return Promise.resolve(actions.set({ notice: 'Sign in to send files.' }));
-  if (draftOf(model, chat, pane).about?.act === 'edit') return Promise.resolve(actions.set({ notice: 'Files can’t be added to a message that was sent. Finish editing, then send them.' }));
+  if (!model.me?.token) return Promise.resolve(actions.set({ problem: 'Sign in to send files.' }));
+  if (draftOf(model, chat, pane).about?.act === 'edit') return Promise.resolve(actions.set({ problem: 'Files can’t be added to a message that was sent. Finish editing, then send them.' }));
   const who = whoOf(model.me);
   const add = async () => {
     for (const file of files) {
       // Earlier files may have been added only now.
-      if (attachedTo(model, chat, pane).length >= MOST_FILES) return actions.set({ notice: `A message can have ${MOST_FILES} files. Send the others with the next one.` });
+      if (attachedTo(model, chat, pane).length >= MOST_FILES) return actions.set({ problem: `A message can have ${MOST_FILES} files. Send the others with the next one.` });
       const ready = await prepared(file);
       if (who !== whoOf(model.me)) return;
-      if (typeof ready === 'string') actions.set({ notice: ready });
+      if (typeof ready === 'string') actions.set({ problem: ready });
       else dispatch({ type: 'attach', pane, chat, files: [ready] });
     }
   };
@@ -153,9 +155,9 @@ const shared = {
   async setPicture(file) {
     const content = await portrait(file);
     const ready = content ? await prepared(content) : `This browser can’t read ${file.name} as a picture.`;
-    if (typeof ready === 'string') return actions.set({ notice: ready });
+    if (typeof ready === 'string') return actions.set({ problem: ready });
     const { ok, reason } = await upload(nodes, ready, () => model.me?.token, () => {});
-    if (!ok) return actions.set({ notice: reason });
+    if (!ok) return actions.set({ problem: reason });
     await change(api.setPicture(ready.id), api.people());
     return forget([ready]);
   },
@@ -164,7 +166,7 @@ const shared = {
   /** @param {import('./files/files.js').SharedFile} file */
   async save(file) {
     const content = await actions.content(file);
-    if (!content) return actions.set({ notice: `${file.name} can’t be read at the moment, or its message was deleted.` });
+    if (!content) return actions.set({ problem: `${file.name} can’t be read at the moment, or its message was deleted.` });
     const link = document.createElement('a');
     link.href = URL.createObjectURL(content);
     link.download = file.name;
@@ -223,6 +225,7 @@ function paint() {
   const title = titleOf(model, conversationOf(actions.current()));
   document.title = `${calls(model) ? `(${calls(model)}) ` : unread ? '· ' : ''}${title} – DChat`;
   showRoute();
+  if (model.started) loadTheRest();
   watcher.watch(model.panel === 'cluster');
 }
 

@@ -2,9 +2,11 @@
 /** Dialogs about the reader's own account. */
 
 import { h } from '../preact.js';
-import { NAME, accountFor, personOf, pictureOf } from './directory.js';
+import { NAME, accountFor, guestsWrite, personOf, pictureOf, statusOf } from './directory.js';
 import { faceOf, nameWithAccount } from './faces.js';
-import { NAME_HINT, Remote, copyable, field, form, submitTo } from '../page/forms.js';
+import { Status } from './people.js';
+import { StatusDialog } from './status-dialog.js';
+import { NAME_HINT, Remote, advanced, copyable, field, form, submitTo } from '../page/forms.js';
 import { NotificationChoice } from '../notifications/push.js';
 import { momentOf } from '../messages/text.js';
 import { api } from '../api/calls.js';
@@ -13,8 +15,9 @@ const WEB_NAME = { name: 'name', pattern: NAME, title: NAME_HINT, autocomplete: 
 const NEW_PASSWORD = { type: 'password', minLength: 8, autocomplete: 'new-password' };
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
-const PictureChoice = ({ model, actions }) =>
+const ProfileButtons = ({ model, actions }) =>
   h('p', { class: 'buttons' },
+    h('button', { onClick: () => actions.dialog({ kind: 'status' }) }, statusOf(model, model.me?.name ?? '') ? 'Change status' : 'Set a status'),
     h('label', { class: 'button' }, pictureOf(model, model.me?.name ?? '') ? 'Change picture' : 'Add a picture',
       h('input', { type: 'file', accept: 'image/*', class: 'unseen', onChange: (/** @type {any} */ { currentTarget }) => {
         const [file] = currentTarget.files;
@@ -51,13 +54,13 @@ export const ACCOUNT_DIALOGS = {
       h('p', null, 'Ask a moderator for a code, and enter it here in place of the password. Then you can choose a new one.')),
   ],
 
-  register: ({ actions, name, invitation, ...state }) => [
+  register: ({ actions, model, name, invitation, ...state }) => [
     form({ title: 'Create an account', done: 'Create account', submit: actions.register, ...state },
       field('Name', { name: 'displayName', value: name, maxLength: 64, autocomplete: 'name', placeholder: 'Carl Müller', autofocus: true, onInput: proposeAccount }),
       field('Account, for signing in and after @', { ...WEB_NAME, autofocus: false, value: name, maxLength: 32, placeholder: 'carl.mueller', onInput: keepAccount }),
       field('Password, at least 8 characters', { ...NEW_PASSWORD, name: 'password' }),
-      field('Invitation, if you have one', { name: 'invitation', value: invitation, required: false, autocomplete: 'off' })),
-    h('p', { class: 'faint' }, 'With an account, nobody else can write under your name, and you can send direct messages.'),
+      field(invitation || !guestsWrite(model) ? 'Invitation code' : 'Invitation, if you have one', { name: 'invitation', value: invitation, required: false, autocomplete: 'off' })),
+    !invitation && guestsWrite(model) && h('p', { class: 'faint' }, 'With an account, nobody else can write under your name, and you can send direct messages.'),
     h('p', null, 'Have an account? ', h('button', { onClick: () => actions.dialog({ kind: 'sign-in', problem: '' }) }, 'Sign in')),
   ],
 
@@ -65,8 +68,10 @@ export const ACCOUNT_DIALOGS = {
     h('div', { class: 'with-face' },
       faceOf(model, model.me?.name ?? '', Boolean(model.me?.token), actions, true),
       h('h2', null, nameWithAccount(model, model.me?.name ?? '', Boolean(model.me?.token || model.me?.ended)))),
-    model.me?.token && h(PictureChoice, { model, actions }),
+    model.me?.token && h(Status, { model, name: model.me.name }),
+    model.me?.token && h(ProfileButtons, { model, actions }),
     model.me?.token && h(NameChoice, { model, actions, state }),
+    h('h3', null, 'Notifications'),
     h(NotificationChoice, { model, actions }),
     model.me?.token
       ? [
@@ -75,17 +80,21 @@ export const ACCOUNT_DIALOGS = {
             h('li', { key: device.id },
               h('span', { title: momentOf(device.lastUsed ?? device.createdAt) }, device.device || 'unnamed device', device.address && h('small', null, ` ${device.address}`)),
               device.current ? h('small', null, 'this device') : h('button', { onClick: () => actions.change(api.endSession(device.id), api.sessions()) }, 'Sign out')))) }),
-          h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'password' }) }, 'Change password')),
-          h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'delete-account' }) }, 'Delete account …')),
+          advanced(h('p', null, h('button', { class: 'danger', onClick: () => actions.dialog({ kind: 'delete-account' }) }, 'Delete account …'))),
         ]
       : [
           h('p', { class: 'faint' }, model.me?.ended || 'You are a guest. Anyone can use this name until someone registers it.'),
-          h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'register', name: model.me?.name }) }, 'Create an account')),
-          h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'sign-in', name: model.me?.name }) }, 'Sign in')),
+          h('p', { class: 'buttons' },
+            h('button', { class: 'main', onClick: () => actions.dialog({ kind: 'register', name: model.me?.name }) }, 'Create an account'),
+            h('button', { onClick: () => actions.dialog({ kind: 'sign-in', name: model.me?.name }) }, 'Sign in')),
         ],
-    h('p', null, h('button', { onClick: actions.signOut }, model.me?.token ? 'Sign out' : 'Use another name')),
-    h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'help' }) }, 'Keys and commands')),
+    h('p', { class: 'buttons more' },
+      h('button', { onClick: () => actions.dialog({ kind: 'help' }) }, 'Keys and commands'),
+      model.me?.token && h('button', { onClick: () => actions.dialog({ kind: 'password' }) }, 'Change password'),
+      h('button', { onClick: actions.signOut }, model.me?.token ? 'Sign out' : 'Use another name')),
   ],
+
+  status: (props) => h(StatusDialog, props),
 
   password: ({ actions, ...state }) =>
     form({ title: 'Change password', done: 'Change password', submit: actions.changePassword, ...state },

@@ -80,6 +80,13 @@ export function accounts(world) {
       if (answer.ok) dialog({ code: answer.data.code });
     },
 
+    /** Adds people to a private room, up to the first who is refused. @param {string} room @param {string[]} names */
+    async addPeople(room, names) {
+      for (const name of names) if (!(await attempt(api.addMember(room, name))).ok) return;
+      dialog(null);
+      notify(`${names.join(', ')} ${names.length === 1 ? 'is' : 'are'} in #${room} now.`);
+    },
+
     /** Names for a direct conversation. @param {string} prefix @returns {Promise<string[]>} */
     async namesLike(prefix) {
       if (!/^[\w.-]{2,32}$/.test(prefix)) return [];

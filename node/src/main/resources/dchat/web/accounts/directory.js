@@ -7,6 +7,8 @@ import { isNotes } from '../state/conversation.js';
 /** The display names and pictures of everybody. An event says when to read them again. */
 export const PEOPLE = api.people().path;
 
+export const POLICY = api.policy().path;
+
 /** What the names of rooms and accounts consist of. */
 export const NAME = '[A-Za-z0-9_.\\-]{1,32}';
 const WHOLE_NAME = new RegExp(`^${NAME}$`);
@@ -14,7 +16,8 @@ const WHOLE_NAME = new RegExp(`^${NAME}$`);
 /** @param {string} text */
 export const isName = (text) => WHOLE_NAME.test(text);
 
-/** @typedef {{name: string, displayName?: string, mistakable?: boolean, picture?: string}} Person */
+/** @typedef {{text: string, until?: string}} Status */
+/** @typedef {{name: string, displayName?: string, mistakable?: boolean, picture?: string, status?: Status}} Person */
 /** @typedef {import('../state/model.js').Model} Model */
 
 /** By the names of the accounts, for each answer of a node. @type {WeakMap<Person[], Map<string, Person>>} */
@@ -34,6 +37,15 @@ export function personOf(model, name) {
 /** @param {Model} model @param {string} name @returns {string | undefined} the id of the file */
 export const pictureOf = (model, name) => personOf(model, name)?.picture;
 
+/** Returns a person's status, unless it has expired. @param {Model} model @param {string} name */
+export function statusOf(model, name) {
+  const status = personOf(model, name)?.status;
+  return status?.until && Date.parse(status.until) <= model.now ? undefined : status;
+}
+
+/** Where guests can't write, a name without an account belongs to a webhook. @param {Model} model */
+export const guestsWrite = (model) => !model.membersOnly && (model.data[POLICY]?.guests ?? 'allow') === 'allow';
+
 /**
  * Returns what others see: the display name if there is one, with the account if somebody else has a similar name. Guests
  * are marked, because anyone may use their names.
@@ -41,7 +53,7 @@ export const pictureOf = (model, name) => personOf(model, name)?.picture;
  * @param {Model} model @param {string} name @param {boolean} [member]
  */
 export function shownName(model, name, member = true) {
-  if (!member) return `~${name}`;
+  if (!member) return guestsWrite(model) ? `~${name}` : `${name} (bot)`;
   const { displayName, mistakable } = personOf(model, name) ?? {};
   return displayName && mistakable ? `${displayName} @${name}` : displayName ?? name;
 }

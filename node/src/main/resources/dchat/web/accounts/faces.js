@@ -1,9 +1,9 @@
 // @ts-check
 /** How people look: their picture, or the first letters of their name, and the name in its colour. */
 
-import { personOf, pictureOf, shownName } from './directory.js';
+import { guestsWrite, personOf, pictureOf, shownName, statusOf } from './directory.js';
 import { Component, h } from '../preact.js';
-import { hueOf, initialsOf } from '../messages/text.js';
+import { clean, dayOf, dayIn, hueOf, initialsOf, timeOf } from '../messages/text.js';
 
 /** @typedef {import('../state/model.js').Model} Model */
 
@@ -13,7 +13,22 @@ export const faceOf = (model, name, member, actions, large) =>
 
 /** The name of a person as others see it. The account is in the tooltip. @param {Model} model @param {string} name @param {boolean} [member] */
 export const nameTag = (model, name, member = true) =>
-  h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: member ? name : `${name}, a guest or a webhook` }, h('bdi', null, shownName(model, name, member)));
+  member || guestsWrite(model)
+    ? h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: member ? name : `${name}, a guest or a webhook` }, h('bdi', null, shownName(model, name, member)))
+    : h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: `${name}, a webhook` }, name, ' ', h('small', { class: 'bot' }, 'bot'));
+
+/** "On holiday (until tomorrow, 09:00)". Midnight is the end of the day before. @param {import('./directory.js').Status} status @param {number} now */
+export function statusWords({ text, until }, now) {
+  if (!until) return clean(text);
+  const end = Date.parse(until);
+  return `${clean(text)} (${dayOf(end) === end ? `through ${dayIn(end - 1, now)}` : `until ${dayIn(end, now)}, ${timeOf(end)}`})`;
+}
+
+/** A person's status, to stand beside the name. @param {Model} model @param {string} name */
+export function statusTag(model, name) {
+  const status = statusOf(model, name);
+  return status && h('small', { class: 'status', title: statusWords(status, model.now) }, h('bdi', null, clean(status.text)));
+}
 
 /** The same in a list, where the account stands beside it. @param {Model} model @param {string} name @param {boolean} [member] */
 export function nameWithAccount(model, name, member = true) {

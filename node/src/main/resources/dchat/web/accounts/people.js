@@ -2,9 +2,10 @@
 /** The list of all accounts, and the dialog about one person. */
 
 import { Component, h } from '../preact.js';
-import { personOf, pictureOf } from './directory.js';
-import { faceOf, nameWithAccount } from './faces.js';
-import { Pages, Remote, choice, field, form, readFrom } from '../page/forms.js';
+import { personOf, pictureOf, statusOf } from './directory.js';
+import { faceOf, nameWithAccount, statusWords } from './faces.js';
+import { PeoplePicker } from './people-picker.js';
+import { Pages, Remote, advanced, choice, field, form, readFrom } from '../page/forms.js';
 import { listButtons } from '../page/listing.js';
 import { chatOf, isModerator, roleOf } from '../state/model.js';
 import { ownerQuestion } from '../rooms/questions.js';
@@ -76,6 +77,7 @@ export const PERSON_DIALOG = {
     h('div', { class: 'with-face' },
       faceOf(model, name, member, actions, true),
       h('h2', null, nameWithAccount(model, name, member))),
+    member && h(Status, { name, model }),
     !member && h(WithoutAccount, { name, model, actions }),
     member && model.me?.token && name !== model.me.name && h('p', { class: 'buttons' },
       actions.current() !== directKey(name) &&
@@ -83,6 +85,11 @@ export const PERSON_DIALOG = {
       model.chats[directKey(name)] && listButtons(directKey(name), model, actions)),
     isModerator(model) && !(member && name === model.me?.name) && h(ForModerators, { key: name, actions, model, name, member, code, state }),
   ],
+
+  /** @param {any} props */
+  'add-people': ({ actions, model, room, problem, busy }) =>
+    h(PeoplePicker, { model, actions, problem, busy, title: `Add people to #${room}`, hint: 'They can read all earlier messages.', done: 'Add',
+      submit: (names) => actions.addPeople(room, names) }),
 
   /** Shows how a typed command was read. @param {any} props */
   restrict: ({ actions, model, restriction, ...state }) => {
@@ -96,6 +103,12 @@ export const PERSON_DIALOG = {
       h('p', { class: 'faint' }, restriction.reason ? `Reason: ${restriction.reason}` : 'No reason is given.'));
   },
 };
+
+/** @param {{name: string, model: import('../state/model.js').Model}} props */
+export function Status({ name, model }) {
+  const status = statusOf(model, name);
+  return status ? h('p', { class: 'their-status', dir: 'auto' }, statusWords(status, model.now)) : null;
+}
 
 /** @param {string} word */
 const capitalized = (word) => word[0].toUpperCase() + word.slice(1);
@@ -120,39 +133,39 @@ function WithoutAccount({ name, model, actions }) {
 function ForModerators({ actions, model, name, member, code, state }) {
   const here = chatOf(model, actions.current());
   const restrict = async (/** @type {any} */ given) => {
-    await actions.restrict({ name, member, ...given, ...(given.kind === 'kick' && { duration: '' }) });
+    await actions.restrict({ name, member, ...given });
     shown(model).forEach(actions.read);
   };
   /** @param {Restriction} one */
   const concerns = (one) => (member ? one.account : one.guest)?.toLowerCase() === name.toLowerCase();
+  const lookUp = api.accounts({ limit: 1, prefix: name });
+  const account = member && model.data[lookUp.path]?.accounts?.find((/** @type {Account} */ one) => one.name.toLowerCase() === name.toLowerCase());
+  const roleButtons = (/** @type {string[]} */ ...roles) => account && roleOf(model) === 'owner' && roles.filter((role) => role !== account.role).map((role) =>
+    h('button', { key: role, onClick: () => giveRole(account.name, role, model, actions) }, role === 'owner' ? 'Make owner …' : `Make ${role}`));
   return [
-    member && h(Remote, { model, actions, call: api.accounts({ limit: 1, prefix: name }), show: ({ accounts }) => {
-      const account = accounts?.find((/** @type {Account} */ one) => one.name.toLowerCase() === name.toLowerCase());
-      return account ? h(AboutAccount, { account, model, actions }) : h('p', { class: 'faint' }, 'This account was deleted.');
-    } }),
+    member && h(Remote, { model, actions, call: lookUp, show: () => h('p', { class: 'faint' }, account
+      ? `${capitalized(account.role)}, ${lastUse(account, model.now)}. Account since ${dayIn(account.createdAt, model.now)}.`
+      : 'This account was deleted.') }),
+    member && h('p', { class: 'buttons' }, roleButtons('moderator', 'member'),
+      !code && h('button', { onClick: () => actions.resetPassword(name) }, 'Create a code for a new password')),
+    code && h('p', null, 'One-time code for a new password: ', h('code', null, code)),
     h(Remote, { model, actions, call: api.restrictions(), show: ({ restrictions }) =>
       restrictions?.some(concerns) && h(Restrictions, { all: restrictions.filter(concerns), model, actions }) }),
     state.problem && h('p', { class: 'problem', role: 'alert' }, state.problem),
-    h('details', { class: 'restricting' }, h('summary', null, 'Mute, kick or ban'),
+    h('details', { class: 'restricting' }, h('summary', null, 'Mute or ban'),
       form({ done: 'Apply', submit: restrict, ...state, problem: '' },
-        choice('What', 'kind', [['mute', 'Mute: can read, but not write'], ['kick', 'Kick: no access for a minute'], ['ban', 'Ban: no access']]),
+        choice('What', 'kind', [['mute', 'Mute: can read, but not write'], ['ban', 'Ban: no access']]),
         choice('How long', 'duration', [['1h', 'an hour'], ['1d', 'a day'], ['7d', 'a week'], ['', 'permanently']]),
         choice('Where', 'room', [['', 'Everywhere'], ...(here.kind === 'room' ? [[here.name, `Only in ${here.key}${here.private ? '' : ', which everyone can still read'}`]] : [])]),
         field('Reason', { name: 'reason', required: false, autocomplete: 'off' }))),
-    member && (personOf(model, name)?.displayName || pictureOf(model, name)) && h('p', { class: 'buttons' },
-      pictureOf(model, name) && h('button', { onClick: () => actions.change(api.removePicture(name), api.people()) }, 'Remove the picture'),
-      personOf(model, name)?.displayName && h('button', { onClick: () => actions.change(api.removeDisplayName(name), api.people()) }, 'Remove the name')),
-    member &&
-      h('p', null, code ? ['One-time code for a new password: ', h('code', null, code)] : h('button', { onClick: () => actions.resetPassword(name) }, 'Create a code for a new password')),
+    advanced(h('p', { class: 'buttons' },
+      h('button', { onClick: () => actions.dialog({ kind: 'restrict', restriction: { kind: 'kick', name, member } }) }, 'Kick …'),
+      member && pictureOf(model, name) && h('button', { onClick: () => actions.change(api.removePicture(name), api.people()) }, 'Remove the picture'),
+      member && personOf(model, name)?.displayName && h('button', { onClick: () => actions.change(api.removeDisplayName(name), api.people()) }, 'Remove the name'),
+      member && statusOf(model, name) && h('button', { onClick: () => actions.change(api.clearStatus(name), api.people()) }, 'Remove the status'),
+      roleButtons('bot', 'owner'))),
   ];
 }
-
-/** @param {{account: Account, model: import('../state/model.js').Model, actions: any}} props */
-const AboutAccount = ({ account, model, actions }) => [
-  h('p', { class: 'faint' }, `${capitalized(account.role)}, ${lastUse(account, model.now)}. Account since ${dayIn(account.createdAt, model.now)}.`),
-  roleOf(model) === 'owner' && h('p', { class: 'buttons' }, ROLES.filter((role) => role !== account.role).map((role) =>
-    h('button', { key: role, onClick: () => giveRole(account.name, role, model, actions) }, role === 'owner' ? 'Make owner …' : `Make ${role}`))),
-];
 
 /** @param {string} name @param {string} role @param {import('../state/model.js').Model} model @param {any} actions */
 function giveRole(name, role, model, actions) {

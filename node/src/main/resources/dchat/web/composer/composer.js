@@ -8,7 +8,9 @@ import { emojis, namedAtEnd, remember, suggested, withEmoji } from '../emoji/emo
 import { copy, isComposing, isEnter } from '../page/forms.js';
 import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
-import { namesFor } from './names.js';
+import { api } from '../api/calls.js';
+import { groupsOf, namesFor } from './names.js';
+import { Question, Statuses, askingIn } from './notes.js';
 import { parse, run } from './slash.js';
 import { Suggestions, choiceOf, nameChoice } from './suggestions.js';
 import { oneLine, writable } from '../messages/text.js';
@@ -32,6 +34,7 @@ export class Composer extends Component {
     super();
     /** @type {State} */ this.state = { choices: [], at: 0, problem: '' };
     /** The emoji, once somebody has written a name. @type {import('../emoji/emoji.js').Emoji[]} */ this.emojis = [];
+    /** Whether the cursor is in a mention. */ this.mentioning = false;
     /** @type {HTMLTextAreaElement | null} */ this.input = null;
     /** @type {HTMLInputElement | null} */ this.chooser = null;
     /** The text isn't an attribute, because an earlier one would replace what was typed since the last painting. */
@@ -55,7 +58,9 @@ export class Composer extends Component {
     return h('footer', { class: 'composer' },
       h('p', { class: 'typing' }, typing.length > 3 ? 'Several people are typing …' : typing.length > 0 &&
         `${typing.join(' and ')} ${typing.length === 1 ? 'is' : 'are'} typing …`),
+      h(Statuses, this.props),
       h(Obstacle, { ...this.props, text }),
+      h(Question, this.props),
       problem && h('p', { class: 'problem', role: 'alert' }, problem),
       about && h('p', { class: 'about' },
         h('span', null, about.act === 'edit' ? 'Editing your message' : ['Replying to ', h('b', null, shownName(model, about.line.user)), ': ', oneLine(about.line.text)]),
@@ -108,10 +113,12 @@ export class Composer extends Component {
     // The old draft may lack the last keys, which must not follow into another conversation or to another person.
     const replaced = old.pane.visit !== pane.visit || old.model.me !== model.me || text !== draftIn(old).text;
     if (this.input && replaced && text !== this.input.value) this.input.value = text;
-    if (old.pane.visit !== pane.visit || Boolean(old.model.me) !== Boolean(model.me)) {
+    if (old.pane.visit !== pane.visit || Boolean(old.model.me) !== Boolean(model.me) || (model.me?.token && !old.model.me?.token)) {
       this.setState({ choices: [], problem: '' });
       this.componentDidMount();
     } else if (old.model.drafts !== model.drafts) this.fit();
+    // The groups arrive after the first letter of a mention.
+    if (this.input && this.mentioning && !groupsOf(old.model).length && groupsOf(model).length) this.typed(this.input);
   }
 
   fit() {
@@ -137,6 +144,8 @@ export class Composer extends Component {
     actions.namesLike(name ?? '').then((/** @type {string[]} */ found) => {
       if (found.length && begunIn(input) === begun) this.setState({ choices: namesFor(this.props.model, name, found, chat.key).map(nameChoice(this.props.model)) });
     });
+    if (name !== null && !this.mentioning && model.me?.token) actions.read(api.groups());
+    this.mentioning = name !== null;
     if (begun.startsWith(':')) this.suggestEmoji(input, begun);
   }
 
@@ -157,6 +166,7 @@ export class Composer extends Component {
     // The cursor leaves the word that they complete.
     if (choices.length && /^(Arrow(Left|Right)|Home|End)$/.test(event.key)) this.setState({ choices: [] });
     const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+    const asking = askingIn(this.props.model, this.props.chat);
     const chooses = event.key === 'Tab' || (isEnter(event) && `@${choices[at]?.value}` !== begunIn(input));
     if (choices.length && (step || chooses || event.key === 'Escape')) {
       event.preventDefault();
@@ -169,6 +179,8 @@ export class Composer extends Component {
       if (event.altKey || event.ctrlKey) {
         input.setRangeText('\n', input.selectionStart, input.selectionEnd, 'end');
         this.typed(input);
+      } else if (asking && !input.value && !event.repeat) {
+        this.props.actions.dispatch({ type: 'confirm', id: asking.id });
       } else {
         this.send();
       }
@@ -178,6 +190,9 @@ export class Composer extends Component {
       /** @type {HTMLElement | null} */ (input.closest('.pane')?.querySelector('.lines'))?.focus({ preventScroll: true });
     } else if (event.key === 'Escape' && draftIn(this.props).about) {
       this.leave();
+    } else if (event.key === 'Escape' && asking) {
+      event.preventDefault();
+      this.props.actions.dispatch({ type: 'rewrite', id: asking.id });
     } else if (event.key === 'ArrowUp' && !input.value && !event.altKey) {
       event.preventDefault();
       this.editLast();
@@ -244,6 +259,7 @@ export class Composer extends Component {
       actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
     }
     this.setState({ choices: [] });
+    this.mentioning = false;
     this.input.value = actions.draft(chat.key);
     this.input.focus();
   }

@@ -2,13 +2,20 @@
 /** The names that are suggested after "@". */
 
 import { accountsLike, isCalled } from '../accounts/directory.js';
+import { api } from '../api/calls.js';
+import { conversationOf } from '../state/conversation.js';
 import { MAIN } from '../state/panes.js';
+import { EVERYBODY } from './audience.js';
 
 const MOST = 6;
+const MAX_GROUPS = 4;
+
+/** @param {import('../state/model.js').Model} model @returns {{name: string, members: string[]}[]} */
+export const groupsOf = (model) => model.data[api.groups().path]?.groups ?? [];
 
 /**
- * Returns who may be meant: people who write here first, then all others who are here. Enter takes the first one, so nobody
- * comes before the person whose name is complete.
+ * Returns who may be meant: people who write here first, then all others who are here, then groups. Enter takes the first one,
+ * so nothing comes before a name that is complete.
  *
  * @param {import('../state/model.js').Model} model @param {string | null} begun @param {string[]} [registered] names that a node has found
  * @returns {string[]}
@@ -20,9 +27,13 @@ export function namesFor(model, begun, registered = [], chat = model.panes[MAIN]
   const isComplete = (/** @type {string} */ one) => one.toLowerCase() === name.toLowerCase();
   const lines = model.chats[chat]?.lines ?? [];
   const all = [...lines.map((line) => line.user).reverse(), ...model.people.connected, ...model.people.spoke.map(({ user }) => user), ...accountsLike(model, name), ...registered];
-  if (name !== begun && all.some(isComplete)) return [];
-  const fitting = [...new Set(all)]
-    .filter((one) => (one !== model.me?.name || isComplete(one)) && isCalled(model, one, begun))
-    .sort((a, b) => Number(isComplete(b)) - Number(isComplete(a)));
-  return fitting.length === 1 && fitting[0] === begun ? [] : fitting.slice(0, MOST);
+  const inRoom = model.me?.token && conversationOf(chat).kind === 'room';
+  const several = [...(inRoom ? EVERYBODY.filter((one, index) => index < 2 || isComplete(one)) : []), ...groupsOf(model).map((group) => group.name)];
+  if (name !== begun && [...all, ...several].some(isComplete)) return [];
+  const completeFirst = (/** @type {string} */ a, /** @type {string} */ b) => Number(isComplete(b)) - Number(isComplete(a));
+  /** @param {string[]} names @param {number} most */
+  const best = (names, most) =>
+    [...new Set(names)].filter((one) => (one !== model.me?.name || isComplete(one)) && isCalled(model, one, begun)).sort(completeFirst).slice(0, most);
+  const fitting = [...new Set([...best(all, MOST), ...best(several, MAX_GROUPS)])].sort(completeFirst);
+  return fitting.length === 1 && fitting[0] === begun ? [] : fitting;
 }

@@ -6,6 +6,7 @@ import { whoOf } from '../state/model.js';
 import { conversationOf } from '../state/conversation.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, sendOnce } from '../api/client.js';
+import { questionFor } from './audience.js';
 
 /** Another tab that wrote a line sends it, unless it has been closed or hangs. */
 const FOREIGN_AFTER = 10_000;
@@ -18,6 +19,9 @@ const SLOW = 50;
 
 /** Shorter waits need no explanation. */
 const WORTH_TELLING = 2000;
+
+/** A node that is slow or down must not hold up every message with a mention. */
+const AUDIENCE_TIMEOUT = 2000;
 
 /** @typedef {import('../state/model.js').Outgoing} Outgoing */
 
@@ -81,7 +85,7 @@ export class Outbox {
   deliver() {
     const { outbox } = this.model();
     // When a room is renamed, the line that is on its way changes lanes, too.
-    const held = new Set(outbox.filter(({ state }) => state === 'sending' || state === 'unknown').map(laneOf));
+    const held = new Set(outbox.filter(({ state }) => state === 'sending' || state === 'unknown' || state === 'asking').map(laneOf));
     for (const line of outbox) {
       const lane = laneOf(line);
       if (!this.busy.has(lane) && !held.has(lane) && this.isDue(line)) this.run(lane);
@@ -92,8 +96,8 @@ export class Outbox {
   async run(lane) {
     this.busy.add(lane);
     try {
-      const next = () => this.model().outbox.find((line) => laneOf(line) === lane && this.isDue(line));
-      for (let line = next(); line; line = next()) await this.send(line);
+      const next = () => this.model().outbox.find((line) => laneOf(line) === lane && (line.state === 'asking' || this.isDue(line)));
+      for (let line = next(); line && line.state !== 'asking'; line = next()) await this.send(line);
     } finally {
       this.busy.delete(lane);
     }
@@ -134,11 +138,23 @@ export class Outbox {
     return true;
   }
 
+  /** Returns what the sender has to confirm first, or an empty string. @param {Outgoing} line @param {string} token */
+  async question({ chat, text }, token) {
+    const answer = await Promise.race([sendOnce(this.nodes, api.audience(chat, text), { token }), pause(AUDIENCE_TIMEOUT)]);
+    return questionFor(text, answer?.ok ? answer.data : null);
+  }
+
   /** @param {Outgoing} line */
   async send(line) {
     /** @param {Partial<Outgoing>} change */
     const report = (change) => this.dispatch({ type: 'delivery', id: line.id, change });
     report({ state: 'sending', reason: '', tried: true });
+    const token = this.model().me?.token;
+    if (token && !line.confirmed && line.text.includes('@')) {
+      const reason = await this.question(line, token);
+      if (reason) return report({ state: 'asking', reason });
+      report({ confirmed: true });
+    }
     if (line.files?.length && !(await this.sendFiles(line, line.files, report))) return;
     for (let tries = 0; ; tries++) {
       const { me, outbox } = this.model();

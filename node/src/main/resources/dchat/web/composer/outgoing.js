@@ -33,20 +33,21 @@ function outgoing(line, model, actions) {
   /** @param {string} type @param {string} label */
   const button = (type, label) => h('button', { onClick: () => actions.dispatch({ type, id: line.id }) }, label);
   const free = Boolean(me && !me.ended && !chatIsGone(model, line.chat));
-  const uploading = Boolean(line.files && !refused && line.state !== 'sent' && (line.progress ?? 0) < 1);
+  const uploading = Boolean(line.files && !refused && line.state !== 'sent' && line.state !== 'asking' && (line.progress ?? 0) < 1);
   const idle = line.state === 'waiting' && !line.tried && model.link.phase !== 'live';
   return h('article', { key: line.id, class: `line outgoing ${refused ? 'rejected' : line.state}` },
-    h('span', { class: 'who' }, nameTag(model, line.user, !line.who.startsWith('~')), faceOf(model, line.user, !line.who.startsWith('~'), actions)),
-    h('div', { class: 'what', dir: 'auto' }, content(shown, me?.name, line.id),
+    h('div', { class: 'head' },
+      h('span', { class: 'who' }, faceOf(model, line.user, !line.who.startsWith('~'), actions), nameTag(model, line.user, !line.who.startsWith('~'))),
+      h('span', { class: 'mark', title: words }, mark, h('span', { class: 'unseen' }, words))),
+    h('div', { class: 'what', dir: 'auto' }, content({ id: line.id, text: shown }, model),
       line.files && h(Files, { files: line.files, actions }),
       uploading && h('progress', { value: line.progress ?? 0, 'aria-label': 'Sent' }),
-      (refused || line.reason || idle || uploading) && h('p', { class: 'reason' },
+      line.state !== 'asking' && (refused || line.reason || idle || uploading) && h('p', { class: 'reason' },
         line.kind === 'edit' && 'Your edit wasn’t saved. ', !mine && `Written as ${line.who}, and not sent. `, line.reason, ' ',
         free && refused && line.tooLong && me?.token && !line.kind && (line.files ?? []).length < MOST_FILES && h('button', { onClick: () => actions.asFile(line) }, 'Send as a file'),
         free && refused && button('rewrite', 'Edit'),
         free && refused && button('retry', mine ? 'Try again' : `Send as ${me?.name}`),
-        (refused || idle || uploading) && button('drop', uploading ? 'Cancel' : 'Discard'))),
-    h('span', { class: 'mark', title: words }, mark, h('span', { class: 'unseen' }, words)));
+        (refused || idle || uploading) && button('drop', uploading ? 'Cancel' : 'Discard'))));
 }
 
 /** @param {import('../state/model.js').Model} model @param {Key} chat */
@@ -57,6 +58,7 @@ function stateOf({ state, stored }) {
   const kept = stored === false ? 'not stored: keep this page open until a node answers' : 'stored here until a node answers';
   switch (state) {
     case 'waiting': return stored === undefined ? ['···', 'waiting'] : [stored ? '~' : '!', kept];
+    case 'asking': return ['not sent yet', ''];
     case 'sending': return ['···', 'sending'];
     case 'unknown': return ['?', `no answer yet, sending again; ${kept}`];
     default: return ['', ''];

@@ -47,6 +47,39 @@ function whyNot(verb, model, chat) {
   return model.me?.token && (chat.owner === model.me.name || isModerator(model)) ? '' : `Only the room’s owner and moderators can ${verb} it.`;
 }
 
+/** @type {Command['run']} */
+function invite(typed, model, actions, chat) {
+  const names = typed.split(/[\s,]+/).filter(Boolean).map((name) => name.replace(/^@/, ''));
+  if (chat.private) {
+    const wrong = names.find((name) => !isName(name));
+    if (wrong !== undefined) return `${wrong} isn’t the name of an account.`;
+    return names.length ? void actions.addPeople(chat.name, names) : actions.dialog({ kind: 'add-people', room: chat.name });
+  }
+  if (!names.length) return isModerator(model) ? actions.set({ panel: 'manage' }) : 'Only moderators can invite people to the chat.';
+  return chat.kind === 'room'
+    ? `Everyone can read ${chat.key}. Mention @${names[0]} here to bring them in.`
+    : 'The people in a direct conversation never change. Start another one with /dm.';
+}
+
+/** @type {Record<string, number>} */
+const MINUTES = { m: 1, h: 60, d: 24 * 60, w: 7 * 24 * 60 };
+
+/** The dialog shows how it was read. @type {Command['run']} */
+function status(typed, model, actions) {
+  if (!model.me?.token) return 'A status needs an account.';
+  const [, count, unit, text = typed] = typed.match(/^([1-9]\d{0,2})([mhdw])\s+(.+)$/s) ?? [];
+  actions.dialog({ kind: 'status', ...(text && { text }), ...(count && { until: model.now + Number(count) * MINUTES[unit] * 60_000 }) });
+}
+
+/** @type {Command['run']} */
+function group(typed, model, actions) {
+  const name = typed.replace(/^@/, '');
+  if (!model.me?.token) return 'Groups need an account.';
+  if (!name) return actions.dialog({ kind: 'groups' });
+  if (!isModerator(model)) return 'Only moderators can change groups. /group lists them.';
+  return isName(name) ? actions.dialog({ kind: 'edit-group', name }) : 'Write /group NAME, and then choose its members.';
+}
+
 /** @type {Command[]} */
 export const COMMANDS = [
   { names: ['join', 'room'], what: 'ROOM', does: 'go to a room', run(name, model, actions) {
@@ -92,14 +125,16 @@ export const COMMANDS = [
     actions.set({ panel: 'search' });
     actions.dispatch({ type: 'search', text });
   } },
+  { names: ['saved'], does: 'list the messages that you have saved', run: (_, model, actions) => actions.set({ panel: 'saved' }) },
+  { names: ['status', 'away'], what: '[3d] [TEXT]', does: 'set or clear your status, such as “on holiday”, and when it expires', run: status },
+  { names: ['group', 'groups'], what: '[NAME]', does: 'list groups such as @oncall; for moderators, with a name: create or change one', run: group },
   { names: ['who', 'users', 'names'], does: 'show who is here', run: (_, model, actions) => actions.set({ panel: 'people' }) },
   { names: ['mute'], what: '[NAME …]', does: 'no notifications from here; with a name, as for /ban: that person can’t write', run: muting(true, restrict('mute')) },
   { names: ['unmute'], what: '[NAME [here]]', does: 'notifications from here again; with a name: that person can write again', run: muting(false, lift('mute')) },
   { names: ['ban'], what: 'NAME [2h] [here] [REASON]', does: 'for moderators: ban someone, by default permanently and everywhere', run: restrict('ban') },
   { names: ['unban'], what: 'NAME [here]', does: 'for moderators: end a ban', run: lift('ban') },
   { names: ['kick'], what: 'NAME …', does: 'for moderators: as /ban, by default for a minute', run: restrict('kick') },
-  { names: ['invite'], does: 'for moderators: invite people', run: (_, model, actions) =>
-    isModerator(model) ? actions.set({ panel: 'manage' }) : 'Only moderators can invite people.' },
+  { names: ['invite'], what: '[NAME …]', does: 'add people to this private room; elsewhere, for moderators: invite people to the chat', run: invite },
   { names: ['close'], does: 'take this conversation off the list', run: (_, model, actions, chat) => actions.dispatch({ type: 'close', chat: chat.key }) },
   { names: ['name', 'nick'], what: '[NAME]', does: 'change the name that others see', run: (name, model, actions) =>
     name && model.me?.token ? void actions.change(api.setDisplayName(name), api.people()) : actions.dialog({ kind: 'account' }) },

@@ -1,7 +1,9 @@
 // @ts-check
 /** The list above the input while somebody writes a name or an emoji. */
 
-import { nameWithAccount } from '../accounts/faces.js';
+import { nameWithAccount, statusTag } from '../accounts/faces.js';
+import { EVERYBODY } from './audience.js';
+import { groupsOf } from './names.js';
 import { h } from '../preact.js';
 
 /** @param {number} at */
@@ -10,7 +12,13 @@ export const choiceOf = (at) => `choice-${at}`;
 /** @typedef {{value: string, shown: any}} Choice */
 
 /** @param {import('../state/model.js').Model} model @returns {(name: string) => Choice} */
-export const nameChoice = (model) => (name) => ({ value: name, shown: nameWithAccount(model, name) });
+export const nameChoice = (model) => (name) => {
+  const size = groupsOf(model).find((group) => group.name === name)?.members.length;
+  const reach = EVERYBODY.includes(name)
+    ? `everyone in this room${name === 'here' ? ' who is online' : ''}`
+    : size !== undefined && `group of ${size}`;
+  return { value: name, shown: reach ? [h('b', null, `@${name}`), ' ', h('small', null, reach)] : [nameWithAccount(model, name), statusTag(model, name)] };
+};
 
 /** @param {{choices: Choice[], at: number, choose: (value: string) => void}} props */
 export const Suggestions = ({ choices, at, choose }) =>

@@ -217,7 +217,10 @@ export const WRITING = {
     const line = model.outbox.find((waiting) => waiting.id === id);
     if (!line) return model;
     if (change.state === 'sent' && change.index === undefined) return withLine(model, id);
-    if (change.state === 'rejected' && !isText(line)) return { ...withLine(model, id), notice: change.reason };
+    if (change.state === 'rejected' && !isText(line)) return { ...withLine(model, id), problem: change.reason };
+    if (change.state === 'asking' && !isOpen(model, line.chat)) {
+      return { ...withLine(model, id, change), notice: `Your message to ${line.chat} isn’t sent yet. Go there to confirm it.` };
+    }
     return withoutPassed(withLine(model, id, change));
   },
 
@@ -229,6 +232,10 @@ export const WRITING = {
           [{ do: 'deliver' }],
         ]
       : model,
+
+  /** The sender accepts whom a message notifies. */
+  confirm: (model, { pane, id }) =>
+    [withLine(model, id, { state: 'waiting', reason: '', confirmed: true, foreign: false }), [{ do: 'deliver' }, { do: 'focus', pane }]],
 
   drop: (model, { id }) => withLine(model, id),
 
@@ -245,10 +252,12 @@ export const WRITING = {
     const { chat, text } = line;
     const { text: before, files = [] } = alone(draftOf(model, chat, pane));
     const target = chatOf(model, chat).lines.find((other) => other.id === line.target && !other.deleted);
+    const answered = chatOf(model, chat).lines.find((other) => other.id === line.replyTo && !other.deleted);
+    const about = answered && { act: /** @type {const} */ ('reply'), line: { id: answered.id, user: answered.user, text: answered.text } };
     const draft = target
       ? { text, about: { act: /** @type {const} */ ('edit'), line: { id: target.id, user: target.user, text } }, aside: before, files }
-      : withFiles({ text: [text, before].filter(Boolean).join('\n'), files: line.files }, files);
-    return [withDraft(withLine(model, id), chat, pane, draft), [{ do: 'focus', pane }]];
+      : withFiles({ text: [text, before].filter(Boolean).join('\n'), files: line.files, ...(about && { about }) }, files);
+    return [withDraft(withLine(model, id), chat, pane, draft), [{ do: 'focus', pane }, { do: 'deliver' }]];
   },
 
   /** Gives up what was written in a conversation that is gone, and goes to #general. */

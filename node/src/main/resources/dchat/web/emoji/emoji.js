@@ -2,7 +2,7 @@
 /** Emoji and their names, which are loaded when somebody first needs them. */
 
 import { keep, recall } from '../storage/storage.js';
-import { isTable } from '../messages/text.js';
+import { pastedIn } from '../messages/pasted.js';
 
 /** The same as in the terminal client, with the same keys. */
 export const REACTIONS = ['👍', '❤️', '😂', '🎉', '👀', '✅'];
@@ -81,7 +81,7 @@ export const suggested = (all, begun) => {
 
 /** Writes emoji for their names, but not in code. @param {Emoji[]} all @param {string} text */
 export function withEmoji(all, text) {
-  if (!text.match(NAMED) || isTable(text)) return text;
+  if (!text.match(NAMED) || pastedIn(text).some(({ table }) => !table)) return text;
   return text.split(CODE).map((part, index) =>
     index % 2 ? part : part.replace(NAMED, (typed, name) => all.find(({ names }) => names.includes(name))?.emoji ?? typed)).join('');
 }

@@ -3,6 +3,7 @@
 
 import { Component, h } from '../preact.js';
 import { clean } from '../messages/text.js';
+import { Excerpt, hasExcerpt } from './excerpt.js';
 
 /** @typedef {import('./files.js').SharedFile} SharedFile */
 
@@ -36,7 +37,8 @@ export const isOnlyNames = (text, files) => text === files.map(({ name }) => nam
 
 /** @param {{files: SharedFile[], actions: any}} props */
 export const Files = ({ files, actions }) =>
-  h('div', { class: 'files' }, files.map((file) => h(isPicture(file) ? Picture : Other, { key: file.id, file, actions })));
+  h('div', { class: 'files' }, files.map((file) => h(isPicture(file) ? Picture : Other, { key: file.id, file, actions })),
+    files.length === 1 && hasExcerpt(files[0]) && h(Excerpt, { key: `excerpt ${files[0].id}`, file: files[0], actions }));
 
 /** @param {{file: SharedFile, actions: any}} props */
 const Other = ({ file, actions }) =>

@@ -4,11 +4,16 @@
  * gets what was typed.
  */
 
-import { linesOf } from './format.js';
+import { linesOf, piecesOfCell } from './format.js';
+import { placeInChat } from './links.js';
+import { cellsOf } from './pasted.js';
+import { presentKey } from '../rooms/renaming.js';
+import { roomKey } from '../state/conversation.js';
 import { Component, h } from '../preact.js';
 
 /** @typedef {import('./format.js').Line} Line */
 /** @typedef {import('./format.js').Piece} Piece */
+/** @typedef {import('./text.js').Known & {me?: string, origins: string[]}} Reader */
 
 /** Longer texts, such as logs, are folded. */
 const MOST_LINES = 20;
@@ -16,19 +21,26 @@ const MOST_LINES = 20;
 const TAGS = { bold: 'strong', italic: 'i', struck: 's' };
 
 /**
- * @param {string} text @param {string} [me]
- * @param {string} [id] of the message
+ * @param {{id: string, text: string, mentions?: string[]}} message @param {import('../state/model.js').Model} model
  * @param {boolean} [found] whether the reader looks for something in it
  */
-export function content(text, me, id = '', found = false) {
-  const lines = linesOf(text, me);
-  const count = lines.reduce((sum, { kind, pieces }) => sum + (kind === 'block' ? codeOf(pieces).split('\n').length : 1), 0);
-  const shown = grouped(lines).map((group) => elementOf(group, me));
+export function content({ id, text, mentions = [] }, model, found = false) {
+  const me = model.me?.name.toLowerCase();
+  /** @type {Reader} */ const reader = {
+    me,
+    // Nodes don't know the names of guests.
+    mentions: me && !model.me?.token ? [...mentions, me] : mentions,
+    isRoom: (name) => presentKey(model, roomKey(name)) in model.chats,
+    origins: [location.origin, ...model.link.urls],
+  };
+  const lines = linesOf(text, reader);
+  const count = lines.reduce((sum, { kind, pieces }) => sum + (kind === 'block' ? codeOf(pieces).trimEnd().split('\n').length : 1), 0);
+  const shown = grouped(lines).map((group) => elementOf(group, reader));
   return count > MOST_LINES ? h(Folding, { key: id, id, found, count }, shown) : shown;
 }
 
 /** @param {Piece[]} pieces */
-const codeOf = (pieces) => pieces.find(({ kind }) => kind === 'code')?.text.trimEnd() ?? '';
+const codeOf = (pieces) => pieces.map(({ kind, text }) => (kind === 'sign' ? '' : text)).join('');
 
 /** Joins lines that belong to the same element. @param {Line[]} lines */
 function grouped(lines) {
@@ -41,13 +53,16 @@ function grouped(lines) {
   return groups;
 }
 
-/** @param {Line[]} group @param {string} [me] */
-function elementOf(group, me) {
-  const [{ kind, pieces }] = group;
+/** @param {Line[]} group @param {Reader} reader */
+function elementOf(group, reader) {
+  const [{ kind, pieces, table }] = group;
   /** @param {Line} line */
-  const inside = (line) => line.pieces.map((piece) => pieceOf(piece, me));
+  const inside = (line) => line.pieces.map((piece) => pieceOf(piece, reader));
   switch (kind) {
-    case 'block': return pieces.map(({ kind: part, text }) => (part === 'sign' ? h('div', SIGN, text.trim()) : h('pre', { tabIndex: 0 }, text)));
+    case 'block':
+      if (table) return tableOf(codeOf(pieces), reader);
+      if (pieces[0]?.kind !== 'sign') return h('pre', { tabIndex: 0 }, inside(group[0]));
+      return pieces.map(({ kind: part, text }) => (part === 'sign' ? h('div', SIGN, text.trim()) : h('pre', { tabIndex: 0 }, text)));
     case 'quote': return h('blockquote', { dir: 'auto' }, group.map((line, index) => [index > 0 && '\n', h('span', SIGN, line.sign), inside(line)]));
     case 'item': return h('ul', { dir: 'auto' }, group.map((line) =>
       h('li', { class: /\d/.test(line.sign) ? 'numbered' : '', style: { '--depth': line.depth } }, markOf(line.sign), inside(line))));
@@ -56,22 +71,33 @@ function elementOf(group, me) {
   }
 }
 
+/** @param {string} text @param {Reader} reader */
+function tableOf(text, reader) {
+  const rows = cellsOf(text).map((cells, row) =>
+    h('tr', null, cells.map((cell) => h(row ? 'td' : 'th', null, piecesOfCell(cell, reader).map((piece) => pieceOf(piece, reader))))));
+  return h('div', { class: 'table', tabIndex: 0 }, h('table', null, h('tbody', null, rows)));
+}
+
 const SIGN = { class: 'sign', 'aria-hidden': 'true' };
 
 /** Numbers stay visible, and dashes become dots. @param {string} sign */
 const markOf = (sign) => [h('span', SIGN, sign.match(/^\s*/)), /\d/.test(sign) ? h('span', { class: 'number' }, sign.trimStart()) : h('span', SIGN, sign.trimStart())];
 
-/** @param {Piece} piece @param {string} [me] */
-const pieceOf = ({ kind, text, looks }, me) =>
-  looks.reduce((inner, look) => h(TAGS[look], null, inner), plainly(kind, text, me));
+/** @param {Piece} piece @param {Reader} reader */
+const pieceOf = (piece, reader) =>
+  piece.looks.reduce((inner, look) => h(TAGS[look], null, inner), plainly(piece, reader));
 
-/** @param {Piece['kind']} kind @param {string} text @param {string} [me] @returns {any} */
-function plainly(kind, text, me) {
+/** @param {Piece} piece @param {Reader} reader @returns {any} */
+function plainly({ kind, text, url }, { me, origins }) {
   switch (kind) {
     case 'sign': return h('span', SIGN, text);
     case 'code': return h('code', null, text);
-    case 'link': return h('a', { href: text, target: '_blank', rel: 'noreferrer' }, text);
-    case 'mention': return h('span', { class: text.slice(1).toLowerCase() === me?.toLowerCase() ? 'mention me' : 'mention' }, text);
+    case 'link': {
+      const place = placeInChat(url ?? text, origins);
+      return h('a', place ? { href: place, title: url } : { href: url ?? text, title: url, target: '_blank', rel: 'noreferrer' }, text);
+    }
+    case 'room': return h('a', { class: 'room', href: `#/${text.slice(1)}` }, text);
+    case 'mention': return h('span', { class: text.replace('@', '').toLowerCase() === me ? 'mention me' : 'mention' }, text);
     default: return text;
   }
 }

@@ -2,8 +2,11 @@
 /** The actions for a message: a small bar above it, and a key for each action. */
 
 import { REACTIONS } from '../emoji/emoji.js';
-import { h } from '../preact.js';
+import { Component, h } from '../preact.js';
 import { api } from '../api/calls.js';
+import { copied } from '../page/forms.js';
+import { linkTo } from './links.js';
+import { isSaved } from './saved.js';
 
 const IN_BAR = 3;
 
@@ -13,6 +16,10 @@ export const ICONS = {
   remove: 'M4 6h12M8 6V4h4v2M5.5 6l.7 10.5h7.600L14.5 6',
   report: 'M5 17V3.5h9.5l-2 3.5l2 3.5H5',
   pin: 'M7 3h6M8 3v5l-2.500 3h9L12 8V3M10 11v6',
+  link: 'M8.500 11.500a3 3 0 0 0 4.300 0l2.700-2.700a3 3 0 0 0-4.300-4.300l-.9.900M11.500 8.500a3 3 0 0 0-4.300 0l-2.700 2.700a3 3 0 0 0 4.300 4.300l.9-.9',
+  save: 'M5.500 3.500h9v13L10 13l-4.500 3.500z',
+  unread: 'M3.500 5.500h13v9h-13zM3.500 6l6.500 5l6.500-5',
+  more: 'M4.500 10h.01M10 10h.01M15.500 10h.01',
   react: 'M10 3a7 7 0 1 0 0 14a7 7 0 0 0 0-14zM7 11.5c.6 1.3 1.7 2 3 2s2.4-.7 3-2M7.6 8v.1M12.4 8v.1',
 };
 
@@ -22,6 +29,8 @@ export const ICONS = {
  * @prop {string} label
  * @prop {string} [icon]
  * @prop {string} [emoji]
+ * @prop {boolean} [behind]   it is in the menu, not in the bar
+ * @prop {boolean} [on]       its icon is filled
  * @prop {() => void} act
  */
 
@@ -29,39 +38,66 @@ export const ICONS = {
  * Returns what the reader may do with a message.
  *
  * @param {import('../state/model.js').Line} line
- * @param {import('../state/model.js').Me | null | undefined} me
+ * @param {import('../state/model.js').Model} model
  * @returns {Deed[]}
  */
-export function deedsFor(line, me, actions) {
-  if (!me || line.deleted) return [];
-  const own = line.member && line.user === me.name;
+export function deedsFor(line, model, actions) {
+  if (line.deleted) return [];
+  const { me } = model;
+  const own = line.member && line.user === me?.name;
+  const writes = me && !actions.archived();
+  const saved = isSaved(model, line);
   /** A dialog is about this message, even if another conversation is opened meanwhile. @param {string} kind */
   const dialog = (kind) => () => actions.dialog({ kind, line, chat: actions.current() });
   const react = REACTIONS.map((emoji, index) =>
     ({ key: String(index + 1), label: `React with ${emoji}`, emoji, act: () => actions.react(line, emoji) }));
-  const all = [
-    ...(me.token ? [...react, { key: '+', label: 'Other reactions', icon: 'react', act: dialog('react') }] : []),
-    { key: 'r', label: 'Reply', icon: 'reply', act: () => actions.about('reply', line) },
-    own && { key: 'e', label: 'Edit', icon: 'edit', act: () => actions.about('edit', line) },
-    me.token && {
-      key: 'p',
-      label: line.pinned ? 'Unpin' : 'Pin',
-      icon: 'pin',
-      act: () => actions.change(api.setPin(actions.current(), line.id, !line.pinned)),
-    },
-    (own || (line.room && actions.rules())) &&
-      { key: 'd', label: 'Delete', icon: 'remove', act: dialog('delete-message') },
-    !own && line.room && me.token && { key: '!', label: 'Report', icon: 'report', act: dialog('report') },
+  const copyLink = async () => {
+    const link = linkTo(line.index);
+    if (await copied(link)) actions.set({ notice: 'Link copied. It works for everyone who can read this conversation.' });
+    else actions.dialog({ kind: 'invited', link });
+  };
+  const save = () => actions.change(api.setSaved(actions.current(), line.id, !saved), api.saved());
+  const pin = () => actions.change(api.setPin(actions.current(), line.id, !line.pinned));
+  return [
+    ...(writes && me.token ? [...react, { key: '+', label: 'Other reactions', icon: 'react', act: dialog('react') }] : []),
+    writes && { key: 'r', label: 'Reply', icon: 'reply', act: () => actions.about('reply', line) },
+    writes && own && { key: 'e', label: 'Edit', icon: 'edit', act: () => actions.about('edit', line) },
+    { key: 'l', label: 'Copy link', icon: 'link', act: copyLink },
+    me?.token && { key: 'b', label: saved ? 'Remove from Saved' : 'Save for later', icon: 'save', on: saved, act: save },
+    me?.token && { key: 'u', label: 'Mark unread', icon: 'unread', behind: true, act: () => actions.markUnread(actions.current(), line) },
+    writes && me.token && { key: 'p', label: line.pinned ? 'Unpin' : 'Pin', icon: 'pin', behind: true, act: pin },
+    me && (own || (line.room && actions.rules())) && { key: 'd', label: 'Delete', icon: 'remove', behind: true, act: dialog('delete-message') },
+    !own && line.room && me?.token && { key: '!', label: 'Report', icon: 'report', behind: true, act: dialog('report') },
   ].filter(Boolean);
-  return actions.archived() ? all.filter(({ icon }) => icon === 'remove' || icon === 'report') : all;
 }
 
 /** A tap and a key press are clicks, too. @param {any} event */
 export const isMouse = ({ pointerType }) => pointerType === 'mouse' || (pointerType === undefined && matchMedia('(hover: hover)').matches);
 
-/** @param {Deed[]} deeds */
-export const DeedBar = (deeds) =>
-  deeds.length > 0 && h('span', { class: 'deeds' },
-    deeds.filter(({ emoji }) => !emoji || REACTIONS.indexOf(emoji) < IN_BAR).map(({ key, label, icon, emoji, act }) =>
-      h('button', { key, title: `${label} (${key})`, 'aria-label': label, onClick: act },
-        emoji ?? h('svg', { viewBox: '0 0 20 20', class: 'icon', 'aria-hidden': 'true' }, h('path', { d: ICONS[icon] })))));
+/** @param {string} name */
+const iconOf = (name, on = false) =>
+  h('svg', { viewBox: '0 0 20 20', class: on ? 'icon on' : 'icon', 'aria-hidden': 'true' }, h('path', { d: ICONS[name] }));
+
+/** @extends {Component<{deeds: Deed[]}, {menu: '' | 'up' | 'down'}>} */
+export class DeedBar extends Component {
+  /** The menu opens to the side that has more room. @param {any} event */
+  toggle({ currentTarget }) {
+    const list = currentTarget.closest('.lines').getBoundingClientRect();
+    const side = currentTarget.getBoundingClientRect().top > list.top + list.height / 2 ? 'up' : 'down';
+    this.setState({ menu: this.state.menu ? '' : side });
+  }
+
+  /** @param {{deeds: Deed[]}} props */
+  render({ deeds }) {
+    const { menu } = this.state;
+    const front = deeds.filter(({ emoji, behind }) => !behind && (!emoji || REACTIONS.indexOf(emoji) < IN_BAR));
+    const rest = deeds.filter(({ behind }) => behind);
+    const close = () => this.setState({ menu: '' });
+    return deeds.length > 0 && h('span', { class: 'deeds', onKeyDown: (event) => event.key === 'Escape' && close() },
+      front.map(({ key, label, icon = '', emoji, on, act }) =>
+        h('button', { key, title: `${label} (${key})`, 'aria-label': label, onClick: act }, emoji ?? iconOf(icon, on))),
+      rest.length > 0 && h('button', { title: 'More', 'aria-label': 'More', 'aria-expanded': Boolean(menu), onClick: (event) => this.toggle(event) }, iconOf('more')),
+      menu && h('span', { class: `others ${menu}`, onClick: close }, rest.map(({ key, label, icon = '', act }) =>
+        h('button', { key, 'aria-label': label, onClick: act }, iconOf(icon), label, h('kbd', null, key.toUpperCase())))));
+  }
+}

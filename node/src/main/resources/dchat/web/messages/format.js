@@ -4,7 +4,7 @@
  * paths, names and formulas that only look like it. examples/texts.json shows the rules; the terminal client follows them, too.
  */
 
-import { parts } from './text.js';
+import { inlineParts, parts } from './text.js';
 
 /** Stars and underscores format nothing inside a word. Other scripts have no spaces, or join a word and its article. */
 const WORD = String.raw`\p{Script=Latin}\p{Script=Greek}\p{Script=Cyrillic}\p{N}_`;
@@ -28,9 +28,10 @@ const DEEPEST = 5;
 
 /**
  * @typedef {object} Piece
- * @prop {'text' | 'sign' | 'code' | 'link' | 'mention'} kind   signs only format, and aren't shown
+ * @prop {'text' | 'sign' | 'code' | 'link' | 'room' | 'mention'} kind   signs only format, and aren't shown
  * @prop {string} text
  * @prop {Look[]} looks
+ * @prop {string} [url]      of a link with another text
  */
 
 /**
@@ -39,23 +40,25 @@ const DEEPEST = 5;
  * @prop {string} sign       what makes it a quote or an item
  * @prop {number} depth      of an item, from 0
  * @prop {Piece[]} pieces
+ * @prop {boolean} [table]   the block is a Markdown table
  */
 
-/** @typedef {import('./text.js').Part} Part */
+/** @import { Known, Part } from './text.js' */
 
-/** Splits a text into lines and their pieces. Together, they have all its characters but some line ends. @param {string} text @param {string} [me] @returns {Line[]} */
-export function linesOf(text, me) {
+/** Splits a text into lines and their pieces. Together, they have all its characters but some line ends. @param {string} text @param {Known} [known] @returns {Line[]} */
+export function linesOf(text, known) {
   /** @type {Line[]} */ const lines = [];
   /** @type {Part[]} */ let line = [];
   const end = () => {
     lines.push(lineOf(line));
     line = [];
   };
-  const all = parts(text, me);
+  const all = parts(text, known);
   for (const part of all) {
     if (part.kind === 'block') {
       if (line.length) end();
-      lines.push({ kind: 'block', sign: '', depth: 0, pieces: piecesOf(part, []) });
+      const pieces = part.inside?.flatMap((inner) => piecesOf(inner, [])) ?? piecesOf(part, []);
+      lines.push({ kind: 'block', sign: '', depth: 0, pieces, table: part.table });
     } else if (part.kind === 'text') {
       part.text.split('\n').forEach((next, index) => {
         if (index) end();
@@ -67,9 +70,12 @@ export function linesOf(text, me) {
   return withLists(lines);
 }
 
+/** Returns the pieces of a table's cell. @param {string} text @param {Known} known */
+export const piecesOfCell = (text, known) => styled(inlineParts(text, known));
+
 /** @param {Part} part @param {Look[]} looks @returns {Piece[]} */
-const piecesOf = ({ kind, text, before, after }, looks) =>
-  /** @type {Piece[]} */ ([{ kind: 'sign', text: before, looks }, { kind: kind === 'block' ? 'code' : kind, text, looks }, { kind: 'sign', text: after, looks }])
+const piecesOf = ({ kind, text, before, after, url }, looks) =>
+  /** @type {Piece[]} */ ([{ kind: 'sign', text: before, looks }, { kind: kind === 'block' ? 'code' : kind, text, looks, url }, { kind: 'sign', text: after, looks }])
     .filter((piece) => piece.text);
 
 /** @param {Part[]} line @returns {Line} */

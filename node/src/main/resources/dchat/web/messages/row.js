@@ -1,55 +1,138 @@
 // @ts-check
-/** One message in the timeline. */
+/**
+ * One message in the timeline.
+ *
+ * @import { Line, Model } from '../state/model.js'
+ */
 
 import { Files, isOnlyNames } from '../files/attachments.js';
 import { content } from './content.js';
 import { DeedBar, deedsFor, isMouse } from './deeds.js';
-import { shownName } from '../accounts/directory.js';
-import { faceOf, nameTag } from '../accounts/faces.js';
+import { PEOPLE, POLICY, shownName, statusOf } from '../accounts/directory.js';
+import { faceOf, nameTag, statusTag } from '../accounts/faces.js';
 import { h } from '../preact.js';
+import { SAVED, isSaved } from './saved.js';
 import { mentions, momentOf, oneLine, timeOf } from './text.js';
 
-/** One person's lines within this time are shown without repeating the name. */
+/** One person's messages within this time are shown without repeating the name. */
 const TOGETHER = 5 * 60_000;
 
-export function drawLine(line, before, person, { active, found, pending, model }, actions) {
-  const me = person?.name;
-  const follows = before && before.user === line.user && Date.parse(line.at) - Date.parse(before.at) < TOGETHER;
-  const sameMinute = before && timeOf(before.at) === timeOf(line.at);
-  const called = me && line.user !== me && !line.deleted && mentions(line.text, me);
-  const looks = { follows, 'same-minute': sameMinute, called, found, pending };
-  return h('article', { key: line.id, 'data-id': line.id, tabIndex: -1, class: ['line', ...Object.keys(looks).filter((look) => looks[look])].join(' ') },
-    author(line, !follows && person, model, !follows && faceOf(model, line.user, Boolean(line.member), actions), actions),
-    h('div', { class: 'what', dir: 'auto' },
-      line.quote && quote(line, model, actions),
-      line.deleted ? h('em', null, 'deleted') : !(line.files && isOnlyNames(line.text, line.files)) && content(line.text, me, line.id, found),
+/**
+ * Returns what a row shows besides its message. A row must be drawn again when one of these values changes.
+ *
+ * @param {Line} line @param {Model} model
+ */
+export const inputsOf = (line, model) => [
+  model.data[PEOPLE],
+  model.data[POLICY],
+  model.data[SAVED],
+  statusOf(model, line.user),
+];
+
+/** Alerts of several lines would run together. @param {Line} line @param {Line} before */
+const continues = (line, before) =>
+  before.user === line.user &&
+  before.member === line.member &&
+  Date.parse(line.at) - Date.parse(before.at) < TOGETHER &&
+  (line.member || !(before.text + line.text).includes('\n'));
+
+/** Nodes don't know the names of guests. @param {Line} line @param {Model['me']} me */
+const reaches = (line, me) =>
+  !line.deleted && (me && !me.token && !me.ended ? line.user !== me.name && mentions(line.text, me.name) : line.cause);
+
+/**
+ * @param {Line} line @param {Line | null} before @param {Model['me']} me
+ * @param {{active: boolean, found: boolean, pending: boolean, model: Model}} state @param {any} actions
+ */
+export function drawLine(line, before, me, { active, found, pending, model }, actions) {
+  const follows = Boolean(before && continues(line, before));
+  const saved = !line.deleted && isSaved(model, line);
+  const looks = Object.entries({ line: true, follows, called: reaches(line, me), found, pending });
+  const showVersions = () => actions.dialog({ kind: 'versions', line, chat: actions.current() });
+  return h(
+    'article',
+    {
+      key: line.id,
+      'data-id': line.id,
+      tabIndex: -1,
+      class: looks.flatMap(([look, on]) => (on ? look : [])).join(' '),
+    },
+    h(
+      'div',
+      { class: 'head' },
+      follows
+        ? h('span', { class: 'unseen' }, nameTag(model, line.user, Boolean(line.member)))
+        : author(line, model, actions),
+      h('time', { dateTime: line.at, title: momentOf(line.at) }, timeOf(line.at)),
+      !follows && line.member && statusTag(model, line.user),
+    ),
+    h(
+      'div',
+      { class: 'what', dir: 'auto' },
+      quote(line, model, actions),
+      line.deleted
+        ? h('em', null, 'deleted')
+        : !(line.files && isOnlyNames(line.text, line.files)) && content(line, model, found),
       line.files && !line.deleted && h(Files, { files: line.files, actions }),
-      line.editedAt && !line.deleted &&
-        h('button', { class: 'edited', title: momentOf(line.editedAt), onClick: () => actions.dialog({ kind: 'versions', line, chat: actions.current() }) }, 'edited'),
+      line.editedAt &&
+        !line.deleted &&
+        h('button', { class: 'edited', title: momentOf(line.editedAt), onClick: showVersions }, 'edited'),
       line.pinned && h('small', { class: 'pin', title: 'Everyone here finds it under Pinned' }, ' pinned'),
-      line.reactions && reactions(line, model, actions)),
-    h('time', { dateTime: line.at, title: momentOf(line.at) }, timeOf(line.at)),
-    active && DeedBar(deedsFor(line, person, actions)));
+      saved && h('small', { class: 'pin', title: 'Only you see that you have saved it' }, ' saved'),
+      line.reactions && reactions(line, model, actions),
+    ),
+    active && h(DeedBar, { deeds: deedsFor(line, model, actions) }),
+  );
 }
 
-/** The first words of the message that is answered. */
+/** The first words of the message that is answered. @param {Line} line @param {Model} model @param {any} actions */
 const quote = (line, model, actions) =>
-  h('button', { class: 'quote', dir: 'auto', onClick: () => actions.toQuoted(line) },
-    h('b', null, shownName(model, line.quote.user)), ' ', line.quote.text === undefined ? h('em', null, 'deleted') : oneLine(line.quote.text));
+  line.quote &&
+  h(
+    'button',
+    { class: 'quote', dir: 'auto', onClick: () => actions.toQuoted(line) },
+    h('b', null, shownName(model, line.quote.user)),
+    ' ',
+    line.quote.text === undefined ? h('em', null, 'deleted') : oneLine(line.quote.text),
+  );
 
-const reactions = (line, model, actions) =>
-  h('p', { class: 'reactions' }, Object.entries(line.reactions).map(([emoji, names]) =>
-    h('button', {
-      key: emoji, title: names.map((name) => shownName(model, name)).join(', '), 'aria-pressed': String(names.includes(model.me?.name)),
-      // Without a mouse, there is no other way to see the names.
-      onClick: (event) => (isMouse(event) && actions.member() && !actions.archived() ? actions.react(line, emoji) : actions.dialog({ kind: 'reactions', chat: actions.current(), id: line.id })),
-    }, emoji, ' ', names.length)));
+/** @param {Line} line @param {Model} model @param {any} actions */
+function reactions(line, model, actions) {
+  // Without a mouse, there is no other way to see the names.
+  const press = (/** @type {Event} */ event, /** @type {string} */ emoji) =>
+    isMouse(event) && actions.member() && !actions.archived()
+      ? actions.react(line, emoji)
+      : actions.dialog({ kind: 'reactions', chat: actions.current(), id: line.id });
+  return h(
+    'p',
+    { class: 'reactions' },
+    Object.entries(line.reactions ?? {}).map(([emoji, names]) =>
+      h(
+        'button',
+        {
+          key: emoji,
+          title: names.map((name) => shownName(model, name)).join(', '),
+          'aria-pressed': names.includes(model.me?.name ?? ''),
+          onClick: (/** @type {Event} */ event) => press(event, emoji),
+        },
+        emoji,
+        ' ',
+        names.length,
+      ),
+    ),
+  );
+}
 
-/** Guests are marked, because anyone may use their names. */
-function author({ user, member }, reader, model, face, actions) {
-  const name = [nameTag(model, user, Boolean(member)), face];
-  const opens = reader?.token && !(member && user === reader.name);
-  return h('span', { class: 'who' },
-    // The Tab key would stop at each message. It gets to the same dialog under People.
-    opens ? h('button', { tabIndex: -1, onClick: () => actions.dialog({ kind: 'person', name: user, member: Boolean(member) }) }, name) : name);
+/** @param {Line} line @param {Model} model @param {any} actions */
+function author({ user, member = false }, model, actions) {
+  const name = [faceOf(model, user, member, actions), nameTag(model, user, member)];
+  const opens = model.me?.token && !(member && user === model.me.name);
+  // The Tab key would stop at each message. It gets to the same dialog under People.
+  return opens
+    ? h(
+        'button',
+        { class: 'who', tabIndex: -1, onClick: () => actions.dialog({ kind: 'person', name: user, member }) },
+        name,
+      )
+    : h('span', { class: 'who' }, name);
 }

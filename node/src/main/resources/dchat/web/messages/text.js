@@ -1,12 +1,18 @@
 // @ts-check
-/** The parts of messages: code, links and mentions. format.js finds the others. Also words for times and days. */
+/** The parts of messages: code, links, rooms and mentions. format.js finds the others. Also words for times and days. */
 
 import { linesOf, openSigns } from './format.js';
+import { isDeceptive } from './links.js';
+import { pastedIn } from './pasted.js';
 
 /** An address ends at a space, a quotation mark or any punctuation that isn't ASCII, such as “，” or “”. */
 const LINK = /https?:\/\/(?:[!#-;=?-_a-~]|(?![\p{P}\p{Z}\p{C}])[^\x00-\x7f])+/u.source;
-const PARTS = new RegExp(
-  `\`\`\`(?:[\\w+#-]*\\n)?([\\s\\S]+?)\`\`\`\\n?|\`([^\`\\n]+)\`|(${LINK})|(^|[^\\w@.-])(@[A-Za-z0-9_.-]{1,32})`, 'giu');
+const CODE = /```(?:[\w+#-]*\n)?(?<block>[\s\S]+?)```\n?|`(?<code>[^`\n]+)`/.source;
+const NAMED_LINK = /\[(?=[^[\]\n]{1,200}\]\()(?<label>[^[\]\n]+)\]\((?<url>(?:https?:\/\/|mailto:)(?:[^\s()]|\([^\s()]*\))+)\)/.source;
+/** Only the sign is consumed, because what follows may be no name. */
+const NAME = /(?<![A-Za-z0-9@#&])(?<sign>@|(?<!\/)#)(?=(?<name>[\w.-]{1,40}))/.source;
+const PARTS = new RegExp(`${CODE}|${NAMED_LINK}|(?<link>${LINK})|${NAME}`, 'giu');
+const PARTS_OF_OUTPUT = new RegExp(`(?<link>${LINK})|${NAME}`, 'giu');
 
 /** Direction overrides and invisible characters could make a text look like another one. */
 const DECEPTIVE = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u200b\u202a-\u202e\u2060-\u2065\u206a-\u206f\ufeff]/g;
@@ -43,49 +49,82 @@ export const oneLine = (text) =>
 
 /**
  * @typedef {object} Part
- * @prop {'text' | 'code' | 'block' | 'link' | 'mention'} kind
+ * @prop {'text' | 'code' | 'block' | 'link' | 'room' | 'mention'} kind
  * @prop {string} text    what is shown
  * @prop {string} before  what was typed around it
  * @prop {string} after
+ * @prop {string} [url]       of a link with another text
+ * @prop {Part[]} [inside]    of a block that was pasted without backticks: its links and mentions, and the text between them
+ * @prop {boolean} [table]    the block is a Markdown table
+ *
+ * @typedef {object} Known    the names that mean something in a message
+ * @prop {string[]} [mentions]                  those that the node has resolved, in lower case
+ * @prop {(name: string) => boolean} [isRoom]
  */
 
-/** Splits a text into its parts. Together, they have all its characters. @param {string} raw @param {string} [me] the reader @returns {Part[]} */
-export function parts(raw, me = '') {
+/** Splits a text into its parts. Together, they have all its characters. @param {string} raw @param {Known} [known] @returns {Part[]} */
+export function parts(raw, known = {}) {
   const text = clean(raw);
-  if (isTable(text)) return [{ kind: 'block', text, before: '', after: '' }];
   /** @type {Part[]} */ const found = [];
   let end = 0;
+  for (const { from, to, table } of pastedIn(text)) {
+    const output = text.slice(from, to);
+    const inside = inlineParts(output, known, false, PARTS_OF_OUTPUT);
+    found.push(...inlineParts(text.slice(end, from), known, end === 0), { kind: 'block', text: output, before: '', after: text.slice(to, to + 1), inside, table });
+    end = to + 1;
+  }
+  return [...found, ...inlineParts(text.slice(end), known, end === 0)];
+}
+
+/** The same for a text without pasted output. @param {string} text @param {Known} known @param {boolean} [first] whether it begins the message @returns {Part[]} */
+export function inlineParts(text, { mentions: names = [], isRoom = () => false }, first = false, pattern = PARTS) {
+  /** @type {Part[]} */ const found = [];
+  let end = 0;
+  let scanned = 0;
   /** @type {Record<string, number>} */ let open = {};
   /** @param {Part['kind']} kind @param {number} from @param {number} to @param {number} [start] where the shown text begins @param {string} [shown] */
-  const add = (kind, from, to, start = from, shown = text.slice(from, to)) => {
+  const add = (kind, from, to, start = from, shown = text.slice(from, to), more = {}) => {
     if (from > end) found.push({ kind: 'text', text: text.slice(end, from), before: '', after: '' });
-    if (shown) found.push({ kind, text: shown, before: text.slice(from, start), after: text.slice(start + shown.length, to) });
+    if (shown) found.push({ kind, text: shown, before: text.slice(from, start), after: text.slice(start + shown.length, to), ...more });
     end = to;
   };
-  for (const match of text.matchAll(PARTS)) {
-    const [whole, block, code, link, before, mention] = match;
+  const isMentioned = (/** @type {string} */ name) => names.includes(name.toLowerCase());
+  const addressed = first && text.match(/^[\w.-]+(?=[:,](?!\/\/))/)?.[0];
+  if (addressed && isMentioned(addressed)) add('mention', 0, addressed.length);
+  const search = new RegExp(pattern);
+  for (let match; (match = search.exec(text));) {
+    const { block, code, label, url, link, sign, name } = match.groups ?? {};
     const from = match.index;
-    const to = from + whole.length;
-    open = openSigns(open, text, end, from + (before?.length ?? 0));
-    if (block) add('block', from, to, from + whole.trimEnd().length - 3 - block.length, block.replace(/\n$/, ''));
+    const to = search.lastIndex;
+    open = openSigns(open, text, Math.max(end, scanned), from);
+    scanned = from;
+    if (block) add('block', from, to, from + match[0].trimEnd().length - 3 - block.length, block.replace(/\n$/, ''));
     else if (code) add('code', from, to, from + 1, code);
     else if (link) add('link', from, from + withoutPunctuation(link, open));
-    else add('mention', from + before.length, from + before.length + lengthOfMention(mention, me));
+    else if (label) {
+      // Such a link stays as it was typed, so that the reader sees where it leads.
+      if (!label.trim() || isDeceptive(label, url)) search.lastIndex = from + label.length + 2;
+      else add('link', from, to, from + 1, label, { url });
+    } else {
+      const length = lengthOfName(name, sign === '@' ? isMentioned : isRoom);
+      if (length) add(sign === '@' ? 'mention' : 'room', from, (search.lastIndex = to + length));
+    }
   }
   add('text', text.length, text.length);
   return found;
 }
 
-/** A full stop or a dash at the end belongs to the sentence, unless the reader's name ends with it. @param {string} mention @param {string} me */
-function lengthOfMention(mention, me) {
-  const shortest = mention.replace(/[.-]+$/, '').length;
-  return mention.toLowerCase().startsWith('@' + me.toLowerCase()) ? Math.max(shortest, me.length + 1) : shortest;
-}
-
-/** Whether most lines have columns, as the output of "df -h". @param {string} text */
-export function isTable(text) {
-  const lines = text.split('\n').filter((line) => line.trim());
-  return lines.length > 2 && !text.includes('```') && lines.filter((line) => /\S(?: {2,}|\t)\S/.test(line)).length * 3 > lines.length * 2;
+/**
+ * A full stop, a dash or an underscore at the end may belong to the sentence or close a format.
+ *
+ * @param {string} typed @param {(name: string) => boolean} exists @returns {number} 0 if there is no such name
+ */
+function lengthOfName(typed, exists) {
+  for (let name = typed; name; name = name.slice(0, -1)) {
+    if (exists(name)) return name.length;
+    if (!/[._-]$/.test(name)) break;
+  }
+  return 0;
 }
 
 /**
@@ -107,18 +146,12 @@ function withoutPunctuation(link, open) {
 }
 
 /**
- * Whether a text is addressed to somebody: "@ann" anywhere, or "ann: " at its beginning.
+ * Whether a text names a guest. Nodes resolve the mentions of everybody else, but they don't know guests.
  *
  * @param {string} text @param {string} name
  */
-export function mentions(text, name) {
-  const small = text.toLowerCase();
-  const me = name.toLowerCase();
-  return (
-    parts(small, me).some((part) => part.kind === 'mention' && part.text === '@' + me) ||
-    (small.startsWith(me) && /^[:,]/.test(small.slice(me.length)))
-  );
-}
+export const mentions = (text, name) =>
+  parts(text, { mentions: [name.toLowerCase()] }).flatMap((part) => part.inside ?? part).some(({ kind }) => kind === 'mention');
 
 /** Returns a hue for a name, the same on every device. @param {string} name */
 export function hueOf(name) {
@@ -160,11 +193,12 @@ export function dayWords(at, now) {
   const days = Math.round((dayOf(now) - dayOf(at)) / 86_400_000);
   if (days === 0) return 'Today';
   if (days === 1) return 'Yesterday';
-  return (days > 0 && days < 200 ? weekday : fullDate).format(new Date(at));
+  if (days === -1) return 'Tomorrow';
+  return (Math.abs(days) < 200 ? weekday : fullDate).format(new Date(at));
 }
 
-/** @param {string} at @param {number} now */
-export const dayIn = (at, now) => dayWords(at, now).replace(/^(Today|Yesterday)$/, (word) => word.toLowerCase());
+/** @param {Moment} at @param {number} now */
+export const dayIn = (at, now) => dayWords(at, now).replace(/^(Today|Yesterday|Tomorrow)$/, (word) => word.toLowerCase());
 
 /** Tells how a search went, and what it can't find yet. @param {import('../state/model.js').Model['search']} search @param {number} now */
 export function searchStatus({ found, more, busy, problem, missingSince }, now) {

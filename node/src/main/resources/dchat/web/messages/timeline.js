@@ -2,8 +2,7 @@
 /** The lines of a conversation. It holds a part of it and reads more where the reader scrolls. */
 
 import { deedsFor, isMouse } from './deeds.js';
-import { PEOPLE } from '../accounts/directory.js';
-import { drawLine } from './row.js';
+import { drawLine, inputsOf } from './row.js';
 import { FirstSteps } from '../page/welcome.js';
 import { OutgoingLines } from '../composer/outgoing.js';
 import { Component, h } from '../preact.js';
@@ -72,15 +71,15 @@ export class Timeline extends Component {
 
   line(line, before, model, active, actions) {
     const { me } = model;
-    const people = model.data[PEOPLE];
+    const inputs = inputsOf(line, model);
     const { archived } = this.props.chat;
     const found = line.id === this.props.pane.jump?.id;
     const changes = this.changes.get(line.id);
     const zone = new Date(line.at).getTimezoneOffset();
     const known = this.drawn.get(line);
-    if (known && known.before === before && known.active === active && known.found === found && known.me === me && known.people === people && known.changes === changes && known.zone === zone && known.archived === archived) return known.row;
+    if (known && known.before === before && known.active === active && known.found === found && known.me === me && known.inputs.every((input, at) => input === inputs[at]) && known.changes === changes && known.zone === zone && known.archived === archived) return known.row;
     const row = drawLine(changed(line, changes), before, me, { active, found, pending: Boolean(changes), model }, actions);
-    this.drawn.set(line, { before, active, found, me, people, changes, zone, archived, row });
+    this.drawn.set(line, { before, active, found, me, inputs, changes, zone, archived, row });
     return row;
   }
 
@@ -176,7 +175,7 @@ export class Timeline extends Component {
     if (!step) {
       const { model, chat, actions } = this.props;
       const line = chat.lines.find(({ id }) => id === rows[at]?.dataset.id);
-      const deed = line && deedsFor(line, model.me, actions).find(({ key }) => key === event.key);
+      const deed = line && deedsFor(line, model, actions).find(({ key }) => key === event.key);
       if (deed) event.preventDefault();
       deed?.act();
       return;

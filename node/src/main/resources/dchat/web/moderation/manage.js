@@ -3,13 +3,14 @@
 
 import { h } from '../preact.js';
 import { shownName } from '../accounts/directory.js';
-import { Remote, choice, field } from '../page/forms.js';
+import { Remote, advanced, choice, field } from '../page/forms.js';
+import { AuditLog } from './audit.js';
+import { Groups } from './groups.js';
 import { Invitations } from './invitations.js';
 import { isModerator, roleOf } from '../state/model.js';
 import { Restrictions } from '../accounts/people.js';
 import { erasingWords, isAdmission } from '../rooms/questions.js';
 import { DeletedRooms } from '../rooms/room-dialogs.js';
-import { dayWords, timeOf } from '../messages/text.js';
 import { api } from '../api/calls.js';
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
@@ -24,6 +25,8 @@ export function ManagePanel({ model, actions }) {
       ])),
     h('h3', null, 'Invitations'),
     h(Invitations, { model, actions }),
+    h('h3', null, 'Groups'),
+    h(Groups, { model, actions }),
     section('Bans and mutes', api.restrictions(), ({ restrictions }) => restrictions.length
       ? h(Restrictions, { all: restrictions, model, actions })
       : h('p', { class: 'faint' }, 'None. To add one, choose someone under People, or the name of a message.')),
@@ -34,15 +37,13 @@ export function ManagePanel({ model, actions }) {
       }, 'Undo'))) }),
     h('h3', null, 'Deleted rooms'),
     h(DeletedRooms, { model, actions }),
-    section('Audit log', api.audit(), ({ entries }) =>
-      rows(entries, 'Empty.', (entry) =>
-        h('span', null, h('small', null, `${dayWords(entry.at, model.now)} ${timeOf(entry.at)} `), h('b', null, entry.actor), ` ${entry.action} `, entry.target, entry.reason && h('small', null, ` ${entry.reason}`)),
-      (entry) => entry.index)));
+    h('h3', null, 'Audit log'),
+    h(AuditLog, { model, actions }));
 }
 
-const rows = (all, none, show, key = (one) => one.id) =>
+const rows = (all, none, show) =>
   all.length
-    ? h('ul', { class: 'rows' }, all.map((one) => h('li', { key: key(one) }, show(one))))
+    ? h('ul', { class: 'rows' }, all.map((one) => h('li', { key: one.id }, show(one))))
     : h('p', { class: 'faint' }, none);
 
 /** @type {Record<string, [string, string[][]]>} */
@@ -52,6 +53,7 @@ const CHOICES = {
   sessions: ['Devices per account', [['many', 'several'], ['one', 'one at a time']]],
   'files.from': ['Files can be sent by', [['members', 'members'], ['moderators', 'moderators'], ['nobody', 'nobody']]],
   push: ['Notifications while the chat is closed', [['texts', 'with the message'], ['names', 'only who wrote where'], ['off', 'off']]],
+  'new-rooms': ['A new public room appears', [['everybody', 'in everybody’s list'], ['directory', 'in the directory, for people to join']]],
   'rooms.create': ['New rooms can be created by', [['guests', 'everyone'], ['members', 'members'], ['moderators', 'moderators']]],
 };
 
@@ -66,14 +68,18 @@ function Policy({ policy, owner, actions }) {
     }
     if (!(await actions.change(api.changePolicy(name, type === 'number' ? Number(value) : value), api.policy())).ok) target.value = policy[name];
   };
+  // An older node lacks some settings.
+  const choices = (...names) => names.filter((name) => name in policy).map((name) => choice(CHOICES[name][0], name, CHOICES[name][1], policy[name]));
   return h('fieldset', { class: 'policy', disabled: !owner, onChange: change },
     h('legend', { class: 'unseen' }, 'Policy'),
-    Object.entries(CHOICES).map(([name, [label, choices]]) => choice(label, name, choices, policy[name])),
-    field('Number of rooms, at most', { name: 'rooms.max', type: 'number', min: 1, value: policy['rooms.max'] }),
-    field('Rooms per person, at most', { name: 'rooms.max-per-person', type: 'number', min: 1, value: policy['rooms.max-per-person'] }),
+    choices('guests', 'registration', 'rooms.create', 'new-rooms', 'files.from', 'push'),
     h('div', { key: policy.retention }, field('Keep messages for (forever, or days such as 30d)', { name: 'retention', value: policy.retention })),
-    field('Largest file in MiB', { name: 'files.max-mib', type: 'number', min: 1, max: 9999, value: policy['files.max-mib'] }),
-    field('Files per person and day in MiB', { name: 'files.mib-per-day', type: 'number', min: 1, value: policy['files.mib-per-day'] }),
-    field('All files together in MiB (or unlimited)', { name: 'files.total-mib', value: policy['files.total-mib'] }),
-    h('div', { key: policy['files.keep'] }, field('Keep files for (forever, or days such as 30d)', { name: 'files.keep', value: policy['files.keep'] })));
+    h('div', { key: `files ${policy['files.keep']}` }, field('Keep files for (forever, or days such as 30d)', { name: 'files.keep', value: policy['files.keep'] })),
+    advanced(
+      choices('sessions'),
+      field('Number of rooms, at most', { name: 'rooms.max', type: 'number', min: 1, value: policy['rooms.max'] }),
+      field('Rooms per person, at most', { name: 'rooms.max-per-person', type: 'number', min: 1, value: policy['rooms.max-per-person'] }),
+      field('Largest file in MiB', { name: 'files.max-mib', type: 'number', min: 1, max: 9999, value: policy['files.max-mib'] }),
+      field('Files per person and day in MiB', { name: 'files.mib-per-day', type: 'number', min: 1, value: policy['files.mib-per-day'] }),
+      field('All files together in MiB (or unlimited)', { name: 'files.total-mib', value: policy['files.total-mib'] })));
 }

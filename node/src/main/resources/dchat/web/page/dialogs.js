@@ -4,6 +4,8 @@
 import { Component, h } from '../preact.js';
 import { ACCOUNT_DIALOGS } from '../accounts/account-dialogs.js';
 import { form } from './forms.js';
+import { GROUP_DIALOGS } from '../moderation/groups.js';
+import { MAIN, inputId } from '../state/panes.js';
 import { Help } from './help.js';
 import { INVITATION_DIALOGS } from '../moderation/invitations.js';
 import { MESSAGE_DIALOGS } from '../messages/message-dialogs.js';
@@ -17,6 +19,7 @@ const KINDS = {
   ...ACCOUNT_DIALOGS,
   ...PERSON_DIALOG,
   ...INVITATION_DIALOGS,
+  ...GROUP_DIALOGS,
   ...ROOM_DIALOGS,
   ...DIRECT_DIALOGS,
   ...MESSAGE_DIALOGS,
@@ -29,13 +32,13 @@ const KINDS = {
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function Dialogs({ model, actions }) {
   const content = model.dialog && KINDS[model.dialog.kind];
-  return content ? h(Dialog, { key: model.dialog?.kind, actions }, h(content, { ...model.dialog, model, actions })) : null;
+  return content ? h(Dialog, { key: model.dialog?.kind, actions, problem: model.problem }, h(content, { ...model.dialog, model, actions })) : null;
 }
 
 /**
  * The browser's own dialog keeps the focus inside and closes on Escape.
  *
- * @extends {Component<{actions: any}>}
+ * @extends {Component<{actions: any, problem: string}>}
  */
 class Dialog extends Component {
   /** @type {HTMLDialogElement | null} */ box = null;
@@ -55,10 +58,14 @@ class Dialog extends Component {
       field.blur();
       field.focus({ preventScroll: true });
     }
+    // What had the focus may be gone, for example after signing in. On a phone, this would open the keyboard.
+    queueMicrotask(() => {
+      if (document.activeElement === document.body && matchMedia('(hover: hover)').matches) document.getElementById(inputId(MAIN))?.focus();
+    });
   }
 
   render() {
-    const { children, actions } = this.props;
+    const { children, actions, problem } = this.props;
     return h('dialog', {
       ref: (/** @type {HTMLDialogElement | null} */ box) => { this.box = box; },
       // The browser reports "close" only with its next frame. By then, the reader may have opened this dialog again.
@@ -68,6 +75,8 @@ class Dialog extends Component {
       // Somebody who selects a text may let go of the mouse outside.
       onPointerDown: (/** @type {Event} */ event) => { this.outside = event.target === this.box; },
       onClick: (/** @type {Event} */ event) => this.outside && event.target === this.box && actions.dialog(null),
-    }, h('div', { class: 'inside' }, children));
+    }, h('div', { class: 'inside' }, children),
+      problem && h('p', { class: 'trouble', role: 'alert' }, problem),
+      h('button', { class: 'quiet dismiss', 'aria-label': 'Close dialog', onClick: () => actions.dialog(null) }, '×'));
   }
 }

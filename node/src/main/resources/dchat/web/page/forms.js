@@ -44,6 +44,9 @@ export const form = ({ title, submit, done, problem, busy, careful }, ...fields)
 export const field = (label, { value, ...attributes }) =>
   h('label', null, label, h('input', { required: true, defaultValue: value, ...attributes }));
 
+/** Controls that few teams need. @param {...any} controls */
+export const advanced = (...controls) => h('details', { class: 'advanced' }, h('summary', null, 'Advanced'), h('div', null, controls));
+
 /** @param {string} label @param {string} name @param {string[][]} choices value and words @param {string} [first] */
 export const choice = (label, name, choices, first) =>
   h('label', null, label, h('select', { name }, choices.map(([value, words]) =>
@@ -57,9 +60,11 @@ export const copyable = (link) =>
 
 /** @param {string} text @param {HTMLButtonElement} button */
 export async function copy(text, button) {
-  const done = await navigator.clipboard?.writeText(text).then(() => true, () => false);
-  button.textContent = done || copyOld(text) ? 'Copied' : 'The browser refuses';
+  button.textContent = (await copied(text)) ? 'Copied' : 'The browser refuses';
 }
+
+/** Copies a text, and returns whether the browser allowed it. @param {string} text */
+export const copied = async (text) => (await navigator.clipboard?.writeText(text).then(() => true, () => false)) || copyOld(text);
 
 /** Without HTTPS, there is only the old way. @param {string} text */
 function copyOld(text) {

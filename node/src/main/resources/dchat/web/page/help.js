@@ -6,13 +6,14 @@ import { COMMANDS, usageOf } from '../composer/slash.js';
 
 const KEYS = [
   ['Enter, Shift Enter', 'send; start a new line'],
-  ['@ and a few letters', 'mention someone'],
+  ['@ and a few letters', 'mention a person or a group; @here and @channel reach the room'],
+  ['#room, [text](https://…)', 'link to a room or a page'],
   [': and a few letters', 'write an emoji, such as :smile:'],
   ['**bold** *italic* ~~struck~~ `code`', 'format words; lines that begin with - or 1. are lists, and with > quotes'],
   ['↑ in an empty line', 'edit your last message'],
   ['Ctrl K', 'go to a room or a person, or search'],
   ['Alt ↑, Alt ↓', 'the conversation above or below'],
-  ['Shift Tab, then ↑ and ↓', 'choose a message; then R replies, E edits, P pins, D deletes, 1 to 6 and + react'],
+  ['Shift Tab, then ↑ and ↓', 'choose a message; then R replies, E edits, L copies its link, B saves it, U marks it unread, P pins, D deletes, 1 to 6 and + react'],
   ['Esc', 'stop answering, editing or choosing'],
 ];
 

@@ -3,20 +3,34 @@
 
 import { Component, h } from '../preact.js';
 
+/** For each part that isn't loaded yet, the function that loads it. @type {(() => void)[]} */
+const waiting = [];
+
+/** Called when the first screen is drawn. Parts don't wait until they are needed, because this node may be down by then. */
+export function loadTheRest() {
+  if (waiting.length) performance.mark('first-screen');
+  for (const load of waiting.splice(0)) setTimeout(load);
+}
+
 /**
- * Returns a component whose script is loaded after the first screen was drawn. It doesn't wait until somebody needs it,
- * because the node that served the page may be down by then.
+ * Returns a component whose script isn't part of the first screen.
  *
- * @param {() => Promise<any>} load imports the script
+ * @param {() => Promise<any>} script imports the script
  * @param {string} name the component among its exports
  */
-export function lazy(load, name) {
+export function lazy(script, name) {
   /** @type {any} */
   let part = null;
-  const loaded = new Promise((begin) => setTimeout(begin)).then(load).then((script) => script[name], () => Missing).then((found) => (part = found));
+  const load = async () => {
+    part = await script().then(
+      (found) => found[name],
+      () => Missing,
+    );
+  };
+  waiting.push(load);
   return class extends Component {
     componentDidMount() {
-      if (!part) loaded.then(() => this.forceUpdate());
+      if (!part) load().then(() => this.forceUpdate());
     }
 
     render() {
@@ -27,4 +41,9 @@ export function lazy(load, name) {
 
 /** Browsers don't ask for a script again that they have failed to load. */
 const Missing = () =>
-  h('p', { class: 'missing', role: 'alert' }, 'This part of the page couldn’t be loaded. ', h('button', { onClick: () => location.reload() }, 'Reload'));
+  h(
+    'p',
+    { class: 'missing', role: 'alert' },
+    'This part of the page couldn’t be loaded. ',
+    h('button', { onClick: () => location.reload() }, 'Reload'),
+  );

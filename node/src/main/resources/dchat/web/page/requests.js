@@ -19,6 +19,7 @@ export function requests({ nodes, model, dispatch }) {
   const key = () => newId(Date.now());
   const dialog = (/** @type {object | null} */ change) => dispatch({ type: 'dialog', dialog: change });
   const notify = (/** @type {string} */ notice) => dispatch({ type: 'set', change: { notice } });
+  const fail = (/** @type {string} */ problem) => dispatch({ type: 'set', change: { problem } });
 
   /** Shows a refusal in the dialog, if one is open. @param {Call} call */
   async function attempt(call) {
@@ -28,7 +29,7 @@ export function requests({ nodes, model, dispatch }) {
     // The token can't tell whether somebody else is here now, because some requests end the session themselves.
     const outcome = who === whoOf(model().me) ? received : OBSOLETE;
     dialog({ busy: false, problem: outcome.reason });
-    if (outcome.reason && !model().dialog) notify(outcome.reason);
+    if (outcome.reason && !model().dialog) fail(outcome.reason);
     return outcome;
   }
 
@@ -42,7 +43,7 @@ export function requests({ nodes, model, dispatch }) {
   /** Makes a change, and reads again what it outdates. @param {Call} call @param {...Call} stale */
   async function change(call, ...stale) {
     const outcome = await ask(call, { key: key() });
-    if (outcome.reason) notify(outcome.reason);
+    if (outcome !== OBSOLETE) fail(outcome.reason);
     if (outcome !== OBSOLETE) stale.forEach(read);
     return outcome;
   }

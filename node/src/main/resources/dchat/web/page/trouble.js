@@ -16,6 +16,7 @@ export function Trouble({ model, actions }) {
       h('span', null, 'This browser reaches only one of the chat’s servers. If that one fails, you are offline although the chat goes on. ',
         'Probably the browser doesn’t trust the certificates of the others: ', links(model.hidden), '. Ask the administrator.'),
       dismiss(() => actions.set({ hiddenSeen: true }))),
+    model.problem && !model.dialog && h('p', { class: 'trouble' }, h('span', null, model.problem), dismiss(() => actions.set({ problem: '' }))),
     model.notice && h('p', { class: 'trouble note' }, h('span', null, model.notice), dismiss(() => actions.set({ notice: '' }))));
 }
 

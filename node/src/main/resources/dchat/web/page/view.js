@@ -20,6 +20,7 @@ const PANELS = {
   people: ['People', lazy(() => import('./panels.js'), 'PeoplePanel')],
   search: ['Search', lazy(() => import('./panels.js'), 'SearchPanel')],
   pins: ['Pinned', lazy(() => import('./panels.js'), 'PinsPanel')],
+  saved: ['Saved', lazy(() => import('../messages/saved-panel.js'), 'SavedPanel')],
   cluster: ['Cluster', lazy(() => import('../cluster/cluster.js'), 'ClusterPage')],
   manage: ['Manage', lazy(() => import('../moderation/manage.js'), 'ManagePanel')],
 };

@@ -42,7 +42,8 @@ export function FirstSteps({ model, actions, chat }) {
   return h('div', { class: 'empty' },
     h('p', null, emptyWords(model, chat)),
     chat.kind === 'room' && !chat.archived && model.me?.token && h('ul', null,
-      owner && step('Invite people', () => actions.set({ panel: 'manage' })),
-      step('Create a room', () => actions.dialog({ kind: 'new-room' })),
+      chat.private
+        ? step('Add people', () => actions.dialog({ kind: 'add-people', room: chat.name }))
+        : [owner && step('Invite people', () => actions.set({ panel: 'manage' })), step('Create a room', () => actions.dialog({ kind: 'new-room' }))],
       actions.rules() && !chat.topic && step(`Say what ${chat.key} is for`, () => actions.dialog({ kind: 'room', room: chat.name }))));
 }

@@ -9,7 +9,7 @@ import { MAIN } from '../state/panes.js';
 /** @param {import('../page/requests.js').World} world */
 export function roomActions(world) {
   const { model, dispatch } = world;
-  const { attempt, dialog, key, notify, submit } = requests(world);
+  const { attempt, dialog, key, submit } = requests(world);
 
   /** Guests can only use POST /chat. @param {string} type @param {string} room */
   const asGuest = (type, room) => api.command({ type, room, user: model().me?.name, id: key() });
@@ -53,7 +53,6 @@ export function roomActions(world) {
       if (name === room) return dialog(null);
       const { reason } = await submit(api.changeRoom(room, { name }));
       if (!reason) return;
-      notify('');
       dialog({ kind: 'rename-room', room, wanted: name, problem: reason });
     },
 
@@ -67,7 +66,6 @@ export function roomActions(world) {
     async restoreRoom({ id, name, as = name }) {
       const { code } = await submit(api.restoreRoom(as, id), api.deletedRooms());
       if (!/room-exists|name-taken/.test(code)) return;
-      notify('');
       dialog({ kind: 'restore-room', id, name, wanted: `${as}-2`.slice(-32) });
     },
 

@@ -4,7 +4,7 @@
 import { h } from '../preact.js';
 import { NAME, shownName } from '../accounts/directory.js';
 import { nameWithAccount } from '../accounts/faces.js';
-import { NAME_HINT, Remote, choice, field, form, submitTo } from '../page/forms.js';
+import { NAME_HINT, Remote, advanced, choice, field, form } from '../page/forms.js';
 import { listButtons } from '../page/listing.js';
 import { isModerator, roleOf } from '../state/model.js';
 import { deletingWords, erasingWords, hidingWords, leavingWords, roomOwnerQuestion } from './questions.js';
@@ -35,7 +35,7 @@ export const ROOM_DIALOGS = {
       mine && !archived
         ? form({ title: `#${room}`, done: 'Save', submit: (given) => actions.setRoom({ room, topic, slowMode, ...given }), ...state },
             field('Topic', { name: 'topic', value: wanted ?? topic, required: false, maxLength: 200, autocomplete: 'off', autofocus: true }),
-            choice('Messages per person', 'slow', SLOW, String(slowMode)))
+            advanced(choice('Messages per person', 'slow', SLOW, String(slowMode))))
         : [h('h2', null, `#${room}`), h('p', null, topic || 'This room has no topic.')],
       owner && h('p', { class: 'faint' }, `${archived ? 'Archived. ' : ''}${closed ? 'Private. ' : ''}Owned by ${owner.startsWith('~') ? owner : shownName(model, owner)}.`),
       retention ? h('p', { class: 'faint' }, keptWords(retention)) : h(Remote, { model, actions, call: api.policy(), show: (policy) => h('p', { class: 'faint' }, keptWords(policy.retention)) }),
@@ -145,9 +145,8 @@ function Members({ members, room, mine, model, actions }) {
       name === model.me?.name
         ? h('button', { onClick: () => actions.dialog({ kind: 'leave-room', room }) }, 'Leave …')
         : mine && [
-            h('button', { onClick: () => handOver(name) }, 'Make owner …'),
             h('button', { onClick: () => actions.change(api.removeMember(room, name), api.members(room)) }, 'Remove'),
+            h('button', { onClick: () => handOver(name) }, 'Make owner …'),
           ]))),
-    h('form', { class: 'add', onSubmit: submitTo(({ member }) => actions.change(api.addMember(room, member), api.members(room))) },
-      h('input', { name: 'member', required: true, pattern: NAME, title: NAME_HINT, placeholder: 'name', 'aria-label': 'New member', autocomplete: 'off' }), h('button', null, 'Add')));
+    h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'add-people', room }) }, 'Add people')));
 }

@@ -69,7 +69,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
     if (answer.ok) return answer.data;
     dispatch({ type: 'page-failed', chat, gone: answer.status === 404, reason: answer.reason });
     // The event stream deals with the end of a session.
-    if (answer.status !== 404 && answer.status !== 401) set({ notice: answer.reason });
+    if (answer.status !== 404 && answer.status !== 401) set({ problem: answer.reason });
     return null;
   }
 

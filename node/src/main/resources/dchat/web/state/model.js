@@ -16,6 +16,8 @@
  * @prop {string} [editedAt]
  * @prop {Record<string, string[]>} [reactions]    names by emoji
  * @prop {boolean} [pinned]
+ * @prop {string[]} [mentions]   the names in the text that the node has resolved, in lower case
+ * @prop {string} [cause]        why it reaches the reader
  * @prop {import('../files/files.js').SharedFile[]} [files]
  *
  * @import { Conversation, Key } from './conversation.js'
@@ -67,7 +69,8 @@
  * @prop {string} [replyTo]
  * @prop {import('../files/files.js').SharedFile[]} [files]
  * @prop {number} [progress]      the part of the files that the cluster has, from 0 to 1
- * @prop {'waiting' | 'sending' | 'unknown' | 'sent' | 'rejected'} state
+ * @prop {'waiting' | 'asking' | 'sending' | 'unknown' | 'sent' | 'rejected'} state   asking: its sender has to confirm whom it notifies
+ * @prop {boolean} [confirmed]    nothing has to be asked any more
  * @prop {string} [reason]        why it waits or was rejected
  * @prop {boolean} [tooLong]      it could be sent as a file
  * @prop {boolean} [tried]        a node may have it
@@ -123,6 +126,7 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
   /** @type {{url: string, token: string, nodes: any[]} | null} */ demo,
   /** What the latest reads of some paths have answered. @type {Record<string, any>} */ data: {},
   notice: '',
+  /** Why something has failed. It is shown in the open dialog, or above the conversation. */ problem: '',
   /** Guests can't read this chat. */ membersOnly: false,
   /** A proxy demands HTTP authentication. */ proxyLogin: false,
 });

@@ -69,7 +69,7 @@ const HANDLERS = {
     const same = chat === left;
     const { [chat]: reopened, ...closed } = model.closed;
     const there = same ? model : withoutLeft(turned(line ? model : withoutPast(model, chat), pane, chat), left);
-    const opened = withPane({ ...there, closed, panel, drawer: false }, pane, { jump: line && { id: line.id }, atEnd: !line && there.panes[pane].atEnd });
+    const opened = withPane({ ...there, closed, panel, drawer: false, problem: '' }, pane, { jump: line && { id: line.id }, atEnd: !line && there.panes[pane].atEnd });
     const known = !line || chatOf(model, chat).lines.some((other) => other.id === line.id);
     const commands = known ? (same && chatOf(model, chat).lines.length ? [] : [{ do: 'open', chat }]) : [{ do: 'load', chat, around: line.index }];
     if (model.chats[chat]) return [opened, commands];
@@ -163,6 +163,7 @@ const HANDLERS = {
   /** Opens a dialog, changes the open one, or closes it with null. */
   dialog: (model, { dialog }) => ({
     ...model,
+    problem: dialog && !dialog.kind ? model.problem : '',
     dialog: dialog && !dialog.kind ? model.dialog && { ...model.dialog, ...dialog } : dialog,
   }),
 

@@ -24,9 +24,9 @@ const PARTS = /** @type {const} */ (['drafts', 'marks', 'muted', 'closed']);
 const ownerOf = (model) => [model.cluster ?? '', whoOf(model.me)];
 
 /** @param {Outgoing} line @returns {Item} */
-function lineItem({ id, kind, target, emoji, chat, who, user, cluster, text, at, replyTo, files, state, reason, tooLong }) {
-  const rejected = state === 'rejected';
-  return [['line', id], { id, kind, target, emoji, chat, who, user, cluster, text, at, replyTo, files, state: rejected ? state : 'waiting', reason: rejected ? reason : '', tooLong }];
+function lineItem({ id, kind, target, emoji, chat, who, user, cluster, text, at, replyTo, files, state, reason, tooLong, confirmed }) {
+  const stopped = state === 'rejected' || state === 'asking';
+  return [['line', id], { id, kind, target, emoji, chat, who, user, cluster, text, at, replyTo, files, state: stopped ? state : 'waiting', reason: stopped ? reason : '', tooLong, confirmed }];
 }
 
 /** Everything on the page that has to be stored. @param {Model} model @returns {Item[]} */

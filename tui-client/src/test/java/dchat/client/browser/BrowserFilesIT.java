@@ -174,6 +174,7 @@ class BrowserFilesIT {
       DemoInBrowser.say(ann, log);
       ann.getByText("Send as a file").click();
       assertThat(ann.locator("[data-id] .file").last()).containsText("text.txt");
+      assertThat(ann.locator("[data-id] .excerpt pre")).containsText("a line of a long log");
       Assertions.assertThat(demo.browser.errors()).isEmpty();
     }
   }

@@ -102,6 +102,7 @@ class BrowserIT {
     assertThat(pia.locator("aside .what")).hasText("the new rules");
 
     pia.locator("[data-id]").last().hover();
+    DemoInBrowser.press(pia, "More");
     pia.getByLabel("Unpin").click();
     assertThat(lines(lea).last()).hasText("the new rulesedited");
     assertThat(pia.locator("aside")).containsText("Nothing is pinned here");
@@ -207,6 +208,7 @@ class BrowserIT {
     assertThat(kim.locator("h1")).hasText("#kims-room");
     kim.locator(".topic").click();
     kim.getByLabel("Topic").fill("half a to");
+    kim.getByText("Advanced").click();
     kim.getByLabel("Messages per person").selectOption("60");
     say(lee, "two");
     assertThat(kim.locator("nav .unread")).containsText("general");

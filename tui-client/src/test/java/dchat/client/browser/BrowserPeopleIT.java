@@ -61,6 +61,7 @@ class BrowserPeopleIT {
       ann.getByLabel("Password, at").fill("correct horse");
       ann.keyboard().press("Enter");
       assertThat(ann.locator("nav .me")).containsText("signed in");
+      assertThat(ann.locator("#line")).isFocused();
       DemoInBrowser.say(ann, "hello");
       assertThat(DemoInBrowser.lines(ann).last()).hasText("hello");
       ann.reload();
@@ -85,7 +86,7 @@ class BrowserPeopleIT {
       bob.close();
 
       ann.getByText("~gus").click();
-      ann.getByText("Mute, kick or ban").click();
+      ann.getByText("Mute or ban").click();
       ann.getByLabel("What").selectOption("ban");
       ann.getByText("Apply").click();
       assertThat(ann.locator("dialog")).hasCount(0);
@@ -105,6 +106,7 @@ class BrowserPeopleIT {
       ann.locator(".everyone").getByText("bob").click();
       ann.getByText("Make moderator").click();
       assertThat(ann.locator("dialog")).containsText("Moderator, ");
+      ann.getByText("Advanced").click();
       DemoInBrowser.press(ann, "Make owner …");
       assertThat(ann.locator("dialog h2")).hasText("Make bob an owner of this chat?");
       ann.keyboard().press("Escape");

@@ -132,6 +132,7 @@ class BrowserThoroughIT {
                   ['navigation', 'resource']
                     .flatMap((type) => performance.getEntriesByType(type))
                     .filter(({ name }) => /\\/(web\\/.*)?(#.*)?$/.test(name))
+                    .filter(({ startTime }) => startTime < performance.getEntriesByName('first-screen')[0].startTime)
                     .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)
                   """);
       // At most a second on a slow mobile connection (1 Mbit/s).

@@ -1,0 +1,147 @@
+// @ts-check
+/**
+ * A dialog's content for choosing several accounts.
+ *
+ * @typedef {object} Props
+ * @prop {import('../state/model.js').Model} model
+ * @prop {any} actions
+ * @prop {string} title
+ * @prop {string} hint
+ * @prop {string} done       the label of the button
+ * @prop {(chosen: string[]) => void} submit
+ * @prop {string[]} [people] those who are chosen at first
+ * @prop {{others: number, words: string}} [limit]   how many may be chosen besides the reader, and why
+ * @prop {string} [problem]
+ * @prop {boolean} [busy]
+ *
+ * @typedef {{chosen: string[], text: string, at: number, found: string[]}} State   at: -1 until a name is highlighted
+ */
+
+import { Component, h } from '../preact.js';
+import { isCalled, knownAccounts, shownName } from './directory.js';
+import { faceOf, nameWithAccount, statusTag } from './faces.js';
+import { isComposing } from '../page/forms.js';
+
+const MAX_SUGGESTIONS = 5;
+
+/** @extends {Component<Props, State>} */
+export class PeoplePicker extends Component {
+  /** @type {State} */ state = { chosen: this.props.people ?? [], text: '', at: -1, found: [] };
+  /** @type {HTMLInputElement | null} */ input = null;
+
+  /** It may appear later than its dialog. */
+  componentDidMount() {
+    this.input?.focus();
+  }
+
+  /** Whether another person would be one too many. */
+  isFull() {
+    const { model, limit } = this.props;
+    return this.state.chosen.filter((name) => name !== model.me?.name).length >= (limit?.others ?? Infinity);
+  }
+
+  suggestions() {
+    const { model } = this.props;
+    const { chosen, text, found } = this.state;
+    const begun = text.trim().replace(/^@/, '');
+    const isComplete = (/** @type {string} */ name) => Number(name.toLowerCase() === begun.toLowerCase());
+    return [...new Set([...knownAccounts(model), ...found])]
+      .filter((name) => !this.isFull() && !chosen.includes(name) && isCalled(model, name, begun))
+      .sort((a, b) => isComplete(b) - isComplete(a))
+      .slice(0, MAX_SUGGESTIONS);
+  }
+
+  /** @param {string} text */
+  async typed(text) {
+    this.setState({ text, at: text.trim() ? 0 : -1 });
+    const found = await this.props.actions.namesLike(text.trim().replace(/^@/, ''));
+    if (this.input?.value === text) this.setState({ found });
+  }
+
+  /** @param {string[]} chosen */
+  choose(chosen) {
+    this.setState({ chosen, text: '', at: -1 });
+    this.input?.focus();
+  }
+
+  /** @param {KeyboardEvent} event */
+  key(event) {
+    if (isComposing(event)) return;
+    const { chosen, text, at } = this.state;
+    const names = this.suggestions();
+    if (event.key === 'ArrowDown') this.setState({ at: Math.min(at + 1, names.length - 1) });
+    else if (event.key === 'ArrowUp') this.setState({ at: Math.max(at - 1, 0) });
+    else if (event.key === 'Backspace' && !text) this.choose(chosen.slice(0, -1));
+    else if (event.key !== 'Enter' && event.key !== ',') return;
+    else if (names[at]) this.choose([...chosen, names[at]]);
+    else if (event.key === 'Enter' && chosen.length && !text.trim()) this.props.submit(chosen);
+    event.preventDefault();
+  }
+
+  /** @param {Props} props @param {State} state */
+  render({ model, actions, title, hint, limit, done, submit, problem, busy }, { chosen, text, at }) {
+    const names = this.suggestions();
+    const chip = (/** @type {string} */ name) =>
+      h(
+        'button',
+        { key: name, 'aria-label': `Remove ${name}`, onClick: () => this.choose(chosen.filter((one) => one !== name)) },
+        h('bdi', null, shownName(model, name)),
+        ' ×',
+      );
+    const option = (/** @type {string} */ name, /** @type {number} */ index) =>
+      h(
+        'li',
+        {
+          key: name,
+          id: `person-${index}`,
+          role: 'option',
+          'aria-selected': index === at,
+          onClick: () => this.choose([...chosen, name]),
+        },
+        faceOf(model, name, true, actions),
+        nameWithAccount(model, name),
+        name === model.me?.name && h('small', null, 'you'),
+        statusTag(model, name),
+      );
+    const words = this.isFull()
+      ? limit?.words
+      : text.trim() && !names.length
+        ? 'Nobody with this name was found.'
+        : hint;
+    // The buttons stay below a list of fixed height, so that nothing moves under a finger.
+    return h(
+      'div',
+      { class: 'people-picker' },
+      h('h2', null, title),
+      h(
+        'p',
+        { class: 'chosen' },
+        chosen.map(chip),
+        h('input', {
+          autofocus: true,
+          value: text,
+          placeholder: 'Type a name',
+          autocomplete: 'off',
+          autocapitalize: 'off',
+          role: 'combobox',
+          'aria-label': 'People',
+          'aria-expanded': true,
+          'aria-controls': 'people',
+          'aria-activedescendant': names[at] && `person-${at}`,
+          ref: (/** @type {HTMLInputElement | null} */ input) => void (this.input = input),
+          onInput: (/** @type {any} */ event) => this.typed(event.target.value),
+          onKeyDown: (/** @type {KeyboardEvent} */ event) => this.key(event),
+        }),
+      ),
+      h('ul', { id: 'people', role: 'listbox', 'aria-label': 'Accounts' }, names.map(option)),
+      h('p', { class: 'faint', role: 'status' }, words),
+      problem && h('p', { class: 'problem', role: 'alert' }, problem),
+      h(
+        'p',
+        { class: 'buttons' },
+        h('button', { class: 'main', disabled: busy || !chosen.length, onClick: () => submit(chosen) }, done),
+        h('button', { onClick: () => actions.dialog(null) }, 'Cancel'),
+      ),
+    );
+  }
+}

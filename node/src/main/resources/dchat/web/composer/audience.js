@@ -1,0 +1,37 @@
+// @ts-check
+/** The question before a message notifies many people, or names somebody who can't read it. */
+
+import { parts } from '../messages/text.js';
+
+/** The mentions that reach a whole room. The first two are suggested; the others mean the same as "channel". */
+export const EVERYBODY = ['here', 'channel', 'all', 'everyone'];
+
+/** Nodes ask above this number. */
+const MANY = 20;
+const MAX_NAMES = 5;
+
+/**
+ * Returns what the sender has to confirm, or an empty string.
+ *
+ * @param {string} text
+ * @param {{notified: number, unreachable?: string[], confirm: boolean} | null} audience null if no node has answered in time
+ */
+export function questionFor(text, audience) {
+  if (!audience) {
+    const found = parts(text, { mentions: EVERYBODY }).find((part) => part.kind === 'mention' && part.text[0] === '@');
+    return found ? `${found.text} may notify many people.` : '';
+  }
+  const { notified, unreachable = [], confirm } = audience;
+  if (!confirm) return '';
+  const names = unreachable
+    .slice(0, MAX_NAMES)
+    .map((name) => `@${name}`)
+    .join(', ');
+  const others = unreachable.length > MAX_NAMES ? ` and ${unreachable.length - MAX_NAMES} more` : '';
+  return [
+    (notified > MANY || !names) && `This notifies ${notified} people.`,
+    names && `${names}${others} can’t read this conversation, and won’t be notified.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
+}

@@ -1,0 +1,50 @@
+// @ts-check
+/**
+ * What the writer should know, above the input.
+ *
+ * @import { Chat, Model } from '../state/model.js'
+ */
+
+import { h } from '../preact.js';
+import { shownName, statusOf } from '../accounts/directory.js';
+import { statusWords } from '../accounts/faces.js';
+import { whoOf } from '../state/model.js';
+import { oneLine } from '../messages/text.js';
+
+/** Returns the message that waits for its sender's confirmation. @param {Model} model @param {Chat} chat */
+export const askingIn = (model, chat) =>
+  model.outbox.find((line) => line.chat === chat.key && line.state === 'asking' && line.who === whoOf(model.me));
+
+/** It isn't a dialog, which would take the keys of the next message. @param {{model: Model, chat: Chat, actions: any}} props */
+export function Question({ model, chat, actions }) {
+  const line = askingIn(model, chat);
+  if (!line) return null;
+  const answer = (/** @type {string} */ type) => () => actions.dispatch({ type, id: line.id });
+  return h(
+    'div',
+    { class: 'question', role: 'alert' },
+    h('p', null, h('b', null, line.reason), h('small', { dir: 'auto' }, oneLine(line.text))),
+    h(
+      'button',
+      { class: 'main', title: 'Enter in the empty input', onClick: answer('confirm') },
+      line.kind ? 'Save anyway' : 'Send anyway',
+    ),
+    h('button', { title: 'Esc', onClick: answer('rewrite') }, 'Keep editing'),
+  );
+}
+
+/** The statuses of the people in a direct conversation. @param {{model: Model, chat: Chat}} props */
+export const Statuses = ({ model, chat }) =>
+  (chat.kind === 'direct' ? chat.people : []).map((name) => {
+    const status = name !== model.me?.name && statusOf(model, name);
+    return (
+      status &&
+      h(
+        'p',
+        { key: name, class: 'their-status' },
+        h('b', null, h('bdi', null, shownName(model, name))),
+        ': ',
+        h('bdi', null, statusWords(status, model.now)),
+      )
+    );
+  });

@@ -1,0 +1,29 @@
+// @ts-check
+/** Links to messages, and links whose text differs from their URL. */
+
+/** @param {number} index of a message */
+export const linkTo = (index) => `${location.origin}/#/message/${index}`;
+
+/**
+ * Returns the fragment of a URL that leads to a message or a conversation of this chat, or an empty string.
+ *
+ * @param {string} url @param {string[]} origins those of this chat
+ */
+export function placeInChat(url, origins) {
+  const [, origin, place] = url.match(/^(https?:\/\/[^/#]+)\/?(#\/.+)$/) ?? [];
+  return origins.includes(origin) ? place : '';
+}
+
+const LIKE_A_URL = /:\/\/|[\p{L}\p{N}][.。]\p{L}{2}|\d\.\d+\.\d+\.\d/u;
+
+/** @param {string} url */
+const withoutScheme = (url) => url.replace(/^(https?:\/\/|mailto:)/i, '');
+
+/**
+ * Whether the text of a link looks like a URL, but isn't the beginning of its own.
+ *
+ * @param {string} text @param {string} url
+ */
+export const isDeceptive = (text, url) =>
+  LIKE_A_URL.test(text.normalize('NFKC').replace(/[\p{M}\p{Cf}]/gu, '')) &&
+  !`${withoutScheme(url)}/`.startsWith(`${withoutScheme(text).replace(/\/$/, '')}/`);

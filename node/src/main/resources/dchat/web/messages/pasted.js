@@ -1,0 +1,100 @@
+// @ts-check
+/** Finds pasted output in a message: logs, columns and Markdown tables. Stars and underscores mean nothing in output. */
+
+const TIME = String.raw`\d\d:\d\d:\d\d`;
+const DATE = String.raw`\d{4}[-/]\d\d[-/]\d\d[T ]|[A-Z][a-z]{2} [ \d]?\d |[IWEF]\d{4} `;
+const LEVEL = 'TRACE|DEBUG|INFO|NOTICE|WARN|WARNING|ERROR|SEVERE|FATAL|CRITICAL';
+
+/** A time without seconds begins a line of an agenda. */
+const STAMP = String.raw`\[?(?:${DATE})?${TIME}`;
+
+const LOG = new RegExp(
+  [
+    STAMP,
+    String.raw`\[?(?:${LEVEL})\b`,
+    String.raw`(?:time|ts|level)=\S`,
+    String.raw`\{".*\}$`,
+    String.raw`\S+ \S+ \S+ \[\d\d/[A-Z][a-z]{2}/\d{4}:`,
+    String.raw`\s+at \S.*[\d)]$`,
+    String.raw`\s+File ".*", line \d`,
+    String.raw`Traceback \(|Caused by: |Exception in thread `,
+    String.raw`[\w.$]*(?:Exception|\wError)(?::|$)`,
+  ]
+    .map((beginning) => `^(?:${beginning})`)
+    .join('|'),
+);
+const CERTAINLY_LOG = new RegExp(String.raw`^${STAMP}.{0,40}\b(?:${LEVEL})\b`);
+
+/** Some people type two spaces after a sentence. */
+const COLUMNS = /\S(?: {3,}|\t)\S|[^\s.!?] {2}\S/;
+
+const ROW = /^\|.*\|\s*$/;
+const RULER = /^\|(?: *:?-+:? *\|)+\s*$/;
+
+/** @typedef {{from: number, to: number, table: boolean}} Range   the characters of whole lines, without the last line end */
+
+/**
+ * Returns the pasted output in a text. Whoever writes three backticks has marked it already.
+ *
+ * @param {string} text @returns {Range[]}
+ */
+export function pastedIn(text) {
+  if (text.includes('```')) return [];
+  const lines = text.split('\n');
+  /** @type {Range[]} */ const ranges = [];
+  for (let at = 0, from = 0; at < lines.length;) {
+    const rows = tableAt(lines, at);
+    const count = rows || logAt(lines, at) || columnsAt(lines, at);
+    const to = from + lines.slice(at, at + (count || 1)).join('\n').length;
+    if (count) ranges.push({ from, to, table: rows > 0 });
+    at += count || 1;
+    from = to + 1;
+  }
+  return ranges;
+}
+
+/** Returns the number of lines of a table that begins here. @param {string[]} lines @param {number} at */
+function tableAt(lines, at) {
+  if (!ROW.test(lines[at]) || !RULER.test(lines[at + 1] ?? '')) return 0;
+  let end = at + 2;
+  while (ROW.test(lines[end] ?? '')) end++;
+  return end - at;
+}
+
+/** The same for a log: two entries, or one with a time and a level. Indented lines continue it. @type {typeof tableAt} */
+function logAt(lines, at) {
+  if (!LOG.test(lines[at])) return 0;
+  let entries = 0;
+  let end = at;
+  for (; end < lines.length; end++) {
+    if (LOG.test(lines[end])) entries++;
+    else if (!/^\s+\S/.test(lines[end])) break;
+  }
+  return entries > 1 || CERTAINLY_LOG.test(lines[at]) ? end - at : 0;
+}
+
+/** The same for three lines with columns, as from "df -h". Single other lines may stand between them. @type {typeof tableAt} */
+function columnsAt(lines, at) {
+  if (!COLUMNS.test(lines[at])) return 0;
+  let count = 0;
+  let end = at;
+  for (let next = at; next < lines.length && next <= end + 1; next++) {
+    if (!COLUMNS.test(lines[next])) continue;
+    count++;
+    end = next + 1;
+  }
+  return count > 2 ? end - at : 0;
+}
+
+/** Returns the cells of a table's rows, the heading first. @param {string} table */
+export const cellsOf = (table) =>
+  table
+    .split('\n')
+    .filter((_, index) => index !== 1)
+    .map((row) =>
+      row
+        .trim()
+        .slice(1, -1)
+        .split(/(?<!\\)\|/)
+        .map((cell) => cell.trim().replaceAll('\\|', '|')),
+    );
