@@ -75,6 +75,7 @@ class ArchitectureTest {
           "dchat.chat.legacy",
           "dchat.chat.message",
           "dchat.chat.moderation",
+          "dchat.chat.attention",
           "dchat.chat.push",
           "dchat.chat.retention",
           "dchat.chat.snapshot",

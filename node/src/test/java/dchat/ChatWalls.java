@@ -28,9 +28,12 @@ final class ChatWalls {
 
   /** The tables of each feature, without {@code chat_}. The state machine itself is "chat". */
   private static final Map<String, Set<String>> TABLES =
-      Map.of(
-          "chat", Set.of("applied", "accepted", "format"),
-          "account",
+      Map.ofEntries(
+          Map.entry(
+              "attention", Set.of("mention", "activity", "subscription", "saved", "preference")),
+          Map.entry("chat", Set.of("applied", "accepted", "format")),
+          Map.entry(
+              "account",
               Set.of(
                   "account",
                   "password",
@@ -42,11 +45,14 @@ final class ChatWalls {
                   "group_member",
                   "invitation",
                   "reset",
-                  "bot_maker"),
-          "conversation",
-              Set.of("conversation", "membership", "former_name", "detached_marker", "room_notice"),
-          "message", Set.of("event", "edit", "reaction", "reference", "mark"),
-          "moderation",
+                  "bot_maker")),
+          Map.entry(
+              "conversation",
+              Set.of(
+                  "conversation", "membership", "former_name", "detached_marker", "room_notice")),
+          Map.entry("message", Set.of("event", "edit", "reaction", "reference", "mark")),
+          Map.entry(
+              "moderation",
               Set.of(
                   "policy",
                   "role",
@@ -54,25 +60,28 @@ final class ChatWalls {
                   "restriction_start",
                   "report",
                   "reported",
-                  "audit"),
-          "retention",
+                  "audit")),
+          Map.entry(
+              "retention",
               Set.of(
                   "erasure",
                   "erased_guest",
                   "reserved_name",
                   "shortened_retention",
                   "clock",
-                  "counted_time"),
-          "file", Set.of("file", "file_part", "file_checksum", "file_upload", "file_backfill"),
-          "webhook",
+                  "counted_time")),
+          Map.entry(
+              "file", Set.of("file", "file_part", "file_checksum", "file_upload", "file_backfill")),
+          Map.entry(
+              "webhook",
               Set.of(
                   "hook",
                   "hook_target",
                   "hook_holder",
                   "hook_call",
                   "hook_delivery",
-                  "hook_arrival"),
-          "push", Set.of("push", "push_sender"));
+                  "hook_arrival")),
+          Map.entry("push", Set.of("push", "push_sender")));
 
   /** Erasure, the correction of times and snapshots concern every table. */
   private static final Set<String> EVERYWHERE = Set.of("retention", "snapshot");
@@ -96,14 +105,23 @@ final class ChatWalls {
   /** The features whose {@code ...Tables} classes a feature may call. */
   private static final Map<String, Set<String>> CALLS =
       Map.of(
-          "account", Set.of("conversation", "moderation", "webhook"),
-          "conversation", Set.of("moderation"),
-          "message", Set.of("conversation", "file"),
-          "moderation", Set.of("account", "message", "webhook"),
-          "imports", Set.of("conversation", "message", "file"),
-          "webhook", Set.of("file"),
+          "account",
+          Set.of("attention", "conversation", "moderation", "webhook"),
+          "conversation",
+          Set.of("attention", "moderation"),
+          "attention",
+          Set.of("conversation", "message"),
+          "message",
+          Set.of("attention", "conversation", "file"),
+          "moderation",
+          Set.of("account", "message", "webhook"),
+          "imports",
+          Set.of("conversation", "message", "file"),
+          "webhook",
+          Set.of("file"),
           // Overrides steps of the rules of these features.
-          "legacy", Set.of("conversation", "message", "file", "retention"));
+          "legacy",
+          Set.of("conversation", "message", "file", "retention"));
 
   /** The only ways to a write from outside of the replicated chat. */
   private static final Set<String> ENTRANCES =

@@ -2,6 +2,9 @@ package dchat.chat;
 
 import dchat.chat.account.AccountTables;
 import dchat.chat.account.CodeTables;
+import dchat.chat.attention.ActivityTables;
+import dchat.chat.attention.PreferenceTables;
+import dchat.chat.attention.SubscriptionTables;
 import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.DeletedRoomTables;
 import dchat.chat.conversation.DirectTables;
@@ -226,6 +229,18 @@ public final class ChatTables implements AutoCloseable {
 
   public MembershipTables memberships() {
     return new MembershipTables(sql);
+  }
+
+  public ActivityTables activity() {
+    return new ActivityTables(sql);
+  }
+
+  public SubscriptionTables subscriptions() {
+    return new SubscriptionTables(sql);
+  }
+
+  public PreferenceTables preferences() {
+    return new PreferenceTables(sql);
   }
 
   public DirectTables directs() {

@@ -13,6 +13,7 @@ import dchat.chat.command.Policy;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.Sha256;
+import dchat.chat.conversation.DirectTables;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Room;
 import dchat.chat.event.ChatEvent;
@@ -50,6 +51,7 @@ public final class CommandBatch {
   private Map<String, Room> rooms;
   private boolean roomsAreCopied;
   private final Accounts.Draft accounts;
+  private Optional<Added> lastAdded = Optional.empty();
   private RuleSet ruleSet;
   private Permissions permissions;
   private Retention retention;
@@ -229,11 +231,29 @@ public final class CommandBatch {
     if (event.isDirect()) {
       tables.directs().setLastEvent(place, event.index());
     }
-    events.add(
-        place
-            .readers()
-            .<Event>map(readers -> new PersonalEvent.Addressed(event, readers, false))
-            .orElse(event));
+    lastAdded =
+        Optional.of(
+            new Added(event, place, session.map(SessionRef::account).orElse(0L), events.size()));
+    events.add(place.addressed(event));
+  }
+
+  /**
+   * An event that a rule has stored.
+   *
+   * @param author 0 for a guest or a webhook
+   * @param position among the events of the batch
+   */
+  public record Added(ChatEvent event, Place place, long author, int position) {}
+
+  /** Returns the event that the entry at this index has just stored. */
+  public Optional<Added> addedAt(long index) {
+    return lastAdded.filter(added -> added.event().index() == index);
+  }
+
+  /** Passes this on to readers in place of the last stored event. */
+  public void replaceLast(ChatEvent event) {
+    Added last = lastAdded.orElseThrow();
+    events.set(last.position(), last.place().addressed(event));
   }
 
   /** The same for an event that names its room. */
@@ -329,11 +349,19 @@ public final class CommandBatch {
         : tables.directs().find(where, account);
   }
 
+  /** The same, but creates a conversation of two people if it hasn't begun. */
+  public Optional<Place> placeToOpen(Conversation where, long account, long index)
+      throws SQLException {
+    return DirectTables.hasFixedId(where, account)
+        ? Optional.of(tables.directs().open(where, account, index))
+        : place(where, account);
+  }
+
   /**
    * Finds a message by its id. In a direct conversation, several people may have used the same id,
    * so tries the account's own message first.
    */
-  Optional<Message> message(String id, Place place, long account) throws SQLException {
+  public Optional<Message> message(String id, Place place, long account) throws SQLException {
     List<String> requests =
         place.where().room().isPresent()
             ? List.of(id)

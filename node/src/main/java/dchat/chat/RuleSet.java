@@ -3,6 +3,7 @@ package dchat.chat;
 import dchat.chat.account.AccountRules;
 import dchat.chat.account.Accounts;
 import dchat.chat.account.SignInRules;
+import dchat.chat.attention.ActivityRules;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.SessionRef;
 import dchat.chat.conversation.Room;
@@ -69,6 +70,10 @@ public class RuleSet {
 
   protected PostingRules posting(CommandBatch batch) {
     return new PostingRules(batch);
+  }
+
+  protected ActivityRules activity(CommandBatch batch) {
+    return new ActivityRules(batch);
   }
 
   protected FileRules files(CommandBatch batch, PostingRules posting) {

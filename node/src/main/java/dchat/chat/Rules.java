@@ -5,8 +5,11 @@ import dchat.chat.account.AccountRules;
 import dchat.chat.account.GroupRules;
 import dchat.chat.account.ProfileRules;
 import dchat.chat.account.SignInRules;
+import dchat.chat.attention.ActivityRules;
+import dchat.chat.attention.SubscriptionRules;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AsMember;
+import dchat.chat.command.AttentionCommand;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
@@ -16,6 +19,8 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.FileCommand;
 import dchat.chat.command.ImportCommand;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.Mentioning;
+import dchat.chat.command.Mentions;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.MessageCommand.MoveMarker;
 import dchat.chat.command.ModerationCommand;
@@ -73,6 +78,8 @@ final class Rules {
   private final HookRules hooks;
   private final HookCallRules hookCalls;
   private final PushRules pushes;
+  private final ActivityRules activity;
+  private final SubscriptionRules subscriptions;
 
   Rules(CommandBatch batch) {
     this.batch = batch;
@@ -93,6 +100,8 @@ final class Rules {
     imports = new ImportRules(batch, rooms);
     hooks = new HookRules(batch, posting);
     hookCalls = new HookCallRules(batch, posting);
+    activity = version.activity(batch);
+    subscriptions = new SubscriptionRules(batch);
     pushes = new PushRules(batch.tables().sql());
   }
 
@@ -102,21 +111,30 @@ final class Rules {
   }
 
   ChatResult apply(LogCommand command, Moment now) throws SQLException {
-    ChatResult result = dispatch(command, now);
+    return apply(command, Mentions.NONE, now);
+  }
+
+  private ChatResult apply(LogCommand command, Mentions mentions, Moment now) throws SQLException {
+    ChatResult result = dispatch(command, mentions, now);
     if (result instanceof Accepted(long index, boolean replayed) && !replayed) {
+      activity.applied(command, mentions, now);
       hookCalls.posted(command, now);
     }
     return result;
   }
 
-  private ChatResult dispatch(LogCommand command, Moment now) throws SQLException {
+  private ChatResult dispatch(LogCommand command, Mentions mentions, Moment now)
+      throws SQLException {
     return switch (command) {
       case ChatCommand said -> apply(said, Optional.empty(), now);
       case AsMember(SessionRef session, ChatCommand said) -> {
         accounts.using(session, now.atMillis());
         yield apply(said, Optional.of(session), now);
       }
-      case Once once -> batch.once(once, now.index(), change -> apply(change, now));
+      case Once once -> batch.once(once, now.index(), change -> apply(change, mentions, now));
+      case Mentioning mentioning -> apply(mentioning.command(), mentioning.mentions(), now);
+      case AttentionCommand.Personal own -> by(own, now, a -> subscriptions.apply(own, now));
+      case AttentionCommand.SetDefaultRoom set -> authorized(set, now, subscriptions::setDefault);
       case AccountCommand account -> apply(account, now);
       case PeopleCommand people -> apply(people, now);
       case RoomCommand room -> apply(room, now);
@@ -220,7 +238,13 @@ final class Rules {
               a -> messages.deleteDirect(delete.conversation(), delete.messageId(), a, now));
       case MessageCommand.Change change -> by(change, now, a -> messages.change(change, a, now));
       case MessageCommand.MoveMarker move ->
-          by(move, now, a -> messages.moveMarker(move, now.index()));
+          by(
+              move,
+              now,
+              a -> {
+                activity.reading(move, now);
+                return messages.moveMarker(move, now.index());
+              });
       case MessageCommand.MoveMarkers(List<MoveMarker> moves) -> {
         ChatResult result = new Accepted(now.index(), false);
         for (MoveMarker move : moves) {

@@ -297,6 +297,7 @@ public class AccountRules {
     batch.accounts().delete(leaving, now.atMillis());
     tables.delete(leaving, now.atMillis());
     batch.tables().memberships().forgetMarkers(leaving.id());
+    batch.tables().preferences().forget(leaving.id());
     roomMembers.leaveAll(leaving.id(), now);
     batch.tell(new PersonalEvent.SessionsChanged(now.index(), leaving.id()));
     if (new ProfileRules(batch).forget(leaving.id()) || leaving.displayName().isPresent()) {

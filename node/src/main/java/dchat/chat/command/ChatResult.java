@@ -46,6 +46,8 @@ public sealed interface ChatResult {
     NOT_YOURS("not-yours"),
     /** The message already has the maximum number of different emoji. */
     TOO_MANY_REACTIONS("too-many-reactions"),
+    /** The account has saved as many messages as it may. */
+    SAVED_LIMIT("saved-limit"),
     /** The sender's role doesn't allow this, or the room belongs to someone else. */
     NOT_ALLOWED("not-allowed"),
     /** Guests may not do this. */

@@ -183,6 +183,8 @@ public final class CommandCodec {
     int format =
         switch (command) {
           case FoundPolicy found -> Math.max(first, found.rules());
+          case ChangePolicy change when change.values().containsKey(Policy.NEW_ROOMS) ->
+              LogCommand.VERIFIED_REPLICAS;
           case ChangePolicy change -> Policy.isKnownBefore(change.values()) ? first : FILES;
           case RegisterFrom register -> register.displayName().isPresent() ? FILES : first;
           case WebhookCommand.PostByHook post ->
@@ -194,6 +196,7 @@ public final class CommandCodec {
           case CleanUp cleanUp -> Math.max(first, cleanUp.rules());
           // Only nodes that can read the change may get it.
           case Once once -> Math.max(first, LogCommand.formatOf(once.change()));
+          case Mentioning mentioning -> Math.max(first, LogCommand.formatOf(mentioning.message()));
           default -> first;
         };
     var bytes = new ByteArrayOutputStream(256);

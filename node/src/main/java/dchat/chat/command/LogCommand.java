@@ -18,6 +18,8 @@ public sealed interface LogCommand extends Sent
     permits ChatCommand,
         AsMember,
         Once,
+        Mentioning,
+        AttentionCommand,
         AccountCommand,
         PeopleCommand,
         RoomCommand,
@@ -35,6 +37,17 @@ public sealed interface LogCommand extends Sent
     return CommandCodec.encode(this);
   }
 
+  /** Returns whether somebody posts or edits a message now, as opposed to restoring an old one. */
+  default boolean writesMessage() {
+    return this instanceof ChatCommand.Chat
+        || this instanceof AsMember(SessionRef session, ChatCommand.Chat message)
+        || this instanceof MessageCommand.DirectMessage
+        || this instanceof MessageCommand.EditMessage
+        || this instanceof FileCommand.PostFiles
+        || this instanceof WebhookCommand.PostByHook
+        || this instanceof WebhookCommand.EndHookCall;
+  }
+
   /**
    * Returns this change such that repetitions with the same key have no effect, however late they
    * arrive. Commands that contain an id already work like this. Those that contain a new code are
@@ -47,6 +60,8 @@ public sealed interface LogCommand extends Sent
     var anySession = new SessionRef(0, 0);
     return switch (this) {
       case MessageCommand.Change change ->
+          once(key, change.session(), CommandCodec.encode(RecordCodec.with(change, anySession)));
+      case AttentionCommand.Personal change ->
           once(key, change.session(), CommandCodec.encode(RecordCodec.with(change, anySession)));
       case FileCommand.SetPicture change ->
           once(key, change.session(), CommandCodec.encode(RecordCodec.with(change, anySession)));
@@ -140,6 +155,7 @@ public sealed interface LogCommand extends Sent
     return switch (command) {
       case AsMember(SessionRef session, ChatCommand said) ->
           said.getClass().getSimpleName() + " of a member";
+      case Mentioning mentioning -> kindOf(mentioning.message());
       case Once once -> kindOf(once.change());
       default -> command.getClass().getSimpleName();
     };

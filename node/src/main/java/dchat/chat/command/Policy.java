@@ -19,6 +19,9 @@ public record Policy(Map<String, String> values) {
   /** Nothing is erased because of its age. */
   public static final String FOREVER = "forever";
 
+  /** The setting that decides who is in a new public room. Version 0.3.0 lacks it. */
+  static final String NEW_ROOMS = "new-rooms";
+
   private static final String UNLIMITED = "unlimited";
   private static final String DAYS = "[1-9][0-9]{0,4}d";
 
@@ -44,11 +47,12 @@ public record Policy(Map<String, String> values) {
         "unlimited or a number of MiB from 1 on"),
     KEEP_FILES(
         "files.keep", FOREVER, FOREVER + "|" + DAYS, "forever or a number of days such as 30d"),
-    PUSH("push", "texts", "texts|names|off", "texts, names or off");
+    PUSH("push", "texts", "texts|names|off", "texts, names or off"),
+    AUDIENCE(NEW_ROOMS, "everybody", "everybody|directory", "everybody or directory");
 
     /** Returns whether the previous version doesn't know the setting. */
     private static boolean isLater(String key) {
-      return key.startsWith("files.") || key.equals(PUSH.key);
+      return key.startsWith("files.") || key.equals(PUSH.key) || key.equals(NEW_ROOMS);
     }
 
     private final String key;
@@ -173,6 +177,11 @@ public record Policy(Map<String, String> values) {
       case "members" -> role.isPresent();
       default -> role.filter(r -> r.includes(Role.MODERATOR)).isPresent();
     };
+  }
+
+  /** Returns whether everybody is in a new public room, or finds it in the directory. */
+  public boolean addsEverybodyToRooms() {
+    return is(Setting.AUDIENCE, "everybody");
   }
 
   public int maxRooms() {

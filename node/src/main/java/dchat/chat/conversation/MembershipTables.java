@@ -86,6 +86,28 @@ public record MembershipTables(Statements sql) {
         == 1;
   }
 
+  /** Returns how far the account has read; 0 if it never has. */
+  public long marker(Place place, long account) throws SQLException {
+    return sql.first(
+            "SELECT marker FROM chat_membership WHERE conversation = ? AND account = ?",
+            row -> row.getLong(1),
+            place.id(),
+            account)
+        .orElse(0L);
+  }
+
+  /** Puts a marker at an index, even at an earlier one. */
+  public void setMarker(Place place, PersonalEvent.MarkerMoved moved) throws SQLException {
+    sql.update(
+        "INSERT INTO chat_membership (conversation, account, marker, marker_index) VALUES (?, ?, ?,"
+            + " ?)"
+            + SET_MARKER,
+        place.id(),
+        moved.account(),
+        moved.marker(),
+        moved.index());
+  }
+
   private static final String SET_MARKER =
       " ON CONFLICT (conversation, account) DO UPDATE SET marker = excluded.marker, marker_index ="
           + " excluded.marker_index";

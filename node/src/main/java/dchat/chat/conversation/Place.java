@@ -1,6 +1,9 @@
 package dchat.chat.conversation;
 
 import dchat.chat.command.Conversation;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.Event;
+import dchat.chat.event.PersonalEvent;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,5 +19,12 @@ public record Place(long id, Conversation where, Optional<Set<Long>> readers) {
   public static Place of(Room room) {
     return new Place(
         room.createdIndex(), new Conversation.InRoom(room.name()), room.settings().members());
+  }
+
+  /** Returns an event of this conversation as its readers get it. */
+  public Event addressed(ChatEvent event) {
+    return readers
+        .<Event>map(accounts -> new PersonalEvent.Addressed(event, accounts, false))
+        .orElse(event);
   }
 }

@@ -47,13 +47,19 @@ public record Room(
    * @param members the accounts that can see a private room; empty for a public room
    * @param slowModeSeconds how long a person must wait between two messages; 0 for no limit
    * @param retention how long messages are kept, as in the policy; empty to follow the policy
+   * @param isDefault whether everybody is in the room, while it is public, until they leave it
    */
   public record Settings(
-      Optional<Set<Long>> members, int slowModeSeconds, Optional<String> retention) {
-    public static final Settings DEFAULT = new Settings(Optional.empty(), 0, Optional.empty());
+      Optional<Set<Long>> members,
+      int slowModeSeconds,
+      Optional<String> retention,
+      boolean isDefault) {
+    public static final Settings DEFAULT =
+        new Settings(Optional.empty(), 0, Optional.empty(), true);
 
     public Settings with(Set<Long> newMembers) {
-      return new Settings(Optional.of(Set.copyOf(newMembers)), slowModeSeconds, retention);
+      return new Settings(
+          Optional.of(Set.copyOf(newMembers)), slowModeSeconds, retention, isDefault);
     }
   }
 
@@ -119,7 +125,18 @@ public record Room(
    * @param retention as in the policy; empty to follow the policy
    */
   public Room keeping(Optional<String> retention) {
-    return with(new Settings(settings.members(), settings.slowModeSeconds(), retention));
+    return with(
+        new Settings(settings.members(), settings.slowModeSeconds(), retention, isDefault()));
+  }
+
+  public Room asDefault(boolean isDefault) {
+    return with(
+        new Settings(
+            settings.members(), settings.slowModeSeconds(), settings.retention(), isDefault));
+  }
+
+  public boolean isDefault() {
+    return settings.isDefault();
   }
 
   Room withMember(long account) {

@@ -73,10 +73,12 @@ public class RoomRules {
         });
   }
 
-  public void create(Room room) throws SQLException {
+  public void create(Room wanted) throws SQLException {
+    Room room = wanted.asDefault(batch.policy().addsEverybodyToRooms());
     names.take(room.name());
     names.liftRestrictions(room.name());
     tables.insert(room);
+    batch.tables().subscriptions().joinCreator(room);
     batch.change(room);
   }
 
@@ -381,7 +383,8 @@ public class RoomRules {
                     command.slowModeSeconds().orElse(before.slowModeSeconds()),
                     command.retention().isPresent()
                         ? command.retention().filter(value -> !value.equals("policy"))
-                        : before.retention()));
+                        : before.retention(),
+                    before.isDefault()));
     return newOwner
         .map(o -> changed.ownedBy(new Room.Owner(OptionalLong.of(o.id()), o.name())))
         .orElse(changed);

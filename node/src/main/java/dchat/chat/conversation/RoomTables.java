@@ -47,8 +47,8 @@ public record RoomTables(Statements sql) {
         .list(
             "SELECT c.id, c.name, c.created_at, c.topic, c.kind, c.state, c.slow_mode, c.retention,"
                 + " c.owner, (SELECT name FROM chat_account WHERE id = c.owner), e.account,"
-                + " e.author FROM chat_conversation c LEFT JOIN chat_event e ON e.log_index = c.id"
-                + " AND e.type = 'room_add' WHERE "
+                + " e.author, c.is_default FROM chat_conversation c LEFT JOIN chat_event e ON"
+                + " e.log_index = c.id AND e.type = 'room_add' WHERE "
                 + Conversations.IS_ROOM,
             row ->
                 room(
@@ -72,7 +72,8 @@ public record RoomTables(Statements sql) {
         new Room.Settings(
             isPrivate ? Optional.of(Set.copyOf(members)) : Optional.empty(),
             row.getInt(7),
-            Optional.ofNullable(row.getString(8))),
+            Optional.ofNullable(row.getString(8)),
+            row.getLong(13) == 1),
         row.getString(6).equals("archived"),
         List.copyOf(formerNames));
   }
@@ -86,11 +87,13 @@ public record RoomTables(Statements sql) {
 
   void insert(Room room) throws SQLException {
     sql.update(
-        "INSERT INTO chat_conversation (id, kind, name, created_at) VALUES (?, ?, ?, ?)",
+        "INSERT INTO chat_conversation (id, kind, name, created_at, is_default) VALUES (?, ?, ?, ?,"
+            + " ?)",
         room.createdIndex(),
         room.isPrivate() ? "private" : "public",
         room.name(),
-        room.createdAtMillis());
+        room.createdAtMillis(),
+        room.isDefault() ? 1 : 0);
     new MembershipTables(sql).attachMarkers(room.createdIndex(), room.name());
   }
 
@@ -101,10 +104,11 @@ public record RoomTables(Statements sql) {
   public void saveSettings(Room room, Optional<Long> newOwner) throws SQLException {
     set(
         room,
-        "state = ?, slow_mode = ?, retention = ?, owner = coalesce(?, owner)",
+        "state = ?, slow_mode = ?, retention = ?, is_default = ?, owner = coalesce(?, owner)",
         room.isArchived() ? "archived" : "active",
         room.settings().slowModeSeconds(),
         room.settings().retention().orElse(null),
+        room.isDefault() ? 1 : 0,
         newOwner.orElse(null));
   }
 

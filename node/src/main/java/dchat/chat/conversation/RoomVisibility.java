@@ -100,6 +100,7 @@ public class RoomVisibility {
     batch.addEvent(event(forMembers, actor, room, changes(known, room), now), actor);
     ChatEvent back = event(ChatEvent.Type.ROOM_ADD, actor, room, now);
     tables.reveal(room, back);
+    batch.tables().activity().undoPrivateEdits(room);
     batch.reloadRooms();
     batch.historyChanged(now);
     batch.tell(new PersonalEvent.Addressed(back, room.settings().members().orElseThrow(), true));

@@ -30,11 +30,9 @@ public final class Visibility {
    */
   public static final String READABLE =
       "(chat_event.conversation IS NULL OR EXISTS (SELECT 1 FROM chat_conversation c WHERE c.id ="
-          + " chat_event.conversation AND CASE WHEN c.state = 'deleted' THEN c.kind = 'public' AND"
-          + " chat_event.log_index IN (c.id, c.deleted_index) ELSE c.kind = 'public' AND"
-          + " chat_event.log_index NOT BETWEEN c.private_from AND c.private_until OR "
-          + AM_ADMITTED
-          + " END))";
+          + " chat_event.conversation AND "
+          + readable("chat_event.log_index")
+          + "))";
 
   /** The same, but nothing of direct conversations. */
   public static final String READABLE_IN_ROOMS =
@@ -55,6 +53,17 @@ public final class Visibility {
           + " - 1 THEN c.private_until ELSE :after END";
 
   private Visibility() {}
+
+  /** Returns whether the reader may read the event at this index of the conversation {@code c}. */
+  public static String readable(String index) {
+    return "CASE WHEN c.state = 'deleted' THEN c.kind = 'public' AND "
+        + index
+        + " IN (c.id, c.deleted_index) ELSE c.kind = 'public' AND "
+        + index
+        + " NOT BETWEEN c.private_from AND c.private_until OR "
+        + AM_ADMITTED
+        + " END";
+  }
 
   /**
    * Finds the id of a conversation that the reader may see. A room may have had that name before.

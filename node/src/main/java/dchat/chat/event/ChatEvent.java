@@ -1,5 +1,6 @@
 package dchat.chat.event;
 
+import dchat.chat.attention.Mentioned;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.SessionRef;
 import dchat.chat.message.MessageDetails;
@@ -177,11 +178,27 @@ public record ChatEvent(
             MessageDetails.NONE);
       }
       return with(
-          newText, newText.isPresent() ? details.editedAt(change.atMillis) : details.ofDeleted());
+          newText,
+          newText.isPresent()
+              ? details.editedAt(change.atMillis).with(change.details.mentioned())
+              : details.ofDeleted());
     }
-    return details.isAbout(change.changedMessage())
-        ? with(type == Type.MESSAGE_EDIT ? newText : text, details.quoting(newText))
-        : this;
+    if (!details.isAbout(change.changedMessage())) {
+      return this;
+    }
+    return type == Type.MESSAGE_EDIT
+        ? with(newText, details.quoting(newText).with(change.details.mentioned()))
+        : with(text, details.quoting(newText));
+  }
+
+  public ChatEvent with(Mentioned mentioned) {
+    return with(text, details.with(mentioned));
+  }
+
+  /** Returns a copy with the cause if the message reaches this account, or else this instance. */
+  public ChatEvent forReader(long account) {
+    Mentioned mentioned = details.mentioned();
+    return mentioned.reached().containsKey(account) ? with(mentioned.forReader(account)) : this;
   }
 
   private ChatEvent with(Optional<String> newText, MessageDetails newDetails) {

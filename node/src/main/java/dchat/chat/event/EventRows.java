@@ -1,5 +1,6 @@
 package dchat.chat.event;
 
+import dchat.chat.attention.Mentioned;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.message.MessageDetails;
 import java.sql.ResultSet;
@@ -8,6 +9,10 @@ import java.util.Optional;
 
 /** Selects and reads rows of {@code chat_event}, with their {@link MessageDetails}. */
 public final class EventRows {
+  /** The message of a row: the row itself, or the one that it edits. */
+  private static final String MESSAGE =
+      "CASE type WHEN 'message_edit' THEN (SELECT r.message FROM chat_reference r WHERE r.log_index"
+          + " = chat_event.log_index) ELSE chat_event.log_index END";
 
   /** For the snapshot and search results, which have the present names of rooms. */
   public static final String MESSAGES = select(Conversations.ROOM_NOW, "chat_event.conversation");
@@ -46,11 +51,17 @@ public final class EventRows {
           || ' ' || f.name, '\n' ORDER BY f.place)
         FROM chat_file f WHERE f.message = chat_event.log_index),
       (SELECT string_agg(k.name, ',' ORDER BY k.name) FROM chat_mark k
-        WHERE k.target = chat_event.log_index)
+        WHERE k.target = chat_event.log_index),
+      (SELECT n.text FROM chat_mention n WHERE n.message = %s),
+      (SELECT y.cause FROM chat_activity y WHERE y.message = %s AND y.account = :me)
     FROM chat_event
     """
         .formatted(
-            room, Conversations.participantsOf(conversation), MessageDetails.Quote.MAX_CHARACTERS);
+            room,
+            Conversations.participantsOf(conversation),
+            MessageDetails.Quote.MAX_CHARACTERS,
+            MESSAGE,
+            MESSAGE);
   }
 
   /** Reads a row of {@link #MESSAGES} or {@link #EVENTS}. */
@@ -65,11 +76,12 @@ public final class EventRows {
         row.getLong(8),
         standing(row),
         MessageDetails.stored(
-            row.getString(11),
-            row.getLong(12),
-            row.getString(13),
-            row.getString(14),
-            row.getString(15)));
+                row.getString(11),
+                row.getLong(12),
+                row.getString(13),
+                row.getString(14),
+                row.getString(15))
+            .with(Mentioned.stored(row.getString(16), row.getString(17))));
   }
 
   private static ChatEvent.Standing standing(ResultSet row) throws SQLException {

@@ -16,9 +16,25 @@ public sealed interface PersonalEvent extends Event {
     return WEIGHT;
   }
 
-  /** An account has read a conversation up to an index, on any device. */
-  record MarkerMoved(long index, long account, Conversation conversation, long marker)
+  /** An account has changed what it follows, has saved or is notified of, on any device. */
+  record PreferencesChanged(long index, long account) implements PersonalEvent {
+    @Override
+    public boolean concerns(long other) {
+      return account == other;
+    }
+  }
+
+  /**
+   * An account has read a conversation up to an index, on any device.
+   *
+   * @param back whether it has marked messages as unread
+   */
+  record MarkerMoved(long index, long account, Conversation conversation, long marker, boolean back)
       implements PersonalEvent {
+    public MarkerMoved(long index, long account, Conversation conversation, long marker) {
+      this(index, account, conversation, marker, false);
+    }
+
     @Override
     public boolean concerns(long other) {
       return account == other;

@@ -9,7 +9,10 @@ import java.util.Optional;
 import java.util.Set;
 import org.jdbi.v3.core.Handle;
 
-/** Reads the stored events that concern one reader: read markers, and rooms that come and go. */
+/**
+ * Reads the stored events that concern one reader: read markers, preferences, and rooms that come
+ * and go.
+ */
 final class PersonalEvents {
 
   /** The read markers of {@code :me}: index of the change, marker, room and participants. */
@@ -18,10 +21,11 @@ final class PersonalEvents {
           + Conversations.formerName("c.id", "m.marker_index")
           + ", c.name) AS room, "
           + Conversations.participantsOf("c.id")
-          + " AS participants FROM chat_membership m JOIN chat_conversation c ON c.id ="
-          + " m.conversation WHERE m.account = :me AND marker_index > :after UNION ALL SELECT"
-          + " marker_index, marker, room, NULL FROM chat_detached_marker WHERE account = :me AND"
-          + " marker_index > :after";
+          + " AS participants, EXISTS (SELECT 1 FROM chat_subscription s WHERE s.conversation ="
+          + " c.id AND s.account = :me AND s.back_index > :after) AS back FROM chat_membership m"
+          + " JOIN chat_conversation c ON c.id = m.conversation WHERE m.account = :me AND"
+          + " marker_index > :after UNION ALL SELECT marker_index, marker, room, NULL, FALSE FROM"
+          + " chat_detached_marker WHERE account = :me AND marker_index > :after";
 
   private PersonalEvents() {}
 
@@ -29,6 +33,13 @@ final class PersonalEvents {
   static Page<Event> after(Handle handle, long account, long after, int max) {
     List<Event> own = new ArrayList<>(markersAfter(handle, account, after, max + 1));
     own.addAll(noticesAfter(handle, account, after, max + 1));
+    handle
+        .select(
+            "SELECT changed_index FROM chat_preference WHERE account = ? AND changed_index > ?",
+            account,
+            after)
+        .mapTo(Long.class)
+        .forEach(index -> own.add(new PersonalEvent.PreferencesChanged(index, account)));
     own.sort(Comparator.comparingLong(Event::index));
     return Page.of(own, max);
   }
@@ -42,7 +53,11 @@ final class PersonalEvents {
         .<Event>map(
             (row, context) ->
                 new PersonalEvent.MarkerMoved(
-                    row.getLong(1), account, Conversations.read(row, 3, account), row.getLong(2)))
+                    row.getLong(1),
+                    account,
+                    Conversations.read(row, 3, account),
+                    row.getLong(2),
+                    row.getBoolean(5)))
         .list();
   }
 

@@ -5,8 +5,11 @@ import dchat.chat.Moment;
 import dchat.chat.RuleSet;
 import dchat.chat.account.Account;
 import dchat.chat.account.AccountRules;
+import dchat.chat.attention.ActivityRules;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.Mentions;
 import dchat.chat.command.MessageCommand.Recover;
 import dchat.chat.command.SharedFile;
 import dchat.chat.conversation.Room;
@@ -66,6 +69,16 @@ public class Rules030 extends RuleSet {
     return new ErasureRules(batch, accounts, policy, new ErasureTables(batch.tables().sql())) {
       @Override
       public void count(long passedMillis, Moment now) {}
+    };
+  }
+
+  @Override
+  protected ActivityRules activity(CommandBatch batch) {
+    return new ActivityRules(batch) {
+      @Override
+      public void applied(LogCommand command, Mentions mentions, Moment now) {
+        // There was no activity.
+      }
     };
   }
 }

@@ -1,5 +1,6 @@
 package dchat.chat.message;
 
+import dchat.chat.attention.Mentioned;
 import dchat.chat.command.SharedFile;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,9 +24,20 @@ public record MessageDetails(
     OptionalLong editedAtMillis,
     Map<String, List<String>> reactions,
     List<SharedFile> files,
-    List<String> marks) {
+    List<String> marks,
+    Mentioned mentioned) {
 
   private static final int QUOTES_AND_COMMA = 3;
+
+  /** Creates the details of an event that mentions nobody. */
+  public MessageDetails(
+      Optional<Quote> about,
+      OptionalLong editedAtMillis,
+      Map<String, List<String>> reactions,
+      List<SharedFile> files,
+      List<String> marks) {
+    this(about, editedAtMillis, reactions, files, marks, Mentioned.NOBODY);
+  }
 
   /** Most events have no details. */
   public static final MessageDetails NONE =
@@ -113,7 +125,7 @@ public record MessageDetails(
 
   /** Returns the approximate number of characters. Thousands of people may react to one message. */
   public int weight() {
-    int weight = 200 * files.size();
+    int weight = 200 * files.size() + 16 * (mentioned.names().size() + mentioned.reached().size());
     for (List<String> names : reactions.values()) {
       for (String name : names) {
         weight += name.length() + QUOTES_AND_COMMA;
@@ -139,7 +151,8 @@ public record MessageDetails(
         editedAtMillis,
         reactions,
         files,
-        marks);
+        marks,
+        mentioned);
   }
 
   /** Returns the details that a deleted message keeps: only which message it answered. */
@@ -151,10 +164,16 @@ public record MessageDetails(
   MessageDetails with(List<SharedFile> attached) {
     return attached.isEmpty()
         ? this
-        : new MessageDetails(about, editedAtMillis, reactions, attached, marks);
+        : new MessageDetails(about, editedAtMillis, reactions, attached, marks, mentioned);
   }
 
   public MessageDetails editedAt(long millis) {
-    return new MessageDetails(about, OptionalLong.of(millis), reactions, files, marks);
+    return new MessageDetails(about, OptionalLong.of(millis), reactions, files, marks, mentioned);
+  }
+
+  public MessageDetails with(Mentioned people) {
+    return people.equals(mentioned)
+        ? this
+        : new MessageDetails(about, editedAtMillis, reactions, files, marks, people);
   }
 }

@@ -17,7 +17,6 @@ import dchat.chat.command.MessageCommand.React;
 import dchat.chat.command.MessageCommand.RestrictPins;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.SessionRef;
-import dchat.chat.conversation.DirectTables;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Room;
 import dchat.chat.event.ChatEvent;
@@ -227,10 +226,7 @@ public final class MessageRules {
   public ChatResult moveMarker(MoveMarker command, long index) throws SQLException {
     long account = command.session().account();
     Conversation where = command.conversation();
-    Optional<Place> place =
-        DirectTables.hasFixedId(where, account)
-            ? Optional.of(batch.tables().directs().open(where, account, index))
-            : batch.place(where, account);
+    Optional<Place> place = batch.placeToOpen(where, account, index);
     if (place.isEmpty()) {
       // A group without messages has nothing to read.
       return where.room().isPresent()

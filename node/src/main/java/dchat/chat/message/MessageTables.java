@@ -1,6 +1,7 @@
 package dchat.chat.message;
 
 import dchat.chat.account.Account;
+import dchat.chat.attention.ActivityTables;
 import dchat.chat.conversation.Place;
 import dchat.chat.file.FileTables;
 import dchat.storage.Statements;
@@ -53,6 +54,7 @@ public record MessageTables(Statements sql) {
     sql.update("DELETE FROM chat_edit WHERE message = ?", message);
     sql.update("DELETE FROM chat_reaction WHERE message = ?", message);
     FileTables.eraseOf(sql, "?", message);
+    new ActivityTables(sql).forget(message);
     sql.update("DELETE FROM chat_mark WHERE target = ?", message);
   }
 

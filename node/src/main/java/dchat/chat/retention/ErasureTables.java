@@ -308,6 +308,11 @@ public class ErasureTables {
     }
     new DeletedRoomTables(sql).remove(id, room.wasPrivate());
     sql.update("DELETE FROM chat_membership WHERE conversation = ?", id);
+    sql.update("DELETE FROM chat_subscription WHERE conversation = ?", id);
+    sql.update(
+        "DELETE FROM chat_activity WHERE message IN (SELECT log_index FROM chat_room_notice WHERE"
+            + " room = ?)",
+        id);
     eraseNotices(id);
     return true;
   }
@@ -419,7 +424,13 @@ public class ErasureTables {
   private void eraseChanges(String messages, Object... values) throws SQLException {
     FileTables.eraseOf(sql, messages, values);
     erase(
-        List.of("chat_edit.message", "chat_reaction.message", "chat_mark.target"),
+        List.of(
+            "chat_edit.message",
+            "chat_reaction.message",
+            "chat_mark.target",
+            "chat_mention.message",
+            "chat_activity.message",
+            "chat_saved.message"),
         messages,
         values);
     eraseReferences(messages, values);

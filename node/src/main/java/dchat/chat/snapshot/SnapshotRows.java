@@ -67,6 +67,11 @@ public final class SnapshotRows {
           "chat_pause",
           "chat_group",
           "chat_group_member",
+          "chat_mention",
+          "chat_activity",
+          "chat_subscription",
+          "chat_saved",
+          "chat_preference",
           "chat_push",
           "chat_push_sender");
 

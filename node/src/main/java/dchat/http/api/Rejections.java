@@ -3,6 +3,7 @@ package dchat.http.api;
 import dchat.chat.ChatView;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AsMember;
+import dchat.chat.command.AttentionCommand;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.FileCommand;
@@ -113,6 +114,11 @@ public final class Rejections {
               "This token is already in use. Choose a new one for each bot and webhook.");
       case NOT_YOURS ->
           Problem.ofField(ProblemType.NOT_YOURS, "id", "You can only change your own messages.");
+      case SAVED_LIMIT ->
+          Problem.of(
+              ProblemType.SAVED_LIMIT,
+              "You have saved %d messages, which is the limit. Remove some first."
+                  .formatted(AttentionCommand.Save.MAX_SAVED));
       case TOO_MANY_REACTIONS ->
           Problem.ofField(
               ProblemType.TOO_MANY_REACTIONS,

@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import dchat.chat.attention.Mentioned;
 import dchat.chat.command.SharedFile;
 import dchat.chat.conversation.Room;
 import dchat.chat.event.ChatEvent;
@@ -170,8 +171,12 @@ public final class Json {
           json.writeStringField("id", event.id());
         }
         writeDetails(json, event.details());
+        writeMentioned(json, event.details().mentioned());
       }
-      case MESSAGE_EDIT -> writeEdit(json, event.changedMessage(), event.text());
+      case MESSAGE_EDIT -> {
+        writeEdit(json, event.changedMessage(), event.text());
+        writeMentioned(json, event.details().mentioned());
+      }
       case MESSAGE_CHANGE -> writeChange(json, event.changedMessage(), event.text());
       case REACTION_ADD, REACTION_DELETE ->
           writeReaction(json, event.changedMessage(), event.text());
@@ -245,6 +250,13 @@ public final class Json {
     }
   }
 
+  private static void writeMentioned(JsonGenerator json, Mentioned mentioned) throws IOException {
+    writeNames(json, "mentions", mentioned.names());
+    if (mentioned.cause().isPresent()) {
+      json.writeStringField("cause", mentioned.cause().get().code());
+    }
+  }
+
   private static void writeFiles(JsonGenerator json, List<SharedFile> files) throws IOException {
     json.writeArrayFieldStart("files");
     for (SharedFile file : files) {
@@ -297,6 +309,9 @@ public final class Json {
         json.writeStringField(
             moved.conversation().room().isPresent() ? "room" : "user", moved.conversation().name());
         json.writeNumberField("marker", moved.marker());
+        if (moved.back()) {
+          json.writeBooleanField("back", true);
+        }
       }
       case PersonalEvent.RoleChanged changed ->
           json.writeStringField("role", changed.role().code());
@@ -308,6 +323,7 @@ public final class Json {
   public static String typeOf(PersonalEvent event) {
     return switch (event) {
       case PersonalEvent.MarkerMoved moved -> "read";
+      case PersonalEvent.PreferencesChanged changed -> "preferences";
       case PersonalEvent.RoleChanged changed -> "role";
       case PersonalEvent.SessionsChanged changed -> "session";
       case PersonalEvent.PeopleChanged changed -> "people";
@@ -379,6 +395,9 @@ public final class Json {
     }
     if (room.isArchived()) {
       json.writeBooleanField("archived", true);
+    }
+    if (!room.isPrivate() && !room.isDefault()) {
+      json.writeBooleanField("default", false);
     }
     writeNames(json, "formerNames", room.formerNames());
     if (room.settings().slowModeSeconds() > 0) {

@@ -58,6 +58,7 @@ public enum ProblemType {
   LAST_VOTER(409, "last-voter", "The last voter can't be removed"),
   NOT_A_VOTER(409, "not-a-voter", "Only a voter can lead"),
   TOO_MANY_REACTIONS(409, "too-many-reactions", "The message has too many different emoji"),
+  SAVED_LIMIT(409, "saved-limit", "Too many messages are saved"),
   BODY_TOO_LARGE(413, "body-too-large", "The body is too large"),
   TEXT_TOO_LONG(413, "text-too-long", "The text is too long"),
   FILE_TOO_LARGE(413, "file-too-large", "The file is too large"),

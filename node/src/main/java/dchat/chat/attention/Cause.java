@@ -1,0 +1,23 @@
+package dchat.chat.attention;
+
+import java.util.Locale;
+
+/** Why something is in an account's activity. If several causes apply, the first one counts. */
+public enum Cause {
+  MENTION,
+  REPLY,
+  GROUP,
+  HERE,
+  CHANNEL,
+  /** Somebody has added the account to a private room. */
+  ADDED;
+
+  /** Returns the name in the tables and in the API. */
+  public String code() {
+    return name().toLowerCase(Locale.ROOT);
+  }
+
+  public static Cause ofCode(String code) {
+    return valueOf(code.toUpperCase(Locale.ROOT));
+  }
+}

@@ -1,0 +1,166 @@
+package dchat.chat.attention;
+
+import dchat.chat.Actor;
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.command.AttentionCommand;
+import dchat.chat.command.AttentionCommand.Join;
+import dchat.chat.command.AttentionCommand.MarkUnread;
+import dchat.chat.command.AttentionCommand.ReadActivity;
+import dchat.chat.command.AttentionCommand.Save;
+import dchat.chat.command.AttentionCommand.SetDefaultRoom;
+import dchat.chat.command.AttentionCommand.SetLevel;
+import dchat.chat.command.AttentionCommand.Star;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.Sent;
+import dchat.chat.conversation.Place;
+import dchat.chat.conversation.Room;
+import dchat.chat.conversation.RoomVisibility;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.PersonalEvent;
+import dchat.chat.message.MessageTables;
+import dchat.chat.moderation.AuditLog;
+import java.sql.SQLException;
+import java.util.Optional;
+
+/**
+ * The rules for what an account follows, has saved and wants to read again. The caller has checked
+ * the session, and that the account can see the room.
+ */
+public final class SubscriptionRules {
+  private final CommandBatch batch;
+  private final SubscriptionTables tables;
+
+  public SubscriptionRules(CommandBatch batch) {
+    this.batch = batch;
+    tables = batch.tables().subscriptions();
+  }
+
+  public ChatResult apply(AttentionCommand.Personal command, Moment now) throws SQLException {
+    long account = command.session().account();
+    return switch (command) {
+      case ReadActivity read ->
+          changed(batch.tables().activity().read(account, read.item()), account, now);
+      case Join join -> in(join, now, place -> join(join, place, now));
+      case Star star ->
+          in(
+              star,
+              now,
+              place -> changed(tables.star(place, account, star.starred()), account, now));
+      case SetLevel set ->
+          in(
+              set,
+              now,
+              place -> changed(tables.setLevel(place, account, set.level()), account, now));
+      case MarkUnread mark -> in(mark, now, place -> markUnread(mark, place, now));
+      case Save save -> in(save, now, place -> save(save, place, now));
+    };
+  }
+
+  private interface Rule {
+    ChatResult apply(Place place) throws SQLException;
+  }
+
+  /** Two people have a conversation even before its first message, but a group doesn't. */
+  private ChatResult in(Sent.InConversation command, Moment now, Rule rule) throws SQLException {
+    Conversation where = command.conversation();
+    long account = command.session().account();
+    Optional<Place> place = batch.placeToOpen(where, account, now.index());
+    return place.isPresent()
+        ? rule.apply(place.get())
+        : new Rejected(where.room().isPresent() ? Reason.UNKNOWN_ROOM : Reason.UNKNOWN_MESSAGE);
+  }
+
+  private ChatResult changed(boolean isChanged, long account, Moment now) throws SQLException {
+    if (isChanged) {
+      batch.tell(batch.tables().preferences().changed(account, now.index()));
+    }
+    return new Accepted(now.index(), !isChanged);
+  }
+
+  private ChatResult join(Join command, Place place, Moment now) throws SQLException {
+    long account = command.session().account();
+    if (tables.hasJoined(place, account) == command.joined()) {
+      return changed(false, account, now);
+    }
+    if (place.readers().isPresent() || place.where().name().equals(Room.GENERAL)) {
+      return new Rejected(Reason.ROOM_PROTECTED);
+    }
+    if (command.joined()) {
+      tables.join(place, account, now.index());
+    } else {
+      tables.leave(place, account);
+    }
+    return changed(true, account, now);
+  }
+
+  private ChatResult markUnread(MarkUnread command, Place place, Moment now) throws SQLException {
+    long account = command.session().account();
+    if (batch.tables().messages().find(command.message(), place).isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_MESSAGE);
+    }
+    boolean hasItems = batch.tables().activity().unreadFrom(place, account, command.message());
+    long read =
+        Math.max(
+            batch.tables().memberships().marker(place, account),
+            tables.unreadAfter(place, account));
+    if (read < command.message()) {
+      return changed(hasItems, account, now);
+    }
+    var moved =
+        new PersonalEvent.MarkerMoved(
+            now.index(), account, place.where(), command.message() - 1, true);
+    batch.tables().memberships().setMarker(place, moved);
+    tables.markerMovedBack(place, moved);
+    batch.tell(moved);
+    return new Accepted(now.index(), false);
+  }
+
+  private ChatResult save(Save command, Place place, Moment now) throws SQLException {
+    long account = command.session().account();
+    Optional<MessageTables.Message> message = batch.message(command.messageId(), place, account);
+    if (message.isEmpty() || command.saved() && !tables.mayRead(message.get().index(), account)) {
+      return new Rejected(Reason.UNKNOWN_MESSAGE);
+    }
+    long index = message.get().index();
+    if (!command.saved()) {
+      return changed(tables.unsave(index, account), account, now);
+    }
+    return tables.countSavedBesides(index, account) >= Save.MAX_SAVED
+        ? new Rejected(Reason.SAVED_LIMIT)
+        : changed(tables.save(index, account, now.index()), account, now);
+  }
+
+  public ChatResult setDefault(Actor actor, SetDefaultRoom command, Moment now)
+      throws SQLException {
+    Optional<Room> found = batch.visibleRoom(actor, command.room());
+    if (found.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_ROOM);
+    }
+    if (found.get().isPrivate()
+        || found.get().name().equals(Room.GENERAL) && !command.everybody()) {
+      return new Rejected(Reason.ROOM_PROTECTED);
+    }
+    if (found.get().isDefault() == command.everybody()) {
+      return new Accepted(now.index(), true);
+    }
+    Room room = found.get().asDefault(command.everybody());
+    if (command.everybody()) {
+      tables.admitEverybody(room, now.index());
+    } else {
+      tables.keepEverybody(room);
+    }
+    batch.tables().rooms().saveSettings(room, Optional.empty());
+    batch.change(room);
+    batch.addEvent(RoomVisibility.event(ChatEvent.Type.ROOM_CHANGE, actor, room, now), actor);
+    batch.audit(
+        actor,
+        AuditLog.Act.of("room", room.name() + " default=" + command.everybody()).in(room),
+        now);
+    return new Accepted(now.index(), false);
+  }
+}

@@ -1,0 +1,60 @@
+package dchat.chat.command;
+
+import java.util.List;
+
+/** Commands for what an account follows, has read and has saved. */
+public sealed interface AttentionCommand extends LogCommand {
+  /** Concerns only the sender, who may undo it. So a late repetition must have no effect. */
+  sealed interface Personal extends AttentionCommand, InSession {
+    @Override
+    default Need needs() {
+      return where().isPresent() ? Need.READ : Need.SESSION;
+    }
+  }
+
+  /** Joins a public room, or leaves it. */
+  @Stored(name = "join", format = VERIFIED_REPLICAS, array = true)
+  record Join(SessionRef session, Conversation conversation, boolean joined)
+      implements Personal, InConversation {}
+
+  @Stored(name = "star", format = VERIFIED_REPLICAS, array = true)
+  record Star(SessionRef session, Conversation conversation, boolean starred)
+      implements Personal, InConversation {}
+
+  /** Decides which messages of a conversation notify the sender. */
+  @Stored(name = "set_level", format = VERIFIED_REPLICAS, array = true)
+  record SetLevel(SessionRef session, Conversation conversation, String level)
+      implements Personal, InConversation {
+    public static final List<String> LEVELS = List.of("all", "mentions", "muted", "nothing");
+
+    /**
+     * @throws IllegalArgumentException if there is no such level
+     */
+    public SetLevel {
+      if (!LEVELS.contains(level)) {
+        throw new IllegalArgumentException("not a notification level");
+      }
+    }
+  }
+
+  /** Makes the message at this log index unread again, and all later ones. */
+  @Stored(name = "mark_unread", format = VERIFIED_REPLICAS, array = true)
+  record MarkUnread(SessionRef session, Conversation conversation, long message)
+      implements Personal, InConversation {}
+
+  /** Marks the item of the sender's activity that was caused at this log index as read. */
+  @Stored(name = "read_activity", format = VERIFIED_REPLICAS, array = true)
+  record ReadActivity(SessionRef session, long item) implements Personal {}
+
+  /** Saves a message for later, or removes it from the saved ones. */
+  @Stored(name = "save_message", format = VERIFIED_REPLICAS, array = true)
+  record Save(SessionRef session, Conversation conversation, String messageId, boolean saved)
+      implements Personal, InConversation {
+    public static final int MAX_SAVED = 500;
+  }
+
+  /** Decides whether everybody starts in a public room. Nobody leaves it because of that. */
+  @Stored(name = "set_default_room", format = VERIFIED_REPLICAS)
+  record SetDefaultRoom(Origin origin, String room, boolean everybody)
+      implements AttentionCommand, ByModerator {}
+}

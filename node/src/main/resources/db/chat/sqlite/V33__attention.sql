@@ -1,0 +1,58 @@
+-- Whom messages reach, and how each account follows conversations. These tables stay empty until every node has them.
+
+-- 1 if everybody is in this public room until they leave it.
+ALTER TABLE chat_conversation ADD COLUMN is_default INTEGER NOT NULL DEFAULT 1;
+
+CREATE TABLE chat_mention (
+  message   INTEGER PRIMARY KEY,
+  -- The entry that wrote the text: the message or an edit.
+  log_index INTEGER NOT NULL,
+  -- The names in the text that mean somebody, in lower case, separated by commas.
+  text      TEXT NOT NULL
+) STRICT;
+
+CREATE TABLE chat_activity (
+  account      INTEGER NOT NULL,
+  -- For the cause 'added', the index of a row of chat_room_notice.
+  message      INTEGER NOT NULL,
+  conversation INTEGER NOT NULL,
+  cause        TEXT NOT NULL,
+  -- The entry that caused it: the message or an edit.
+  log_index    INTEGER NOT NULL,
+  is_read      INTEGER NOT NULL,
+  PRIMARY KEY (message, account)
+) STRICT, WITHOUT ROWID;
+
+CREATE INDEX chat_activity_by_account ON chat_activity (account, log_index);
+CREATE INDEX chat_activity_unread ON chat_activity (account, conversation, message) WHERE is_read = 0;
+
+-- NULL means the default.
+CREATE TABLE chat_subscription (
+  conversation INTEGER NOT NULL,
+  account      INTEGER NOT NULL,
+  joined       INTEGER,
+  starred      INTEGER,
+  level        TEXT,
+  -- Earlier messages aren't unread, because the account hadn't joined. By default, its registration.
+  unread_after INTEGER,
+  -- The last entry that moved the read marker back.
+  back_index   INTEGER,
+  PRIMARY KEY (conversation, account)
+) STRICT, WITHOUT ROWID;
+
+CREATE INDEX chat_subscription_by_account ON chat_subscription (account);
+
+CREATE TABLE chat_saved (
+  message   INTEGER NOT NULL,
+  account   INTEGER NOT NULL,
+  log_index INTEGER NOT NULL,
+  PRIMARY KEY (message, account)
+) STRICT, WITHOUT ROWID;
+
+CREATE INDEX chat_saved_by_account ON chat_saved (account, log_index);
+
+-- The last entry that changed an account's preferences, for event streams that resume.
+CREATE TABLE chat_preference (
+  account       INTEGER PRIMARY KEY,
+  changed_index INTEGER NOT NULL
+) STRICT;
