@@ -3,6 +3,7 @@ package dchat.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.account.Account;
+import dchat.chat.account.PeopleQueries;
 import dchat.chat.account.PersonHistory;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AsMember;
@@ -84,6 +85,9 @@ class DatabasesAgreeTest {
     answers.add(chat.page(chat.history(0), 10_000));
     answers.add(chat.eventsAfter(100, 50, OptionalLong.empty()));
     answers.add(chat.findAccepted("id7"));
+    var profiles = new PeopleQueries(chat);
+    answers.add(profiles.groups());
+    answers.add(profiles.statuses(ChatFixture.T0));
     var push = new PushHistory(chat);
     answers.add(push.sender());
     answers.add(push.posted(0, 400));
@@ -107,6 +111,8 @@ class DatabasesAgreeTest {
     for (long account : accounts) {
       String name = node.chat.accounts().withId(account).orElseThrow().name();
       answers.add(chat.password(account));
+      answers.add(profiles.groupsOf(account));
+      answers.add(profiles.pausedUntil(account, ChatFixture.T0));
       answers.add(personal.unread(account));
       answers.add(push.devicesOf(account));
       LongStream.range(300, 320).forEach(index -> answers.add(push.unread(account, index)));

@@ -7,6 +7,7 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.Mentions;
 import dchat.chat.command.PeopleCommand;
 import dchat.chat.command.PeopleCommand.ChangeGroup;
 import dchat.chat.command.PeopleCommand.DeleteGroup;
@@ -68,7 +69,8 @@ public final class GroupRules {
       return Optional.of(Reason.NAME_TAKEN);
     }
     // A deleted account can return while its name is reserved.
-    if (PeopleCommand.BROADCASTS.contains(name)
+    if (Mentions.HERE.equals(name)
+        || Mentions.CHANNEL.contains(name)
         || name.chars().noneMatch(Character::isLetterOrDigit)
         || batch.accounts().isReserved(name, now.atMillis())) {
       return Optional.of(Reason.NAME_RESERVED);

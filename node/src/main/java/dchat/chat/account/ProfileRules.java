@@ -72,6 +72,7 @@ public final class ProfileRules {
     } else if (!tables.endPause(account)) {
       return new Accepted(now.index(), true);
     }
+    batch.tell(batch.tables().preferences().changed(account, now.index()));
     return new Accepted(now.index(), false);
   }
 

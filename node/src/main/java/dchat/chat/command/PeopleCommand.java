@@ -4,16 +4,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 
 /** Commands for statuses, pauses of notifications, and groups such as {@code @oncall}. */
 public sealed interface PeopleCommand extends LogCommand {
   int MAX_STATUS_CHARACTERS = 100;
   int MAX_GROUPS = 200;
   int MAX_GROUP_MEMBERS = 1_000;
-
-  /** Mentions with a meaning of their own. */
-  Set<String> BROADCASTS = Set.of("here", "channel", "all", "everyone");
 
   /**
    * Sets or clears a status. Only moderators may clear somebody else's, and nobody may set it.
