@@ -52,7 +52,7 @@ public record Emoji(String emoji, List<String> names) {
    * @param named writes emoji for their names
    */
   public static String written(String text, UnaryOperator<String> named) {
-    return Token.in(text).stream()
+    return Token.in(text, KnownNames.NOTHING).stream()
         .map(token -> token.kind() == Token.Kind.WORDS ? named.apply(token.text()) : token.typed())
         .collect(Collectors.joining());
   }

@@ -8,9 +8,11 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A line of a message, or a block of code.
+ * A line of a message, or a block of code or output.
  *
  * @param sign what makes it a quote or an item, as it was typed
  * @param depth how deep an item is in its list, from 0
@@ -21,7 +23,11 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
     PLAIN,
     QUOTE,
     ITEM,
-    BLOCK
+    /** Code between lines of backticks. */
+    BLOCK,
+    /** A pasted log, or columns. */
+    OUTPUT,
+    TABLE
   }
 
   private static final Pattern ITEM =
@@ -30,18 +36,18 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
   private static final int DEEPEST = 5;
 
   /** Splits a text, which must have passed {@link Sanitizer}. */
-  public static List<Paragraph> in(String text) {
+  public static List<Paragraph> in(String text, KnownNames known) {
     List<Paragraph> all = new ArrayList<>();
     List<Token> line = new ArrayList<>();
-    List<Token> tokens = Token.in(text);
+    List<Token> tokens = Token.in(text, known);
     for (Token token : tokens) {
       switch (token.kind()) {
-        case BLOCK -> {
+        case BLOCK, OUTPUT, TABLE -> {
           if (!line.isEmpty()) {
             all.add(of(line));
             line.clear();
           }
-          all.add(new Paragraph(Kind.BLOCK, "", 0, Piece.of(token, Set.of())));
+          all.add(block(token, known));
         }
         case WORDS -> {
           String[] parts = token.text().split("\n", -1);
@@ -58,23 +64,71 @@ public record Paragraph(Kind kind, String sign, int depth, List<Piece> pieces) {
         default -> line.add(token);
       }
     }
-    if (!line.isEmpty() || tokens.isEmpty() || tokens.getLast().kind() != Token.Kind.BLOCK) {
+    if (!line.isEmpty() || tokens.isEmpty() || !tokens.getLast().isBlock()) {
       all.add(of(line));
     }
     return withLists(all);
   }
 
   /** Returns the pieces of all lines. */
-  public static List<Piece> pieces(String text) {
-    return in(text).stream().flatMap(line -> line.pieces.stream()).toList();
+  public static List<Piece> pieces(String text, KnownNames known) {
+    return in(text, known).stream().flatMap(line -> line.pieces.stream()).toList();
   }
 
-  /** Returns the names that look like mentions, in lower case. Only the nodes know if they are. */
+  /**
+   * Returns what may be a mention in a text that no node has seen yet, in lower case: {@code @ann},
+   * or {@code ann} for a name at the beginning.
+   */
   public static List<String> names(String text) {
-    return pieces(text).stream()
+    return pieces(text, KnownNames.ANYBODY).stream()
         .filter(piece -> piece.kind() == Piece.Kind.MENTION)
-        .map(piece -> piece.text().replaceFirst("^@", "").toLowerCase(Locale.ROOT))
+        .map(piece -> piece.text().toLowerCase(Locale.ROOT))
         .toList();
+  }
+
+  /** Returns the pieces of pasted output, line by line. */
+  public List<List<Piece>> lines() {
+    List<List<Piece>> lines = new ArrayList<>(List.of(new ArrayList<>()));
+    for (Piece piece : pieces) {
+      String[] parts = piece.text().split("\n", -1);
+      for (int i = 0; i < parts.length; i++) {
+        if (i > 0) {
+          lines.add(new ArrayList<>());
+        }
+        lines.getLast().add(new Piece(piece.kind(), parts[i], piece.looks(), piece.target()));
+      }
+    }
+    return lines;
+  }
+
+  /** Returns the pieces of a table by row and cell, the heading first. */
+  public List<List<List<Piece>>> cells(KnownNames known) {
+    String typed = pieces.stream().map(Piece::text).collect(Collectors.joining());
+    List<String> rows = new ArrayList<>(List.of(typed.split("\n")));
+    // The dashes below the heading.
+    rows.remove(1);
+    return rows.stream()
+        .map(String::strip)
+        .map(row -> Stream.of(row.substring(1, row.length() - 1).split("(?<!\\\\)\\|", -1)))
+        .map(row -> row.map(cell -> cell(cell, known)).toList())
+        .toList();
+  }
+
+  private static List<Piece> cell(String typed, KnownNames known) {
+    String text = typed.strip().replace("\\|", "|").replace('\t', ' ');
+    return Emphasis.in(Token.inProse(text, known, false));
+  }
+
+  private static Paragraph block(Token token, KnownNames known) {
+    if (token.kind() == Token.Kind.BLOCK) {
+      return new Paragraph(Kind.BLOCK, "", 0, Piece.of(token, Set.of()));
+    }
+    List<Piece> pieces =
+        Token.inOutput(token.text(), known).stream()
+            .flatMap(inner -> Piece.of(inner, Set.of()).stream())
+            .toList();
+    return new Paragraph(
+        token.kind() == Token.Kind.TABLE ? Kind.TABLE : Kind.OUTPUT, "", 0, pieces);
   }
 
   private static Paragraph of(List<Token> line) {

@@ -9,8 +9,9 @@ import java.util.stream.Stream;
  * A piece of a line of a message.
  *
  * @param looks how it is emphasised
+ * @param target the URL of a link as it was typed; otherwise empty
  */
-public record Piece(Kind kind, String text, Set<Look> looks) {
+public record Piece(Kind kind, String text, Set<Look> looks, String target) {
   /** What the piece is. */
   public enum Kind {
     WORDS,
@@ -18,26 +19,31 @@ public record Piece(Kind kind, String text, Set<Look> looks) {
     SIGN,
     CODE,
     LINK,
-    MENTION,
-    ROOM
+    ROOM,
+    MENTION
   }
 
-  /** Returns where a link leads. */
+  Piece(Kind kind, String text, Set<Look> looks) {
+    this(kind, text, looks, "");
+  }
+
+  /** Returns where a link leads, if that is a valid URL. */
   public Optional<String> url() {
-    return kind == Kind.LINK ? Links.url(text) : Optional.empty();
+    return kind == Kind.LINK ? Links.url(target) : Optional.empty();
   }
 
   static List<Piece> of(Token token, Set<Look> looks) {
     Kind kind =
         switch (token.kind()) {
           case WORDS -> Kind.WORDS;
-          case CODE, BLOCK -> Kind.CODE;
+          case CODE, BLOCK, OUTPUT, TABLE -> Kind.CODE;
           case LINK -> Kind.LINK;
+          case ROOM -> Kind.ROOM;
           case MENTION -> Kind.MENTION;
         };
     return Stream.of(
             new Piece(Kind.SIGN, token.before(), looks),
-            new Piece(kind, token.text(), looks),
+            new Piece(kind, token.text(), looks, token.target()),
             new Piece(Kind.SIGN, token.after(), looks))
         .filter(piece -> !piece.text.isEmpty())
         .toList();

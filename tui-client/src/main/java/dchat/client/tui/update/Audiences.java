@@ -35,7 +35,7 @@ final class Audiences {
   /** Nodes ask for confirmation above this number of people. */
   private static final int FEW = 20;
 
-  private static final Set<String> WHOLE_ROOM = Set.of("here", "channel", "all", "everyone");
+  private static final Set<String> WHOLE_ROOM = Set.of("@here", "@channel", "@all", "@everyone");
 
   private Audiences() {}
 
@@ -100,7 +100,7 @@ final class Audiences {
     return Paragraph.names(Sanitizer.text(text(command))).stream()
         .filter(WHOLE_ROOM::contains)
         .findFirst()
-        .map(name -> "@" + name + " may notify everybody in " + command.conversation().label());
+        .map(name -> name + " may notify everybody in " + command.conversation().label());
   }
 
   /** Opens the next question, also again if something else has closed it without an answer. */

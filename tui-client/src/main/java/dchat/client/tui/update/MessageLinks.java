@@ -9,9 +9,11 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.text.KnownNames;
 import dchat.client.tui.text.Links;
 import dchat.client.tui.text.Paragraph;
 import dchat.client.tui.text.Piece;
+import dchat.client.tui.view.Timeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +26,7 @@ final class MessageLinks {
   static Step openLast(Model model) {
     return model.chat().currentRoom().lines().reversed().stream()
         .filter(Line::isSaid)
-        .flatMap(line -> Paragraph.pieces(line.text()).reversed().stream())
+        .flatMap(line -> Paragraph.pieces(line.text(), KnownNames.NOTHING).reversed().stream())
         .flatMap(piece -> piece.url().stream())
         .findFirst()
         .map(url -> follow(model, url))
@@ -42,16 +44,13 @@ final class MessageLinks {
   }
 
   /** Returns the URLs in a message, and its rooms with their {@code #}. */
-  static List<String> targets(Model model, Line line) {
-    return Paragraph.pieces(line.text()).stream()
-        .flatMap(piece -> isRoom(model, piece) ? Stream.of(piece.text()) : piece.url().stream())
+  private static List<String> targets(Model model, Line line) {
+    return Paragraph.pieces(line.text(), Timeline.known(model, line)).stream()
+        .flatMap(
+            piece ->
+                piece.kind() == Piece.Kind.ROOM ? Stream.of(piece.text()) : piece.url().stream())
         .distinct()
         .toList();
-  }
-
-  private static boolean isRoom(Model model, Piece piece) {
-    return piece.kind() == Piece.Kind.ROOM
-        && model.chat().roomNamed(piece.text().substring(1)).isPresent();
   }
 
   /** Opens one of the {@link #targets}. */

@@ -73,7 +73,7 @@ final class Statuses {
   private static Model report(Model model, Stream<String> names) {
     List<String> notices =
         names
-            .filter(name -> !name.equalsIgnoreCase(model.me().orElse("")))
+            .filter(name -> !DirectMessages.bare(name).equalsIgnoreCase(model.me().orElse("")))
             .flatMap(name -> InputHint.status(model, name).stream())
             .distinct()
             .toList();

@@ -67,19 +67,20 @@ public final class InputHint {
   private static Optional<String> about(Model model, String name) {
     Mentionable known = model.chat().presence().mentionable();
     return switch (name) {
-      case "here" -> known.groups().map(any -> "@here: those in this room who are online");
-      case "channel", "all", "everyone" ->
-          known.groups().map(any -> "@" + name + ": everybody in this room");
+      case "@here" -> known.groups().map(any -> "@here: those in this room who are online");
+      case "@channel", "@all", "@everyone" ->
+          known.groups().map(any -> name + ": everybody in this room");
       default ->
           known
-              .group(name)
+              .group(name.replaceFirst("^@", ""))
               .map(group -> "@" + group.name() + ": " + String.join(", ", group.members()))
               .or(() -> status(model, name));
     };
   }
 
-  /** Returns a person's name and status, if there is one. */
-  public static Optional<String> status(Model model, String name) {
+  /** Returns a person's name and status, if there is one. The name may have its sign. */
+  public static Optional<String> status(Model model, String mention) {
+    String name = mention.replaceFirst("^@", "");
     return model
         .chat()
         .presence()

@@ -2,14 +2,16 @@ package dchat.client.tui.view;
 
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageDetails;
-import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.DisplayNames;
+import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.outbox.Upload;
+import dchat.client.tui.text.KnownNames;
+import dchat.client.tui.text.Mentions;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
 import dchat.client.unicode.Grapheme;
@@ -23,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Lays out a room's lines, and below them the messages that aren't committed, as rows of a given
@@ -113,30 +116,68 @@ public final class Timeline {
         boolean own = !gone && model.me().filter(line.user()::equals).isPresent();
         DisplayNames names = model.chat().displayNames();
         String user = guest ? Line.guest(line.user()) : gone ? line.user() : names.of(line.user());
-        String column = guest || gone ? user : names.brief(line.user());
-        String name = gone ? user + " (deleted)" : own ? "you" : column;
+        String name = gone ? user + " (deleted)" : own ? "you" : user;
         boolean picked =
             model.pane().mode() instanceof Mode.Picking(long index) && index == line.index();
         Tone nick =
             picked ? Tone.SELECTED : gone ? Tone.QUIET : own ? Tone.OWN : Tone.of(line.user());
+        boolean mention = !own && isHighlighted(model, line);
         if (line.isTakenBack()) {
-          yield Row.wrap(head(model, line.at(), name, nick), "(deleted)", Tone.QUIET, width);
+          yield signed(
+              model, line, name, nick, head -> Row.wrap(head, "(deleted)", Tone.QUIET, width));
         }
         if (isAction(line)) {
           String what = user + line.text().substring(ACTION.length() + line.user().length());
-          yield Row.wrap(head(model, line.at(), "*", nick), what, Tone.NOTICE, width);
+          Tone tone = mention ? Tone.MENTION : Tone.NOTICE;
+          yield Row.wrap(head(model, line.at(), "*", nick), what, tone, width);
         }
-        boolean mention =
-            !own && model.me().filter(me -> Chat.mentions(line.text(), me)).isPresent();
-        List<Row.Span> head = head(model, line.at(), name, nick);
-        Tone tone = mention ? Tone.MENTION : Tone.NORMAL;
         boolean whole = model.pane().unfolded().contains(line.index());
-        yield MessageRows.of(head, quoting(line, names), tone, model.me(), whole, width);
+        TextRows text =
+            new TextRows(known(model, line), mention ? Tone.MENTION : Tone.NORMAL, whole, width);
+        yield signed(
+            model,
+            line,
+            name,
+            nick,
+            head -> MessageRows.of(head, quoting(line, names), model.me(), text));
       }
       case EVENT, NOTE -> remark(model, line, Tone.NOTICE, width);
       case WARNING -> remark(model, line, Tone.WARNING, width);
       case ERROR -> remark(model, line, Tone.ERROR, width);
     };
+  }
+
+  private static boolean isHighlighted(Model model, Line line) {
+    return line.cause().isPresent()
+        || guest(model).filter(me -> Mentions.of(me, line.text())).isPresent();
+  }
+
+  /** Returns the reader's name if the nodes don't know it. */
+  private static Optional<String> guest(Model model) {
+    return model.me().filter(me -> model.identity() instanceof Identity.Guest);
+  }
+
+  /** Returns the mentions and rooms that a message may contain. */
+  public static KnownNames known(Model model, Line line) {
+    List<String> resolved = line.details().mentions().names();
+    return new KnownNames(
+        name ->
+            resolved.contains(name.toLowerCase(Locale.ROOT))
+                || guest(model).filter(name::equalsIgnoreCase).isPresent(),
+        name -> model.chat().roomNamed(name).isPresent());
+  }
+
+  /** Puts time and author before a message, or above it if the name is too long for its column. */
+  private List<Row> signed(
+      Model model, Line line, String name, Tone tone, Function<List<Row.Span>, List<Row>> body) {
+    if (Grapheme.width(name) <= nickWidth(model)) {
+      return body.apply(head(model, line.at(), name, tone));
+    }
+    List<Row.Span> time = List.of(new Row.Span(time(line.at()) + " ", Tone.QUIET));
+    int width = Layout.of(model).timelineWidth() - 1;
+    List<Row> rows = new ArrayList<>(Row.wrap(time, List.of(new Row.Span(name, tone)), width));
+    rows.addAll(body.apply(Row.indent(new Row(time).width() + nickWidth(model) + 1)));
+    return rows;
   }
 
   private static Line quoting(Line line, DisplayNames names) {
@@ -166,9 +207,8 @@ public final class Timeline {
 
   private List<Row.Span> head(Model model, Instant at, String nick, Tone tone) {
     int nickWidth = nickWidth(model);
-    String fitted = Grapheme.fit(nick, nickWidth);
-    String padding = " ".repeat(nickWidth - Grapheme.width(fitted) + 1);
-    return List.of(new Row.Span(time(at) + " ", Tone.QUIET), new Row.Span(fitted + padding, tone));
+    String padding = " ".repeat(nickWidth - Grapheme.width(nick) + 1);
+    return List.of(new Row.Span(time(at) + " ", Tone.QUIET), new Row.Span(nick + padding, tone));
   }
 
   /** Returns the messages that aren't committed, oldest first, with the reason. */

@@ -6,10 +6,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.transport.Json;
 import dchat.client.fake.Examples;
 import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -20,6 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Both clients read what people write in the same way. */
 class ParagraphTest {
   private static final ObjectMapper MAPPER = new ObjectMapper();
+  private static final Set<Paragraph.Kind> BLOCKS =
+      Set.of(Paragraph.Kind.BLOCK, Paragraph.Kind.OUTPUT, Paragraph.Kind.TABLE);
 
   static Stream<JsonNode> texts() {
     return StreamSupport.stream(Examples.texts().spliterator(), false);
@@ -30,15 +34,22 @@ class ParagraphTest {
   void texts_have_the_same_parts_as_in_browsers(JsonNode example) {
     String text = Sanitizer.text(example.path("text").asText());
     ArrayNode lines = MAPPER.createArrayNode();
-    Paragraph.in(text).forEach(line -> lines.add(written(line)));
+    Paragraph.in(text, known(example)).forEach(line -> lines.add(written(line)));
     assertThat(lines).as(example.path("rule").asText()).isEqualTo(example.path("lines"));
+  }
+
+  private static KnownNames known(JsonNode example) {
+    List<String> mentions = Json.texts(example.path("mentions"));
+    return new KnownNames(
+        name -> mentions.contains(name.toLowerCase(Locale.ROOT)),
+        Json.texts(example.path("rooms"))::contains);
   }
 
   @Test
   void all_characters_are_kept() {
     texts()
         .map(example -> Sanitizer.text(example.path("text").asText()))
-        .forEach(text -> assertThat(typed(Paragraph.in(text))).isEqualTo(text));
+        .forEach(text -> assertThat(typed(Paragraph.in(text, KnownNames.ANYBODY))).isEqualTo(text));
   }
 
   private static String typed(List<Paragraph> lines) {
@@ -55,10 +66,11 @@ class ParagraphTest {
 
   /** Writes a line as the examples do. */
   private static JsonNode written(Paragraph line) {
-    if (line.kind() == Paragraph.Kind.BLOCK) {
-      Piece code =
-          line.pieces().stream().filter(p -> p.kind() == Piece.Kind.CODE).findFirst().orElseThrow();
-      return MAPPER.createObjectNode().put("block", code.text());
+    if (BLOCKS.contains(line.kind())) {
+      Stream<Piece> shown = line.pieces().stream().filter(p -> p.kind() != Piece.Kind.SIGN);
+      return MAPPER
+          .createObjectNode()
+          .put("block", shown.map(Piece::text).collect(Collectors.joining()));
     }
     ArrayNode pieces = MAPPER.createArrayNode();
     for (Piece piece : line.pieces()) {
@@ -71,7 +83,10 @@ class ParagraphTest {
         ((ObjectNode) pieces.get(last))
             .put(name, pieces.get(last).get(name).asText() + piece.text());
       } else if (!name.isEmpty()) {
-        pieces.add(MAPPER.createObjectNode().put(name, piece.text()));
+        ObjectNode added = pieces.addObject().put(name, piece.text());
+        if (piece.kind() == Piece.Kind.LINK && !piece.target().equals(piece.text())) {
+          added.put("url", piece.target());
+        }
       } else if (last >= 0 && pieces.get(last).isTextual()) {
         pieces.set(
             last, MAPPER.getNodeFactory().textNode(pieces.get(last).asText() + piece.text()));

@@ -62,6 +62,12 @@ class MessageLinksTest {
   }
 
   @Test
+  void a_room_in_a_message_is_opened() {
+    c.said("bob", "general", "issue #12 is in #OPS.");
+    assertThat(pick("o").current()).isEqualTo("ops");
+  }
+
+  @Test
   void several_links_are_offered_in_turn() {
     c.said("bob", "general", "https://a.test or https://b.test").type("draft");
     assertThat(pick("o").screen()).contains("1/2 open https://a.test? y/n");

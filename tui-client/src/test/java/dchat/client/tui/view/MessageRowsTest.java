@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.model.Line;
+import dchat.client.tui.text.KnownNames;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
 import java.time.Instant;
@@ -14,6 +15,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 class MessageRowsTest {
+  private static final KnownNames KNOWN = new KnownNames("ann"::equalsIgnoreCase, "ops"::equals);
+
   private static List<Row> rows(String text) {
     Line line =
         Line.of(
@@ -26,7 +29,8 @@ class MessageRowsTest {
                 "id",
                 Instant.EPOCH));
     List<Row.Span> head = List.of(new Row.Span("bob ", Tone.NORMAL));
-    return MessageRows.of(head, line, Tone.NORMAL, Optional.empty(), false, 30);
+    return MessageRows.of(
+        head, line, Optional.empty(), new TextRows(KNOWN, Tone.NORMAL, false, 30));
   }
 
   private static List<String> texts(List<Row> rows) {
@@ -48,6 +52,52 @@ class MessageRowsTest {
     assertThat(texts(rows("```\nls\n```"))).containsExactly("bob   ls");
     assertThat(texts(rows("```\nls"))).containsExactly("bob ```", "    ls");
     assertThat(texts(rows("``````"))).containsExactly("bob ``````");
+  }
+
+  private static List<String> in(Tone tone, String text) {
+    return rows(text).stream()
+        .flatMap(row -> row.spans().stream())
+        .filter(span -> span.tone() == tone)
+        .map(Row.Span::text)
+        .toList();
+  }
+
+  @Test
+  void only_resolved_names_and_existing_rooms_are_coloured() {
+    assertThat(in(Tone.NOTICE, "Ann: _@ann_ @zed `@ann`\n#ops. #12 a@ann"))
+        .containsExactly("Ann", "@ann", "#ops");
+  }
+
+  @Test
+  void a_pasted_log_keeps_its_stars_below_a_mention() {
+    String text = "@ann *look*\n12:00:01 ERROR *pay* _a_\n12:00:02 INFO ok";
+    assertThat(texts(rows(text)))
+        .containsExactly("bob @ann look", "    12:00:01 ERROR *pay* _a_", "    12:00:02 INFO ok");
+    assertThat(in(Tone.NOTICE, text)).containsExactly("@ann");
+    assertThat(in(Tone.CODE, text)).hasSize(2);
+  }
+
+  @Test
+  void a_link_with_another_text_shows_its_real_host() {
+    List<Row> rows = rows("[wiki](https://a.test@b.test/x)");
+    assertThat(texts(rows)).containsExactly("bob wiki (b.test)");
+    assertThat(rows.getFirst().spans().get(1).link()).isEqualTo("https://a.test@b.test/x");
+  }
+
+  @Test
+  void a_deceptive_or_unsafe_link_stays_as_it_was_typed() {
+    for (String text : List.of("[a.test](https://b.test)", "[x](file:///etc/passwd)")) {
+      assertThat(texts(rows(text))).containsExactly("bob " + text);
+      assertThat(rows(text).getFirst().spans().get(1).link()).isEmpty();
+    }
+  }
+
+  @Test
+  void a_table_is_aligned_if_it_fits() {
+    assertThat(texts(rows("|host|up|\n|-|-|\n|**db**|yes|\n|a\\|b|")))
+        .containsExactly("bob host | up", "    db   | yes", "    a|b");
+    String wide = "|" + "a".repeat(20) + "|b|\n|-|-|\n|c|" + "d".repeat(20) + "|";
+    assertThat(texts(rows(wide))).hasSize(3).contains("    |-|-|");
   }
 
   @Test

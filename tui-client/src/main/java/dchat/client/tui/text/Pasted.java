@@ -1,0 +1,111 @@
+package dchat.client.tui.text;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * Output that was pasted into a message without backticks: a log, columns or a Markdown table. The
+ * browser client's {@code pasted.js} follows the same rules.
+ *
+ * @param from the first character of its first line
+ * @param to the end of its last line
+ */
+record Pasted(int from, int to, boolean isTable) {
+  private static final String DATE =
+      "\\d{4}[-/]\\d\\d[-/]\\d\\d[T ]|[A-Z][a-z]{2} [ \\d]?\\d |[IWEF]\\d{4} ";
+  private static final String LEVEL =
+      "(?:TRACE|DEBUG|INFO|NOTICE|WARN|WARNING|ERROR|SEVERE|FATAL|CRITICAL)\\b";
+
+  /** A time without seconds begins a line of an agenda. */
+  private static final String STAMP = "\\[?(?:" + DATE + ")?\\d\\d:\\d\\d:\\d\\d";
+
+  private static final Pattern LOG =
+      Pattern.compile(
+          String.join(
+              "|",
+              STAMP,
+              "\\[?" + LEVEL,
+              "(?:time|ts|level)=\\S",
+              "\\{\".*\\}$",
+              "\\S+ \\S+ \\S+ \\[\\d\\d/[A-Z][a-z]{2}/\\d{4}:",
+              "\\s+at \\S.*[\\d)]$",
+              "\\s+File \".*\", line \\d",
+              "Traceback \\(|Caused by: |Exception in thread ",
+              "[\\w.$]*(?:Exception|\\wError)(?::|$)"));
+  private static final Pattern CERTAINLY_LOG = Pattern.compile(STAMP + ".{0,40}\\b" + LEVEL);
+  private static final Pattern INDENTED = Pattern.compile("\\s+\\S");
+
+  /** Some people type two spaces after a sentence. */
+  private static final Pattern COLUMNS = Pattern.compile("\\S(?: {3,}|\t)\\S|[^\\s.!?] {2}\\S");
+
+  private static final Pattern ROW = Pattern.compile("\\|.*\\|\\s*");
+  private static final Pattern RULER = Pattern.compile("\\|(?: *:?-+:? *\\|)++\\s*");
+
+  /** Finds the output in a text. Whoever writes three backticks has marked it already. */
+  static List<Pasted> in(String text) {
+    if (text.contains("```")) {
+      return List.of();
+    }
+    List<String> lines = List.of(text.split("\n", -1));
+    List<Pasted> found = new ArrayList<>();
+    int from = 0;
+    while (!lines.isEmpty()) {
+      int rows = table(lines);
+      int entries = rows > 0 ? rows : log(lines);
+      int count = entries > 0 ? entries : columns(lines);
+      int taken = Math.max(1, count);
+      int to = from + String.join("\n", lines.subList(0, taken)).length();
+      if (count > 0) {
+        found.add(new Pasted(from, to, rows > 0));
+      }
+      lines = lines.subList(taken, lines.size());
+      from = to + 1;
+    }
+    return found;
+  }
+
+  /** Returns how many of the first lines are a table. */
+  private static int table(List<String> lines) {
+    boolean begins =
+        lines.size() > 1
+            && ROW.matcher(lines.getFirst()).matches()
+            && RULER.matcher(lines.get(1)).matches();
+    return begins ? (int) lines.stream().takeWhile(ROW.asMatchPredicate()).count() : 0;
+  }
+
+  /**
+   * The same for a log: two entries, or one with a time and a level. Indented lines continue it.
+   */
+  private static int log(List<String> lines) {
+    if (!LOG.matcher(lines.getFirst()).lookingAt()) {
+      return 0;
+    }
+    int entries = 0;
+    int end = 0;
+    for (; end < lines.size(); end++) {
+      if (LOG.matcher(lines.get(end)).lookingAt()) {
+        entries++;
+      } else if (!INDENTED.matcher(lines.get(end)).lookingAt()) {
+        break;
+      }
+    }
+    return entries > 1 || CERTAINLY_LOG.matcher(lines.getFirst()).lookingAt() ? end : 0;
+  }
+
+  /** The same for three lines with columns. Single other lines may stand between them. */
+  private static int columns(List<String> lines) {
+    if (!COLUMNS.matcher(lines.getFirst()).find()) {
+      return 0;
+    }
+    int count = 0;
+    int end = 0;
+    for (int next = 0; next < lines.size() && next <= end + 1; next++) {
+      if (COLUMNS.matcher(lines.get(next)).find()) {
+        count++;
+        end = next + 1;
+      }
+    }
+    return count > 2 ? end : 0;
+  }
+}

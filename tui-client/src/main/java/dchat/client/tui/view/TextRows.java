@@ -1,0 +1,152 @@
+package dchat.client.tui.view;
+
+import dchat.client.tui.text.KnownNames;
+import dchat.client.tui.text.Links;
+import dchat.client.tui.text.Look;
+import dchat.client.tui.text.Paragraph;
+import dchat.client.tui.text.Piece;
+import dchat.client.tui.text.Row;
+import dchat.client.tui.text.Tone;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Lays out the text of a message.
+ *
+ * @param tone of its words
+ * @param whole whether the reader wants to see everything, also the complete URLs of links
+ */
+record TextRows(KnownNames known, Tone tone, boolean whole, int width) {
+  /** Code is indented, because its colour may not be visible. */
+  private static final Row.Span INDENT = new Row.Span("  ", Tone.NORMAL);
+
+  private static final Row.Span QUOTE = new Row.Span("> ", Tone.QUIET);
+  private static final Row.Span BETWEEN_CELLS = new Row.Span(" | ", Tone.QUIET);
+
+  List<Row> of(List<Row.Span> head, String text) {
+    List<Row> rows = new ArrayList<>();
+    List<Row.Span> next = head;
+    for (Paragraph paragraph : Paragraph.in(text, known)) {
+      rows.addAll(of(next, paragraph));
+      next = below(head);
+    }
+    return rows;
+  }
+
+  private List<Row> of(List<Row.Span> head, Paragraph line) {
+    return switch (line.kind()) {
+      case PLAIN -> Row.wrap(head, spans(line.pieces(), tone), width);
+      case ITEM -> {
+        String sign = "  ".repeat(line.depth()) + line.sign().strip() + " ";
+        yield Row.wrap(with(head, new Row.Span(sign, tone)), spans(line.pieces(), tone), width);
+      }
+      case QUOTE -> quoted(head, spans(line.pieces(), Tone.QUIET));
+      case BLOCK -> Row.wrap(with(head, INDENT), line.pieces().get(1).text(), Tone.CODE, width);
+      case OUTPUT -> output(head, line);
+      case TABLE -> {
+        List<Row> aligned = table(head, line);
+        yield aligned.stream().allMatch(row -> row.width() <= width) ? aligned : output(head, line);
+      }
+    };
+  }
+
+  /** Begins each row with the sign of a quote. */
+  private List<Row> quoted(List<Row.Span> head, List<Row.Span> words) {
+    List<Row> rows = new ArrayList<>();
+    for (Row row : Row.wrap(List.of(QUOTE), words, width - new Row(head).width())) {
+      List<Row.Span> spans = with(rows.isEmpty() ? head : below(head), QUOTE);
+      spans.addAll(row.spans().subList(1, row.spans().size()));
+      rows.add(new Row(spans));
+    }
+    return rows;
+  }
+
+  /** Pasted output isn't indented, because its lines are long. */
+  private List<Row> output(List<Row.Span> head, Paragraph output) {
+    List<Row> rows = new ArrayList<>();
+    for (List<Piece> line : output.lines()) {
+      rows.addAll(Row.wrap(rows.isEmpty() ? head : below(head), spans(line, Tone.CODE), width));
+    }
+    return rows;
+  }
+
+  private List<Row> table(List<Row.Span> head, Paragraph table) {
+    List<List<Row>> cells = new ArrayList<>();
+    for (List<List<Piece>> line : table.cells(known)) {
+      Tone words = cells.isEmpty() ? Tone.HEADING : tone;
+      cells.add(line.stream().map(cell -> new Row(spans(cell, words))).toList());
+    }
+    int[] widths = new int[cells.stream().mapToInt(List::size).max().orElse(0)];
+    for (List<Row> line : cells) {
+      for (int i = 0; i < line.size(); i++) {
+        widths[i] = Math.max(widths[i], line.get(i).width());
+      }
+    }
+    List<Row> rows = new ArrayList<>();
+    for (List<Row> line : cells) {
+      List<Row.Span> spans = new ArrayList<>(rows.isEmpty() ? head : below(head));
+      for (int i = 0; i < line.size(); i++) {
+        spans.addAll(line.get(i).spans());
+        if (i + 1 < line.size()) {
+          spans.addAll(Row.indent(widths[i] - line.get(i).width()));
+          spans.add(BETWEEN_CELLS);
+        }
+      }
+      rows.add(new Row(spans));
+    }
+    return rows;
+  }
+
+  private List<Row.Span> spans(List<Piece> pieces, Tone words) {
+    return pieces.stream().flatMap(piece -> spans(piece, words)).toList();
+  }
+
+  private Stream<Row.Span> spans(Piece piece, Tone words) {
+    return switch (piece.kind()) {
+      case WORDS -> Stream.of(span(piece, words));
+      // Many terminals can't strike words out, and code may have no colour, so their signs stay.
+      case SIGN ->
+          switch (piece.text()) {
+            case "~~" -> Stream.of(span(piece, words));
+            case "`" -> Stream.of(span(piece, Tone.CODE));
+            default -> Stream.empty();
+          };
+      case CODE -> Stream.of(span(piece, Tone.CODE));
+      case ROOM -> Stream.of(span(piece, Tone.NOTICE));
+      case MENTION -> {
+        Set<Look> looks = EnumSet.of(Look.BOLD);
+        looks.addAll(piece.looks());
+        yield Stream.of(
+            new Row.Span(piece.text(), tone == Tone.MENTION ? tone : Tone.NOTICE, "", looks));
+      }
+      case LINK ->
+          piece.text().equals(piece.target())
+              ? Stream.of(span(piece, words))
+              : Stream.of(span(piece, Tone.NOTICE), destination(piece));
+    };
+  }
+
+  /** Says where a link with another text leads, because few terminals show that by themselves. */
+  private Row.Span destination(Piece link) {
+    String shown = Links.host(link.target()).filter(host -> !whole).orElse(link.target());
+    return new Row.Span(" (" + shown + ")", Tone.QUIET, link.url().orElse(""), Set.of());
+  }
+
+  private static Row.Span span(Piece piece, Tone tone) {
+    return new Row.Span(piece.text(), tone, piece.url().orElse(""), piece.looks());
+  }
+
+  private static List<Row.Span> below(List<Row.Span> head) {
+    return Row.indent(new Row(head).width());
+  }
+
+  /** Returns a heading with one more span. */
+  static List<Row.Span> with(List<Row.Span> head, Row.Span more) {
+    List<Row.Span> all = new ArrayList<>(head);
+    all.add(more);
+    return all;
+  }
+}
