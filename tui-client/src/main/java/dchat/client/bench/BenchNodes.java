@@ -60,6 +60,14 @@ final class BenchNodes implements Victims {
   }
 
   @Override
+  public Optional<Duration> cpuTime() {
+    return cluster.nodes().stream()
+        .flatMap(
+            node -> node.handle().flatMap(process -> process.info().totalCpuDuration()).stream())
+        .reduce(Duration::plus);
+  }
+
+  @Override
   public Optional<Victim> at(URI url) {
     return cluster.nodes().stream()
         .filter(node -> node.url().equals(url))

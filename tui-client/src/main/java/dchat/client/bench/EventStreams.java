@@ -27,6 +27,7 @@ final class EventStreams implements AutoCloseable {
   private static final String CHAT = "event: chat\n";
   private static final long NONE = -1;
 
+  private final List<String> tokens;
   private final List<Target> nodes;
   private final Measurements measurements;
   private final Acknowledgements acknowledgements = new Acknowledgements();
@@ -38,9 +39,12 @@ final class EventStreams implements AutoCloseable {
    * Starts opening the streams.
    *
    * @param after index after which the streams begin
+   * @param tokens sessions that the streams share, to follow only joined rooms; none for guests
    */
-  EventStreams(int count, long after, List<Target> nodes, Measurements measurements)
+  EventStreams(
+      int count, long after, List<String> tokens, List<Target> nodes, Measurements measurements)
       throws IOException {
+    this.tokens = tokens;
     this.nodes = nodes;
     this.measurements = measurements;
     streams = IntStream.range(0, count).mapToObj(i -> new Stream(i, after)).toList();
@@ -103,6 +107,7 @@ final class EventStreams implements AutoCloseable {
   /** One stream. If its connection is lost, it resumes on another node. */
   private final class Stream {
     private final CountDownLatch opened = new CountDownLatch(1);
+    private final int number;
     private int node;
     private volatile long last;
 
@@ -114,8 +119,9 @@ final class EventStreams implements AutoCloseable {
 
     private boolean chat;
 
-    Stream(int node, long after) {
-      this.node = node;
+    Stream(int number, long after) {
+      this.number = number;
+      node = number;
       last = after;
     }
 
@@ -133,8 +139,9 @@ final class EventStreams implements AutoCloseable {
     private boolean tryToOpen(Target target) {
       // With HTTP/1.0, the response isn't divided into chunks.
       String request =
-          "GET /v1/events HTTP/1.0\r\nHost: %s\r\nAccept: text/event-stream\r\nLast-Event-ID: %d\r\n\r\n"
-              .formatted(target.host(), last);
+          "GET /v1/events%s HTTP/1.0\r\nHost: %s\r\n%sAccept: text/event-stream\r\nLast-Event-ID: %d\r\n\r\n"
+              .formatted(
+                  tokens.isEmpty() ? "" : "?scope=joined", target.host(), authorization(), last);
       try {
         SocketChannel channel = SocketChannel.open(target.address());
         channel.write(ByteBuffer.wrap(request.getBytes(StandardCharsets.US_ASCII)));
@@ -158,6 +165,13 @@ final class EventStreams implements AutoCloseable {
         lost(e);
         return false;
       }
+    }
+
+    private String authorization() {
+      // Dividing first puts the streams of each account on all nodes.
+      return tokens.isEmpty()
+          ? ""
+          : Subscribers.authorization(tokens.get(number / nodes.size() % tokens.size()));
     }
 
     private void lost(IOException why) {
@@ -187,6 +201,7 @@ final class EventStreams implements AutoCloseable {
     /** Reads only what is needed to count messages: the index and type of each event. */
     private void take(String text) {
       long now = System.nanoTime();
+      measurements.streamed(text.length(), now);
       String lines = rest + text;
       int begin = 0;
       for (int end = lines.indexOf('\n'); end >= 0; end = lines.indexOf('\n', begin)) {

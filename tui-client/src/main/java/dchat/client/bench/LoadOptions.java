@@ -97,6 +97,16 @@ final class LoadOptions {
   private int subscribers;
 
   @Option(
+      names = "--joined-rooms",
+      paramLabel = "N",
+      defaultValue = "0",
+      description = {
+        "Each event stream follows only N of the rooms. Registers up to ten accounts.",
+        "Default: streams of guests, with all rooms."
+      })
+  private int joinedRooms;
+
+  @Option(
       names = "--failover",
       paramLabel = "N",
       defaultValue = "0",
@@ -133,6 +143,11 @@ final class LoadOptions {
         command,
         subscribers >= 0 && subscribers <= MAX_CLIENTS,
         "--subscribers must be 0 to " + MAX_CLIENTS);
+    require(
+        command,
+        joinedRooms >= 0 && joinedRooms <= rooms,
+        "--joined-rooms must be 0 to --room-count");
+    require(command, joinedRooms == 0 || subscribers > 0, "--joined-rooms needs --subscribers");
     require(command, failovers >= 0 && failovers <= MAX_FAILOVERS, "--failover must be 0 to 1000");
     require(command, failovers == 0 || spawned, "--failover needs --spawn, because it kills nodes");
     require(
@@ -150,6 +165,7 @@ final class LoadOptions {
         reads,
         linearizable,
         subscribers,
+        joinedRooms,
         failovers);
   }
 
@@ -174,6 +190,9 @@ final class LoadOptions {
     }
     if (plan.subscribers() > 0) {
       words.append(", ").append(plan.subscribers()).append(" event streams");
+    }
+    if (plan.joinedRooms() > 0) {
+      words.append(" of ").append(plan.joinedRooms()).append(" rooms each");
     }
     String length =
         plan.failovers() > 0

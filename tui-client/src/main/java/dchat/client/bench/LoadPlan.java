@@ -20,6 +20,7 @@ import java.util.Set;
  * @param localReadPercent percentage of requests that read from one node
  * @param linearizablePercent percentage of linearizable reads
  * @param subscribers number of event streams, spread over the nodes
+ * @param joinedRooms how many rooms each stream follows; 0 for streams of guests, with all rooms
  * @param failovers how many times the leader is killed
  */
 public record LoadPlan(
@@ -33,6 +34,7 @@ public record LoadPlan(
     int localReadPercent,
     int linearizablePercent,
     int subscribers,
+    int joinedRooms,
     int failovers) {
 
   /** The names of rooms have three digits. */

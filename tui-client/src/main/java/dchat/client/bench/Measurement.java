@@ -22,7 +22,10 @@ import org.HdrHistogram.Histogram;
 /** Starts load, event streams and failovers, and collects their results every second. */
 final class Measurement {
   private static final Duration STREAMS_PATIENCE = Duration.ofSeconds(30);
-  private static final Duration LAST_DELIVERIES = Duration.ofSeconds(5);
+
+  /** A stream of some rooms may report its last position only with its next heartbeat. */
+  private static final Duration LAST_DELIVERIES = Duration.ofSeconds(12);
+
   private static final Duration UNTIL_TOLD = Duration.ofDays(365);
   private static final long LOOK_EVERY_MILLIS = 50;
   private static final long SECOND_NANOS = 1_000_000_000L;
@@ -32,12 +35,14 @@ final class Measurement {
   private final Leadership leadership;
   private final Consumer<LoadRun.Progress> progress;
   private final CountDownLatch aborted;
+  private final Victims victims;
   private final Failovers failovers;
   private final Measurements measurements = new Measurements();
   private final Map<Kind, Histogram> totals = new EnumMap<>(Kind.class);
   private final List<Duration> gaps = new CopyOnWriteArrayList<>();
   private Optional<HistogramLog> log = Optional.empty();
   private long cpuBeforeNanos;
+  private Optional<Duration> nodeCpuBefore = Optional.empty();
 
   Measurement(
       LoadPlan plan,
@@ -51,6 +56,7 @@ final class Measurement {
     this.leadership = leadership;
     this.progress = progress;
     this.aborted = aborted;
+    this.victims = victims;
     failovers = new Failovers(leadership, victims, this::onGap);
     for (Kind kind : plan.kinds()) {
       totals.put(kind, Measurements.histogram());
@@ -64,7 +70,9 @@ final class Measurement {
    * @throws IOException if streams can't be opened or a killed node doesn't come back
    */
   Report run(Optional<Path> logFile, long after) throws IOException, InterruptedException {
-    try (EventStreams streams = new EventStreams(plan.subscribers(), after, nodes, measurements)) {
+    List<String> tokens = Subscribers.signIn(plan, leadership);
+    try (EventStreams streams =
+        new EventStreams(plan.subscribers(), after, tokens, nodes, measurements)) {
       if (!streams.awaitOpen(STREAMS_PATIENCE)) {
         throw new IOException(
             "not all %d event streams could be opened".formatted(plan.subscribers()));
@@ -90,12 +98,13 @@ final class Measurement {
                   new LoadClient(
                       number, plan, nodes, leadership, messages, measurements, listener))) {
         watch();
+        Optional<Duration> nodeCpu = nodeCpu();
         if (!isAborted()) {
           load.finish();
           awaitDeliveries(streams);
         }
         takeSecond(System.nanoTime());
-        return report();
+        return report(nodeCpu);
       }
     } finally {
       log.ifPresent(HistogramLog::close);
@@ -123,6 +132,7 @@ final class Measurement {
       if (!measuring && now - measurements.beginNanos() >= 0) {
         measuring = true;
         cpuBeforeNanos = cpuNanos();
+        nodeCpuBefore = victims.cpuTime();
         if (plan.failovers() > 0) {
           Thread.startVirtualThread(killing);
         }
@@ -184,7 +194,14 @@ final class Measurement {
     progress.accept(new LoadRun.Progress.Second(lines, reads, p99, errors, left));
   }
 
-  private Report report() {
+  /** Returns the nodes' CPU time in the measurement. That of a killed process is lost. */
+  private Optional<Duration> nodeCpu() {
+    return nodeCpuBefore
+        .filter(before -> plan.failovers() == 0)
+        .flatMap(before -> victims.cpuTime().map(now -> now.minus(before)));
+  }
+
+  private Report report(Optional<Duration> nodeCpu) {
     double seconds =
         Math.max(0, measurements.endNanos() - measurements.beginNanos()) / (double) SECOND_NANOS;
     Map<Kind, Long> completed = new EnumMap<>(Kind.class);
@@ -198,7 +215,9 @@ final class Measurement {
         new TreeMap<>(measurements.errors()),
         new TreeMap<>(measurements.retries()),
         List.copyOf(gaps),
-        Duration.ofNanos(Math.max(0, cpuNanos() - cpuBeforeNanos)));
+        Duration.ofNanos(Math.max(0, cpuNanos() - cpuBeforeNanos)),
+        nodeCpu,
+        measurements.streamedBytes());
   }
 
   private static long cpuNanos() {

@@ -22,6 +22,7 @@ final class Measurements {
   private final Map<Kind, LongAdder> completed = new EnumMap<>(Kind.class);
   private final Map<String, Long> errors = new ConcurrentSkipListMap<>();
   private final Map<String, Long> retries = new ConcurrentSkipListMap<>();
+  private final LongAdder streamedBytes = new LongAdder();
   private volatile long beginNanos = System.nanoTime() + NOT_SOON_NANOS;
   private volatile long endNanos = beginNanos;
 
@@ -91,6 +92,17 @@ final class Measurements {
     if (isInside(nowNanos)) {
       retries.merge(reason, 1L, Long::sum);
     }
+  }
+
+  void streamed(int bytes, long nowNanos) {
+    if (isInside(nowNanos)) {
+      streamedBytes.add(bytes);
+    }
+  }
+
+  /** Returns how much all event streams have received. */
+  long streamedBytes() {
+    return streamedBytes.sum();
   }
 
   long completed(Kind kind) {

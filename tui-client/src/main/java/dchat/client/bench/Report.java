@@ -22,6 +22,8 @@ import org.HdrHistogram.Histogram;
  * @param retries repeated requests, by reason
  * @param gaps how long writing stopped after each kill
  * @param ownCpu CPU time of the load generator itself
+ * @param nodeCpu CPU time of all nodes, if they were spawned and none was killed
+ * @param streamedBytes what all event streams have received
  */
 public record Report(
     LoadPlan plan,
@@ -32,7 +34,9 @@ public record Report(
     Map<String, Long> errors,
     Map<String, Long> retries,
     List<Duration> gaps,
-    Duration ownCpu) {
+    Duration ownCpu,
+    Optional<Duration> nodeCpu,
+    long streamedBytes) {
 
   /** Returns whether any request succeeded. */
   public boolean hasResults() {
@@ -51,7 +55,11 @@ public record Report(
   }
 
   private double perSecond(Kind kind) {
-    return seconds > 0 ? completed.getOrDefault(kind, 0L) / seconds : 0;
+    return perSecond(completed.getOrDefault(kind, 0L));
+  }
+
+  private double perSecond(long amount) {
+    return seconds > 0 ? amount / seconds : 0;
   }
 
   /** Returns the result as one line of JSON. Times are whole microseconds, rates per second. */
@@ -78,6 +86,10 @@ public record Report(
     root.put("rooms", plan.rooms());
     root.put("lines_per_request", plan.linesPerRequest());
     root.put("subscribers", plan.subscribers());
+    root.put("joined_rooms", plan.joinedRooms());
+    root.put("stream_bytes_per_second", Math.round(perSecond(streamedBytes)));
+    nodeCpu.ifPresent(
+        cpu -> root.put("node_cpu_ms_per_second", rounded(perSecond(cpu.toMillis()))));
     root.put("generator_cpu_us_per_request", rounded(ownMicrosPerRequest()));
     if (!gaps.isEmpty()) {
       Histogram gapMillis = gapMillis();
@@ -144,6 +156,12 @@ public record Report(
     if (!retries.isEmpty()) {
       lines.add("retries: " + words(retries));
     }
+    if (plan.subscribers() > 0) {
+      lines.add(format("event streams: %,.0f bytes per second", perSecond(streamedBytes)));
+    }
+    nodeCpu.ifPresent(
+        cpu ->
+            lines.add(format("all nodes: %,.0f ms of CPU per second", perSecond(cpu.toMillis()))));
     lines.add(format("load generator: %.1f us of CPU per request", ownMicrosPerRequest()));
     return lines;
   }

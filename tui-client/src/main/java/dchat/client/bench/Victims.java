@@ -2,6 +2,7 @@ package dchat.client.bench;
 
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Finds nodes that may be killed. */
@@ -18,6 +19,11 @@ public interface Victims {
 
   /** Returns the node at that address, if it may be killed. */
   Optional<Victim> at(URI url);
+
+  /** Returns the CPU time that the running nodes have used so far, if it is known. */
+  default Optional<Duration> cpuTime() {
+    return Optional.empty();
+  }
 
   /** For clusters in which nothing may be killed. */
   static Victims none() {

@@ -40,7 +40,18 @@ class LoadRunTest {
 
   private static LoadPlan plan(OptionalDouble rate, int reads, int linearizable, int subscribers) {
     return new LoadPlan(
-        4, rate, Duration.ZERO, Duration.ofHours(1), 20, 1, 1, reads, linearizable, subscribers, 0);
+        4,
+        rate,
+        Duration.ZERO,
+        Duration.ofHours(1),
+        20,
+        1,
+        1,
+        reads,
+        linearizable,
+        subscribers,
+        0,
+        0);
   }
 
   private LoadRun run(LoadPlan plan) {
@@ -124,6 +135,7 @@ class LoadRunTest {
     assertThat(json.path("reads_per_second").asDouble()).isPositive();
     assertThat(json.path("linearizable_per_second").asDouble()).isPositive();
     assertThat(json.path("deliveries_per_second").asDouble()).isPositive();
+    assertThat(json.path("stream_bytes_per_second").asLong()).isPositive();
     assertThat(json.path("delivery_p99_us").isNumber()).isTrue();
   }
 
@@ -131,7 +143,7 @@ class LoadRunTest {
   void each_killed_leader_is_a_gap_and_the_run_ends_after_the_last() throws Exception {
     LoadPlan plan =
         new LoadPlan(
-            4, OptionalDouble.empty(), Duration.ZERO, Duration.ofHours(1), 20, 1, 1, 0, 0, 0, 2);
+            4, OptionalDouble.empty(), Duration.ZERO, Duration.ofHours(1), 20, 1, 1, 0, 0, 0, 0, 2);
     Victims victims = url -> Optional.of(new Deposed(cluster.urls().indexOf(url)));
     LoadRun run = new LoadRun(plan, client, victims, Optional.empty(), progress -> {});
     LoadRun.Result ended = start(run).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);

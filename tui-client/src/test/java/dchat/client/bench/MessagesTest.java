@@ -25,6 +25,7 @@ class MessagesTest {
         0,
         0,
         0,
+        0,
         0);
   }
 

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.HdrHistogram.Histogram;
@@ -35,7 +36,9 @@ class ReportTest {
         errors,
         Map.of("http 503", 4L),
         gaps,
-        Duration.ofMillis(1));
+        Duration.ofMillis(1),
+        Optional.of(Duration.ofSeconds(4)),
+        50_000);
   }
 
   private static JsonNode parsed(Report report) throws IOException {
@@ -58,6 +61,8 @@ class ReportTest {
     assertThat(json.path("retries_by_reason").path("http 503").asLong()).isEqualTo(4);
     assertThat(json.path("clients").asInt()).isEqualTo(1);
     assertThat(json.path("nodes").asInt()).isEqualTo(3);
+    assertThat(json.path("node_cpu_ms_per_second").asDouble()).isEqualTo(400);
+    assertThat(json.path("stream_bytes_per_second").asLong()).isEqualTo(5_000);
     assertThat(json.path("generator_cpu_us_per_request").asDouble()).isEqualTo(1);
     assertThat(json.has("reads_per_second")).isFalse();
     assertThat(json.has("gap_median_ms")).isFalse();

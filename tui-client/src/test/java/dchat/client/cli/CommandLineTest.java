@@ -213,6 +213,8 @@ class CommandLineTest {
         "bench --reads 120%",
         "bench --reads 60% --linearizable 50%",
         "bench --subscribers -1",
+        "bench --joined-rooms 1",
+        "bench --subscribers 1 --joined-rooms 2",
         "bench --failover 1",
         "bench --failover 1 --spawn 3 --reads 100%",
         "bench --spawn 2",
