@@ -132,6 +132,16 @@ paths:
           in: query
           description: "With `false`, the stream ends after the newest event, with the event `end`."
           schema: {type: boolean, default: true}
+        - name: scope
+          in: query
+          description: >-
+            With `joined`, messages, edits, reactions and typing come only from joined rooms and direct conversations,
+            or if they have a `cause` for you. Needs a session.
+          schema: {type: string, enum: [joined]}
+        - name: also
+          in: query
+          description: "With `scope=joined`: at most five further rooms, separated by commas."
+          schema: {type: string}
       responses:
         "200":
           description: >-

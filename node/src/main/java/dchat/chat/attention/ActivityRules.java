@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** The rules that fill each account's activity, and mark it as read when a read marker moves. */
 public class ActivityRules {
@@ -67,6 +69,27 @@ public class ActivityRules {
     store(place, message, before.reached(), reached, event.index());
     batch.replaceLast(
         event.with(new Mentioned(mentions.names(), Map.copyOf(reached), Optional.empty())));
+    announceRemovals(place, before.reached(), reached, event.index());
+  }
+
+  /** Streams leave out the edit for those who haven't joined, but their badge has to change. */
+  private void announceRemovals(
+      Place place, Map<Long, Cause> before, Map<Long, Cause> after, long index)
+      throws SQLException {
+    if (place.readers().isPresent()) {
+      return;
+    }
+    Set<Long> removed = new TreeSet<>(before.keySet());
+    removed.removeAll(after.keySet());
+    if (!removed.isEmpty()) {
+      // One query for most of them, because @channel may have reached thousands.
+      tables.listeners(place).forEach(removed::remove);
+    }
+    for (long account : removed) {
+      if (!batch.tables().subscriptions().hasJoined(place, account)) {
+        batch.tell(batch.tables().preferences().changed(account, index));
+      }
+    }
   }
 
   /**

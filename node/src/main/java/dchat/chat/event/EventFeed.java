@@ -23,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * otherwise together with others, because waking a thousand readers costs as much for one event as
  * for five. A crowd of readers is woken in small groups. Thread-safe.
  *
- * @param <F> the rendered form of an event, created once for all readers; immutable
+ * @param <F> the rendered form of an event, shared by all readers whom it doesn't mention;
+ *     immutable
  */
 public final class EventFeed<F> implements ChatListener {
   private static final Logger LOG = LoggerFactory.getLogger(EventFeed.class);
@@ -72,20 +73,21 @@ public final class EventFeed<F> implements ChatListener {
   private final EventRing<Optional<F>> ring;
   private final Set<Waiter<F>> waiters = new LinkedHashSet<>();
   private boolean servingWaiters;
+  private long applied;
 
   /** Compared by identity, because two readers may have the same position. */
   private static final class Waiter<F> {
     final CompletableFuture<Batch<F>> answer = new CompletableFuture<>();
     final int max;
-    final OptionalLong account;
+    final StreamScope scope;
     final boolean waits;
     long after;
 
-    Waiter(long after, int max, OptionalLong account, boolean waits) {
+    Waiter(long after, int max, StreamScope scope, boolean waits) {
       this.waits = waits;
       this.after = after;
       this.max = max;
-      this.account = account;
+      this.scope = scope;
     }
   }
 
@@ -99,9 +101,8 @@ public final class EventFeed<F> implements ChatListener {
     this.threads = threads;
     this.limits = limits;
     this.render = event -> rendered(event, render);
-    ring =
-        new EventRing<>(
-            limits.ringEvents(), limits.ringCharacters(), this.render, queries.appliedIndex());
+    applied = queries.appliedIndex();
+    ring = new EventRing<>(limits.ringEvents(), limits.ringCharacters(), this.render, applied);
   }
 
   /** Leaves out an event that can't be rendered, so that readers get the events after it. */
@@ -118,7 +119,7 @@ public final class EventFeed<F> implements ChatListener {
    * Requests the events after {@code after}, which may be higher than this node's last index.
    * Cancel the result to withdraw the request.
    *
-   * @param max maximum number of events, at least 1
+   * @param max maximum number of events, at least 1; those of one index always come together
    * @return completes at once if such events are in memory, and exceptionally if the tables can't
    *     be read
    */
@@ -132,12 +133,17 @@ public final class EventFeed<F> implements ChatListener {
    * @param account empty for public events only
    */
   public CompletableFuture<Batch<F>> after(long after, int max, OptionalLong account) {
-    return request(new Waiter<>(after, max, account, true));
+    return after(after, max, StreamScope.all(account));
+  }
+
+  /** Same as the other methods, but for a stream that uses this scope in all its requests. */
+  public CompletableFuture<Batch<F>> after(long after, int max, StreamScope scope) {
+    return request(new Waiter<>(after, max, scope, true));
   }
 
   /** Same as {@link #after}, but answers with an empty batch instead of waiting for an event. */
-  public CompletableFuture<Batch<F>> poll(long after, int max, OptionalLong account) {
-    return request(new Waiter<>(after, max, account, false));
+  public CompletableFuture<Batch<F>> poll(long after, int max, StreamScope scope) {
+    return request(new Waiter<>(after, max, scope, false));
   }
 
   /** Returns a position that no event so far comes after. */
@@ -149,6 +155,7 @@ public final class EventFeed<F> implements ChatListener {
 
   private CompletableFuture<Batch<F>> request(Waiter<F> waiter) {
     waiter.answer.whenComplete((batch, failure) -> forget(waiter));
+    waiter.scope.askedAfter(waiter.after);
     serve(waiter);
     return waiter.answer;
   }
@@ -172,7 +179,8 @@ public final class EventFeed<F> implements ChatListener {
     boolean serve;
     synchronized (lock) {
       events.forEach(ring::add);
-      serve = !events.isEmpty() && beginsToServe();
+      applied = appliedIndex;
+      serve = beginsToServe();
     }
     if (serve) {
       // Use another thread, so that a thousand readers don't delay the next batch.
@@ -185,6 +193,7 @@ public final class EventFeed<F> implements ChatListener {
     boolean serve;
     synchronized (lock) {
       ring.clear(appliedIndex);
+      applied = appliedIndex;
       serve = beginsToServe();
     }
     if (serve) {
@@ -211,7 +220,7 @@ public final class EventFeed<F> implements ChatListener {
     synchronized (lock) {
       for (Iterator<Waiter<F>> each = waiters.iterator(); each.hasNext(); ) {
         Waiter<F> waiter = each.next();
-        if (waiter.after < ring.last()) {
+        if (waiter.after < ring.last() && !waiter.scope.isAheadOf(applied)) {
           each.remove();
           ready.add(waiter);
         }
@@ -225,8 +234,8 @@ public final class EventFeed<F> implements ChatListener {
 
   private void serveGroup(Iterator<Waiter<F>> ready) {
     try {
-      for (int served = 0; served < GROUP && ready.hasNext(); served++) {
-        serve(ready.next());
+      for (int woken = 0; woken < GROUP && ready.hasNext(); ) {
+        woken += serve(ready.next()) ? 1 : 0;
       }
     } finally {
       if (ready.hasNext()) {
@@ -237,33 +246,61 @@ public final class EventFeed<F> implements ChatListener {
     }
   }
 
-  private void serve(Waiter<F> waiter) {
-    List<EventRing.Slot<Optional<F>>> slice = List.of();
-    long floor;
+  /** Returns false if the reader wasn't woken, because there is nothing for it. */
+  private boolean serve(Waiter<F> waiter) {
+    Optional<Runnable> step;
     synchronized (lock) {
       if (waiter.answer.isDone()) {
-        return;
+        return false;
       }
-      floor = ring.floor();
-      if (waiter.after >= floor) {
-        slice = ring.slice(waiter.after, waiter.max, limits.batchCharacters(), waiter.account);
-        if (slice.isEmpty()) {
-          // The reader may not see the remaining events.
-          waiter.after = Math.max(waiter.after, ring.last());
-          if (waiter.waits) {
-            waiters.add(waiter);
-            return;
-          }
-        }
+      step = nextStep(waiter);
+      if (step.isEmpty()) {
+        waiter.scope.waitsAt(waiter.after);
+        waiters.add(waiter);
       }
     }
-    if (slice.isEmpty() && waiter.after >= floor) {
-      waiter.answer.complete(new Batch<>(List.of(), waiter.after));
-    } else if (slice.isEmpty()) {
-      readTables(waiter, floor);
-    } else {
-      answer(waiter, slice.stream().map(EventRing.Slot::frame), slice.getLast().index());
+    step.ifPresent(Runnable::run);
+    return step.isPresent();
+  }
+
+  /** Returns what to do for a reader once the lock is released, or empty if it has to wait. */
+  private Optional<Runnable> nextStep(Waiter<F> waiter) {
+    StreamScope scope = waiter.scope;
+    long floor = ring.floor();
+    if (waiter.after < floor) {
+      // The tables don't keep every event that has changed the reader's rooms.
+      scope.require(floor);
     }
+    if (scope.needsRooms(applied)) {
+      return Optional.of(() -> readTables(waiter, () -> serveWithNewRooms(waiter)));
+    }
+    if (waiter.after < floor) {
+      return Optional.of(() -> readTables(waiter, () -> serveFromTables(waiter, floor)));
+    }
+    if (waiter.after < ring.last()) {
+      if (scope.isAheadOf(applied)) {
+        return Optional.empty();
+      }
+      var slice = ring.slice(waiter.after, waiter.max, limits.batchCharacters(), scope);
+      if (!slice.isEmpty()) {
+        return Optional.of(() -> serveFromRing(waiter, slice));
+      }
+      // The remaining events aren't for this reader, which so stays within the ring.
+      waiter.after = ring.last();
+    }
+    return waiter.waits
+        ? Optional.empty()
+        : Optional.of(() -> waiter.answer.complete(new Batch<>(List.of(), waiter.after)));
+  }
+
+  private void serveFromRing(Waiter<F> waiter, List<EventRing.Slot<Optional<F>>> slice) {
+    long cursor = slice.getLast().index();
+    for (EventRing.Slot<Optional<F>> slot : slice) {
+      if (waiter.scope.isOutdatedBy(slot.event())) {
+        waiter.scope.require(cursor);
+      }
+    }
+    answer(waiter, slice.stream().map(slot -> slot.frame(waiter.scope.account())), cursor);
   }
 
   /** Answers with these events. If none can be rendered, continues after them. */
@@ -277,12 +314,26 @@ public final class EventFeed<F> implements ChatListener {
     }
   }
 
-  private void readTables(Waiter<F> waiter, long floor) {
+  private void readTables(Waiter<F> waiter, Runnable reading) {
     try {
-      threads.blocking().execute(() -> serveFromTables(waiter, floor));
+      threads
+          .blocking()
+          .execute(
+              () -> {
+                try {
+                  reading.run();
+                } catch (RuntimeException e) {
+                  waiter.answer.completeExceptionally(e);
+                }
+              });
     } catch (RejectedExecutionException e) {
       waiter.answer.completeExceptionally(e);
     }
+  }
+
+  private void serveWithNewRooms(Waiter<F> waiter) {
+    queries.reading().inTransaction(waiter.scope::readRooms);
+    serve(waiter);
   }
 
   /**
@@ -290,22 +341,15 @@ public final class EventFeed<F> implements ChatListener {
    *     it
    */
   private void serveFromTables(Waiter<F> waiter, long floor) {
-    try {
-      // Later events are in the ring, with those that no table contains.
-      List<Event> next =
-          queries.eventsAfter(waiter.after, waiter.max, waiter.account).stream()
-              .filter(event -> event.index() <= floor)
-              .toList();
-      if (next.isEmpty()) {
-        // The tables have no event between the reader's position and the floor, so the ring has all
-        // of them.
-        waiter.after = floor;
-        serve(waiter);
-      } else {
-        answer(waiter, next.stream().map(render), next.getLast().index());
-      }
-    } catch (RuntimeException e) {
-      waiter.answer.completeExceptionally(e);
+    // Later events are in the ring, with those that no table contains.
+    List<Event> next = queries.eventsBetween(waiter.after, floor, waiter.max, waiter.scope);
+    if (next.isEmpty()) {
+      // The tables have no event between the reader's position and the floor, so the ring has all
+      // of them.
+      waiter.after = floor;
+      serve(waiter);
+    } else {
+      answer(waiter, next.stream().map(render), next.getLast().index());
     }
   }
 

@@ -1,9 +1,13 @@
 package dchat.chat.event;
 
+import dchat.chat.attention.Cause;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -16,6 +20,7 @@ final class EventRing<F> {
   static final class Slot<F> {
     private final Event event;
     private final Function<Event, F> render;
+    private final Map<Optional<Cause>, F> withCause = new ConcurrentHashMap<>();
     private volatile F frame;
 
     private Slot(Event event, Function<Event, F> render) {
@@ -27,7 +32,31 @@ final class EventRing<F> {
       return event.index();
     }
 
-    F frame() {
+    Event event() {
+      return event;
+    }
+
+    /** Returns the frame for a reader. Only readers with the same cause, or none, share one. */
+    F frame(OptionalLong account) {
+      if (account.isEmpty()) {
+        return sharedFrame();
+      }
+      return switch (event) {
+        case ChatEvent shared -> frame(shared, account.getAsLong());
+        case PersonalEvent.Addressed some -> frame(some.event(), account.getAsLong());
+        case PersonalEvent other -> sharedFrame();
+      };
+    }
+
+    private F frame(ChatEvent message, long account) {
+      ChatEvent own = message.forReader(account);
+      return own == message
+          ? sharedFrame()
+          : withCause.computeIfAbsent(
+              own.details().mentioned().cause(), cause -> render.apply(own));
+    }
+
+    private F sharedFrame() {
       F made = frame;
       if (made == null) {
         // Two threads may render it at the same time. That is harmless, because the results are
@@ -164,33 +193,25 @@ final class EventRing<F> {
   }
 
   /**
-   * Returns the events after {@code after} that {@code account} may see: at most {@code max}, and
-   * none after the first that exceeds {@code maxSliceWeight}. {@code after} must not be below the
-   * floor.
+   * Returns the events of a scope after {@code after}, which must not be below the floor. Ends
+   * after {@code max} events, beyond {@code maxSliceWeight}, or where the scope changes, but never
+   * between two events of one index, because a position can't be there.
    */
-  List<Slot<F>> slice(long after, int max, int maxSliceWeight, OptionalLong account) {
+  List<Slot<F>> slice(long after, int max, int maxSliceWeight, StreamScope scope) {
     List<Slot<F>> slice = new ArrayList<>();
     int sliceWeight = 0;
-    for (int i = firstAfter(after); i < size; i++) {
-      if (slice.size() == max || sliceWeight >= maxSliceWeight) {
-        break;
+    long end = Long.MAX_VALUE;
+    for (int i = firstAfter(after); i < size && slot(i).index() <= end; i++) {
+      Event event = slot(i).event;
+      if (scope.includes(event)) {
+        slice.add(slot(i));
+        sliceWeight += event.weight();
+        if (slice.size() >= max || sliceWeight >= maxSliceWeight || scope.isOutdatedBy(event)) {
+          end = event.index();
+        }
       }
-      if (!isFor(account, slot(i).event)) {
-        continue;
-      }
-      slice.add(slot(i));
-      sliceWeight += slot(i).event.weight();
     }
     return slice;
-  }
-
-  private static boolean isFor(OptionalLong account, Event event) {
-    return switch (event) {
-      case ChatEvent publicEvent -> true;
-      case PersonalEvent personal ->
-          // Guests get an id that no account has.
-          personal.concerns(account.orElse(0));
-    };
   }
 
   private int firstAfter(long after) {

@@ -2,18 +2,27 @@ package dchat.chat.event;
 
 import dchat.chat.conversation.Room;
 import dchat.chat.conversation.Visibility;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
 /**
  * Finds the newest messages of several rooms. Reads each room by itself, so the cost doesn't depend
  * on the messages in other rooms.
  */
 final class NewestLines {
+  /** A query costs more than looking into a room, and SQLite limits the parts of a union. */
+  private static final int ROOMS_PER_QUERY = 32;
+
+  private static final String OF_ROOM =
+      "SELECT log_index FROM (SELECT log_index FROM chat_event WHERE conversation = ? AND type ="
+          + " 'chat' AND log_index > ? ORDER BY log_index DESC LIMIT ?) AS newest";
+
   private final Handle handle;
   private final int max;
   private final int maxPerRoom;
@@ -33,21 +42,31 @@ final class NewestLines {
    * @param reader an account; 0 for a guest
    */
   List<ChatEvent> in(List<Room> rooms, long reader) {
-    var newest = new PriorityQueue<Long>();
+    List<Long> ids = rooms.stream().map(Room::createdIndex).toList();
+    List<Long> newest = ids.size() <= ROOMS_PER_QUERY ? messages(ids, 0) : messagesOfMany(ids);
+    return newest.isEmpty() ? List.of() : read(newest, reader);
+  }
+
+  /** Begins with the rooms that were active last, because the others may have nothing as new. */
+  private List<Long> messagesOfMany(List<Long> rooms) {
     Map<Long, Long> lastEvents = lastEvents();
-    Comparator<Room> byLastEvent =
-        Comparator.comparingLong(room -> lastEvents.getOrDefault(room.createdIndex(), 0L));
-    for (Room room : rooms.stream().sorted(byLastEvent.reversed()).toList()) {
-      long after = Math.max(room.createdIndex(), newest.size() < max ? 0 : newest.element());
-      if (lastEvents.getOrDefault(room.createdIndex(), 0L) <= after) {
-        continue;
+    List<Long> sorted =
+        rooms.stream()
+            .sorted(Comparator.<Long, Long>comparing(lastEvents::get).reversed())
+            .toList();
+    var newest = new PriorityQueue<Long>();
+    for (int from = 0; from < sorted.size(); from += ROOMS_PER_QUERY) {
+      long after = newest.size() < max || newest.isEmpty() ? 0 : newest.element();
+      if (lastEvents.get(sorted.get(from)) <= after) {
+        break;
       }
-      newest.addAll(messages(room.createdIndex(), after));
+      newest.addAll(
+          messages(sorted.subList(from, Math.min(sorted.size(), from + ROOMS_PER_QUERY)), after));
       while (newest.size() > max) {
         newest.remove();
       }
     }
-    return newest.isEmpty() ? List.of() : read(List.copyOf(newest), reader);
+    return List.copyOf(newest);
   }
 
   private Map<Long, Long> lastEvents() {
@@ -61,16 +80,21 @@ final class NewestLines {
     return last;
   }
 
-  private List<Long> messages(long room, long after) {
-    return handle
-        .createQuery(
-            "SELECT log_index FROM chat_event WHERE conversation = :room AND type = 'chat'"
-                + " AND log_index > :after ORDER BY log_index DESC LIMIT :max")
-        .bind("room", room)
-        .bind("after", after)
-        .bind("max", Math.min(max, maxPerRoom))
-        .mapTo(Long.class)
-        .list();
+  private List<Long> messages(List<Long> rooms, long after) {
+    if (rooms.isEmpty()) {
+      return List.of();
+    }
+    Query query =
+        handle.createQuery(
+            String.join(" UNION ALL ", Collections.nCopies(rooms.size(), OF_ROOM))
+                + " ORDER BY 1 DESC LIMIT ?");
+    int place = 0;
+    for (long room : rooms) {
+      query.bind(place++, room);
+      query.bind(place++, Math.max(room, after));
+      query.bind(place++, Math.min(max, maxPerRoom));
+    }
+    return query.bind(place, max).mapTo(Long.class).list();
   }
 
   private List<ChatEvent> read(List<Long> messages, long reader) {

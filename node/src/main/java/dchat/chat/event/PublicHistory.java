@@ -146,15 +146,23 @@ public final class PublicHistory {
    * @param account the reader's account, whose private events are included
    */
   public List<Event> eventsAfter(long after, int maxEvents, OptionalLong account) {
+    return eventsBetween(after, Long.MAX_VALUE, maxEvents, StreamScope.all(account));
+  }
+
+  /** Returns the first stored events of a scope after an index, up to another one. */
+  List<Event> eventsBetween(long after, long upTo, int maxEvents, StreamScope scope) {
     return reading.inTransaction(
         handle -> {
-          long reader = account.orElse(0);
-          Page<ChatEvent> stored =
-              new VisibleEvents(handle, reader)
-                  .asNews()
-                  .between(after, appliedIndex(handle), maxEvents);
+          long reader = scope.account().orElse(0);
           Page<Event> own = PersonalEvents.after(handle, reader, after, maxEvents);
-          return merged(stored, own, maxEvents);
+          long last = Math.min(Math.min(upTo, end(own)), appliedIndex(handle));
+          VisibleEvents news = new VisibleEvents(handle, reader).asNews();
+          Page<ChatEvent> stored =
+              scope
+                  .rooms()
+                  .map(rooms -> news.between(after, last, maxEvents, rooms))
+                  .orElseGet(() -> news.between(after, last, maxEvents));
+          return merged(stored, own, last, maxEvents);
         });
   }
 
@@ -162,8 +170,9 @@ public final class PublicHistory {
    * Merges both lists in log order. If a list was cut off at its limit, ends there, because the
    * following events are unknown.
    */
-  private static List<Event> merged(Page<ChatEvent> stored, Page<Event> own, int maxEvents) {
-    long end = Math.min(end(stored), end(own));
+  private static List<Event> merged(
+      Page<ChatEvent> stored, Page<Event> own, long upTo, int maxEvents) {
+    long end = Math.min(end(stored), upTo);
     return Stream.concat(stored.items().stream(), own.items().stream())
         .filter(event -> event.index() <= end)
         .sorted(Comparator.comparingLong(Event::index))
@@ -197,10 +206,20 @@ public final class PublicHistory {
    * @param account the reader's; 0 for a guest
    */
   public Snapshot snapshot(Handle handle, long account, int maxLines, int maxPerRoom) {
+    return snapshot(handle, StreamScope.all(OptionalLong.of(account)), maxLines, maxPerRoom);
+  }
+
+  /** Reads a stream's snapshot. It has all rooms, but messages only of those in the scope. */
+  public Snapshot snapshot(Handle handle, StreamScope scope, int maxLines, int maxPerRoom) {
+    long account = scope.account().orElse(0);
     long cursor = appliedIndex(handle);
+    if (scope.isJoinedOnly()) {
+      scope.readRooms(handle);
+    }
     List<Room> rooms = rooms(handle, account);
+    List<Room> followed = rooms.stream().filter(room -> scope.follows(room.name())).toList();
     return new Snapshot(
-        cursor, rooms, new NewestLines(handle, maxLines, maxPerRoom).in(rooms, account));
+        cursor, rooms, new NewestLines(handle, maxLines, maxPerRoom).in(followed, account));
   }
 
   private static List<Room> rooms(Handle handle, long account) {

@@ -73,6 +73,15 @@ final class VisibleEvents {
     return new Page<>(found, false);
   }
 
+  /**
+   * Same as the other method, but without the messages of other rooms. Doesn't jump, because their
+   * remaining events may be anywhere. The cheap condition comes first.
+   */
+  Page<ChatEvent> between(long after, long upTo, int max, FollowedRooms rooms) {
+    return new VisibleEvents(handle, reader, rooms.condition() + " AND " + condition)
+        .read(after, upTo, max);
+  }
+
   private Page<ChatEvent> read(long after, long upTo, int max) {
     return PublicHistory.readPage(
         handle

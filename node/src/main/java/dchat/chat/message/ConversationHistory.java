@@ -10,6 +10,7 @@ import dchat.chat.conversation.Visibility;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.EventRows;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.event.StreamScope;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -68,10 +69,16 @@ public final class ConversationHistory {
   public record Arrival(PublicHistory.Snapshot snapshot, Unread unread) {}
 
   public Arrival arrival(PublicHistory queries, long account, int maxLines, int maxPerRoom) {
+    return arrival(queries, StreamScope.all(OptionalLong.of(account)), maxLines, maxPerRoom);
+  }
+
+  /** The same for the stream of an account, which may follow only some rooms. */
+  public Arrival arrival(PublicHistory queries, StreamScope scope, int maxLines, int maxPerRoom) {
+    long account = scope.account().orElseThrow();
     return reading.inTransaction(
         handle ->
             new Arrival(
-                queries.snapshot(handle, account, maxLines, maxPerRoom),
+                queries.snapshot(handle, scope, maxLines, maxPerRoom),
                 UnreadCounts.of(handle, account)));
   }
 

@@ -111,6 +111,11 @@ public final class EventFrames {
     return frame(Optional.empty(), "cluster", Json.bytes(body));
   }
 
+  /** Adds an id to an event that has none. */
+  static ByteString withId(long index, ByteString frame) {
+    return ByteString.fromString("id: " + index + "\n", StandardCharsets.US_ASCII).concat(frame);
+  }
+
   /** Has no id, because it isn't part of the history. */
   static ByteString typing(Typing typing) {
     var body = Json.object();

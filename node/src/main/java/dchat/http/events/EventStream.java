@@ -2,6 +2,7 @@ package dchat.http.events;
 
 import dchat.chat.event.EventFeed;
 import dchat.chat.event.EventFeed.Batch;
+import dchat.chat.event.StreamScope;
 import dchat.http.message.Problem;
 import java.time.Duration;
 import java.util.Optional;
@@ -52,19 +53,14 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
   /**
    * The reader of a stream.
    *
-   * @param account empty for a guest
    * @param ended returns why the reader's session has ended, or empty if it hasn't; cheap
    * @param enter records that the reader is connected; run its result when the stream ends
    */
-  record Reader(OptionalLong account, Supplier<Optional<Problem>> ended, Supplier<Runnable> enter) {
-    static Reader anybody() {
-      return new Reader(OptionalLong.empty(), Optional::empty, () -> () -> {});
-    }
-
+  record Reader(StreamScope scope, Supplier<Optional<Problem>> ended, Supplier<Runnable> enter) {
     /** Returns a reader that is also recorded by {@code other}. */
     Reader entering(Supplier<Runnable> also) {
       return new Reader(
-          account,
+          scope,
           ended,
           () -> {
             Runnable leave = enter.get();
@@ -159,7 +155,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
       clusterFrame = Optional.of(clusterEvents.frame());
       clusterEvents.add(this);
       leaveTyping =
-          typingEvents.add(reader.account(), frame -> callback.invoke(new TypingChanged(frame)));
+          typingEvents.add(reader.scope(), frame -> callback.invoke(new TypingChanged(frame)));
       leave = reader.enter().get();
     }
 
@@ -246,7 +242,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
           completeStage();
         }
       } else if (cursor.isPresent() && clusterFrame.isPresent()) {
-        push(out, clusterFrame.get());
+        push(out, withPosition(clusterFrame.get()));
         clusterFrame = Optional.empty();
       } else if (cursor.isPresent() && typingFrame.isPresent()) {
         push(out, typingFrame.get());
@@ -258,6 +254,17 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
         asked = true;
         ask();
       }
+    }
+
+    /**
+     * Reports how far the stream has skipped the messages of other rooms, so that a reader of quiet
+     * rooms resumes from memory and not from the tables.
+     */
+    private ByteString withPosition(ByteString frame) {
+      long position = reader.scope().position();
+      return reader.scope().isJoinedOnly() && position > cursor.getAsLong()
+          ? EventFrames.withId(position, frame)
+          : frame;
     }
 
     private boolean isComplete() {
@@ -272,8 +279,8 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
       }
       var answer =
           range.until().isPresent()
-              ? feed.poll(cursor.getAsLong(), BATCH_EVENTS, reader.account())
-              : feed.after(cursor.getAsLong(), BATCH_EVENTS, reader.account());
+              ? feed.poll(cursor.getAsLong(), BATCH_EVENTS, reader.scope())
+              : feed.after(cursor.getAsLong(), BATCH_EVENTS, reader.scope());
       withdraw = () -> answer.cancel(false);
       receive(answer.thenApply(Answer::new));
     }

@@ -5,6 +5,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.get;
 import dchat.chat.command.ChatResult;
 import dchat.chat.event.EventFeed;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.event.StreamScope;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.moderation.Moderation;
 import dchat.http.api.AddressBans;
@@ -21,6 +22,7 @@ import dchat.http.message.QueryParameters;
 import dchat.service.Caller;
 import dchat.service.Services;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
@@ -38,6 +41,8 @@ import org.apache.pekko.util.ByteString;
 
 /** {@code GET /v1/events}: sends events as they happen. */
 public final class EventsEndpoint {
+  private static final int MAX_FURTHER_ROOMS = 5;
+
   private final Api api;
   private final Services services;
   private final AddressBans bans;
@@ -87,24 +92,29 @@ public final class EventsEndpoint {
     if (address.filter(a -> streams.of(a) >= mostPerAddress).isPresent()) {
       throw AddressCounts.tooMany("event streams").asException();
     }
-    return CompletableFuture.completedFuture(response(stream(range(request), reader, address)));
+    QueryParameters parameters = request.parameters("after", "follow", "scope", "also");
+    return CompletableFuture.completedFuture(
+        response(stream(range(request, parameters), scope(parameters, reader), reader, address)));
   }
 
   private EventStream stream(
-      EventStream.Range range, Optional<Caller> caller, Optional<InetAddress> address) {
+      EventStream.Range range,
+      StreamScope scope,
+      Optional<Caller> caller,
+      Optional<InetAddress> address) {
     Supplier<Optional<Problem>> ban = banOf(address, Caller.idOf(caller));
     return new EventStream(
         range,
         feed,
         clusterEvents,
         typingEvents,
-        () -> snapshot(caller),
+        () -> snapshot(scope),
         settings.stallTimeout(),
         caller
             .map(
                 member ->
                     new EventStream.Reader(
-                        OptionalLong.of(member.id()),
+                        scope,
                         () ->
                             services
                                 .authenticator()
@@ -113,9 +123,7 @@ public final class EventsEndpoint {
                                 .or(ban),
                         () -> services.presence().enter(member.id())))
             .orElseGet(
-                () ->
-                    new EventStream.Reader(
-                        OptionalLong.empty(), () -> refusalOfGuests(ban), () -> () -> {}))
+                () -> new EventStream.Reader(scope, () -> refusalOfGuests(ban), () -> () -> {}))
             .entering(() -> count(address)));
   }
 
@@ -159,8 +167,40 @@ public final class EventsEndpoint {
                 MediaTypes.TEXT_EVENT_STREAM.toContentType(), Source.fromGraph(stream)));
   }
 
-  private EventStream.Range range(Request request) {
-    QueryParameters parameters = request.parameters("after", "follow");
+  private static StreamScope scope(QueryParameters parameters, Optional<Caller> reader) {
+    Optional<String> scope = parameters.text("scope");
+    List<String> also = also(parameters);
+    if (scope.isEmpty()) {
+      if (!also.isEmpty()) {
+        throw QueryParameters.invalid("also", "also needs scope=joined.");
+      }
+      return StreamScope.all(Caller.idOf(reader));
+    }
+    if (!scope.get().equals("joined")) {
+      throw QueryParameters.invalid("scope", "scope must be joined. Leave it out for all rooms.");
+    }
+    Caller member =
+        reader.orElseThrow(
+            () -> Rejections.of(ChatResult.Reason.SIGN_IN_REQUIRED, "").asException());
+    return StreamScope.joined(member.id(), also);
+  }
+
+  private static List<String> also(QueryParameters parameters) {
+    List<String> names =
+        parameters.text("also").stream()
+            .flatMap(list -> Stream.of(list.split(",")))
+            .map(String::strip)
+            .filter(name -> !name.isEmpty())
+            .distinct()
+            .toList();
+    if (names.size() > MAX_FURTHER_ROOMS) {
+      throw QueryParameters.invalid(
+          "also", "also can name at most " + MAX_FURTHER_ROOMS + " rooms.");
+    }
+    return names;
+  }
+
+  private EventStream.Range range(Request request, QueryParameters parameters) {
     OptionalLong until =
         switch (parameters.text("follow").orElse("true")) {
           case "true" -> OptionalLong.empty();
@@ -193,11 +233,10 @@ public final class EventsEndpoint {
                     .asException());
   }
 
-  private CompletionStage<EventStream.SnapshotFrame> snapshot(Optional<Caller> caller) {
-    return caller
-        .<CompletionStage<EventStream.SnapshotFrame>>map(
-            member -> CompletableFuture.supplyAsync(() -> personalSnapshot(member), blocking))
-        .orElseGet(publicSnapshot::get);
+  private CompletionStage<EventStream.SnapshotFrame> snapshot(StreamScope scope) {
+    return scope.account().isPresent()
+        ? CompletableFuture.supplyAsync(() -> personalSnapshot(scope), blocking)
+        : publicSnapshot.get();
   }
 
   private EventStream.SnapshotFrame takePublicSnapshot() {
@@ -207,12 +246,11 @@ public final class EventsEndpoint {
     return frame(snapshot, OptionalLong.empty(), Optional.empty());
   }
 
-  private EventStream.SnapshotFrame personalSnapshot(Caller member) {
+  private EventStream.SnapshotFrame personalSnapshot(StreamScope scope) {
     int lines = settings.snapshotLines();
     ConversationHistory.Arrival arrival =
-        conversations.arrival(
-            services.history(), member.id(), lines, settings.snapshotLinesPerRoom());
-    return frame(arrival.snapshot(), OptionalLong.of(member.id()), Optional.of(arrival.unread()));
+        conversations.arrival(services.history(), scope, lines, settings.snapshotLinesPerRoom());
+    return frame(arrival.snapshot(), scope.account(), Optional.of(arrival.unread()));
   }
 
   private EventStream.SnapshotFrame frame(

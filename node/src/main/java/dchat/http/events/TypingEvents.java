@@ -2,10 +2,11 @@ package dchat.http.events;
 
 import dchat.chat.ChatView;
 import dchat.chat.conversation.Room;
+import dchat.chat.event.StreamScope;
 import dchat.presence.Presence;
 import dchat.presence.Typing;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -14,10 +15,13 @@ import org.apache.pekko.util.ByteString;
 
 /** Forwards typing notices to the event streams of users who may see them. */
 public final class TypingEvents {
-  /** With more readers, notices would cost more than the messages themselves, and help nobody. */
+  /**
+   * With more readers of a room, notices would cost more than the messages themselves, and help
+   * nobody.
+   */
   private static final int MOST_READERS = 500;
 
-  private record Reader(OptionalLong account, Consumer<ByteString> stream) {}
+  private record Reader(StreamScope scope, Consumer<ByteString> stream) {}
 
   private final Supplier<ChatView> chat;
   private final Set<Reader> readers = ConcurrentHashMap.newKeySet();
@@ -30,30 +34,33 @@ public final class TypingEvents {
   /**
    * Adds a stream.
    *
-   * @param account the reader's; empty for a guest
    * @param stream receives events on any thread; must not block
    * @return removes it
    */
-  Runnable add(OptionalLong account, Consumer<ByteString> stream) {
-    Reader reader = new Reader(account, stream);
+  Runnable add(StreamScope scope, Consumer<ByteString> stream) {
+    Reader reader = new Reader(scope, stream);
     readers.add(reader);
     return () -> readers.remove(reader);
   }
 
   private void onTyping(Typing typing) {
-    if (readers.isEmpty() || (typing.room().isPresent() && readers.size() > MOST_READERS)) {
-      return;
-    }
-    ByteString frame = EventFrames.typing(typing);
     Optional<Room> room = typing.room().flatMap(chat.get()::room);
-    for (Reader reader : readers) {
-      boolean sees =
-          typing.room().isPresent()
-              ? room.filter(found -> found.isVisibleTo(reader.account())).isPresent()
-              : reader.account().equals(typing.recipient());
-      if (sees) {
-        reader.stream().accept(frame);
-      }
+    List<Reader> recipients =
+        readers.stream()
+            .filter(
+                reader ->
+                    typing.room().isPresent()
+                        ? room.isPresent() && sees(reader.scope(), room.get())
+                        : reader.scope().account().equals(typing.recipient()))
+            .limit(MOST_READERS + 1)
+            .toList();
+    if (!recipients.isEmpty() && recipients.size() <= MOST_READERS) {
+      ByteString frame = EventFrames.typing(typing);
+      recipients.forEach(reader -> reader.stream().accept(frame));
     }
+  }
+
+  private static boolean sees(StreamScope scope, Room room) {
+    return room.isVisibleTo(scope.account()) && scope.follows(room.name());
   }
 }

@@ -8,6 +8,7 @@ import dchat.chat.conversation.Room;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.EventFeed;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.event.StreamScope;
 import dchat.http.api.Rejections;
 import dchat.http.message.Problem;
 import dchat.presence.Presence;
@@ -155,6 +156,8 @@ class EventStreamTest {
         () -> CompletableFuture.failedFuture(new AssertionError("no snapshot was requested")),
         Duration.ofHours(1),
         new EventStream.Reader(
-            OptionalLong.empty(), () -> Optional.ofNullable(end.getNow(null)), () -> () -> {}));
+            StreamScope.all(OptionalLong.empty()),
+            () -> Optional.ofNullable(end.getNow(null)),
+            () -> () -> {}));
   }
 }
