@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { calls, conversations, firstModel, isModerator } from './state/model.js';
-import { AT, MEMBER, after, kept, line, opened, receive, sent, snapshot, texts } from './sample.js';
+import { calls, conversations, firstModel, hasUnread, isModerator } from './state/model.js';
+import { AT, MEMBER, after, kept, line, opened, receive, sent, shown, snapshot, texts } from './sample.js';
 import { update } from './state/update.js';
 
 test('a line that arrives again appears once', () => {
@@ -20,7 +20,7 @@ test('messages that arrive while the page is hidden begin below a marker', () =>
   const hidden = update(opened(), { type: 'visible', visible: false })[0];
   const [model] = receive(hidden, ['chat', line(3)], ['chat', line(4)]);
   assert.equal(model.chats['#general'].newAfter, 2);
-  const [back] = update(model, { type: 'visible', visible: true });
+  const [back] = update(after(model, shown(1, 4)), { type: 'visible', visible: true });
   assert.equal(back.chats['#general'].unread, 0);
   assert.equal(back.chats['#general'].newAfter, 2);
 });
@@ -80,13 +80,11 @@ test('another chat at the same address, or an older state of this one, begins wi
   assert.deepEqual(does({ commitIndex: 1, leader: null }), ['know-nodes']);
 });
 
-test('a muted room never notifies the reader', () => {
-  const [muted] = update(opened(), { type: 'mute', chat: '#ops', muted: true });
-  const [model, commands] = receive(muted, ['chat', line(3, { room: 'ops', text: 'hey @ann' })]);
-  assert.deepEqual(commands, []);
-  assert.equal(calls(model), 0);
-  assert.equal(model.chats['#ops'].unread, 1);
-  assert.equal(calls(update(model, { type: 'mute', chat: '#ops', muted: false })[0]), 1);
+test('a muted room isn’t bold, but a mention there shows and notifies', () => {
+  const [quiet] = receive(after(opened(), { type: 'mute', chat: '#ops', muted: true }), ['chat', line(3, { room: 'ops' })]);
+  assert.deepEqual([hasUnread(quiet), hasUnread(after(quiet, { type: 'mute', chat: '#ops', muted: false }))], [false, true]);
+  const [model, commands] = receive(quiet, ['chat', line(4, { room: 'ops', text: 'hey @ann' })]);
+  assert.deepEqual([commands.map((command) => command.do), calls(model)], [['notify'], 1]);
 });
 
 test('a closed conversation returns when it mentions the reader', () => {
@@ -137,16 +135,16 @@ test('a message that is already in the history isn’t shown twice', () => {
 test('what was deleted isn’t unread any more', () => {
   const there = opened({}, ['chat', line(3, { room: 'ops', text: '@ann?' })], ['chat', line(4, { room: 'ops' })]);
   const without = (...ids) => receive(there, ...ids.map((message) => ['message_delete', { room: 'ops', message }]))[0].chats['#ops'];
-  assert.deepEqual([there.chats['#ops'].unread, there.chats['#ops'].mention], [2, true]);
-  assert.deepEqual([without('m4').unread, without('m4').mention], [1, true]);
-  assert.deepEqual([without('m3').unread, without('m3').mention], [1, false]);
+  assert.deepEqual([there.chats['#ops'].unread, there.chats['#ops'].mentions], [2, 1]);
+  assert.deepEqual([without('m4').unread, without('m4').mentions], [1, 1]);
+  assert.deepEqual([without('m3').unread, without('m3').mentions], [1, 0]);
   assert.equal(without('m3', 'm4').unread, 0);
 });
 
 test('a node counts what this page hasn’t loaded', () => {
   const bob = withDirect({ unread: 12, lastIndex: 9 });
   const away = after(bob, { type: 'open', chat: '#general' });
-  assert.deepEqual(receive(away, ['read', { user: 'bob', marker: 3 }])[1], [{ do: 'unread' }]);
+  assert.deepEqual(receive(away, ['read', { user: 'bob', marker: 3 }])[1], [{ do: 'unread', own: true }]);
   assert.deepEqual(receive(away, ['dm_delete', { from: 'bob', to: 'ann', message: 'm5' }])[1], [{ do: 'unread' }]);
   const counted = after(away, { type: 'unread', cursor: 11, rooms: [], dms: [{ user: 'bob', unread: 0, gone: true }, { user: 'bob', unread: 11 }] });
   assert.equal(counted.chats['@bob'].unread, 11);
@@ -166,14 +164,7 @@ test('a guest who comes back sees what is new', () => {
   const left = opened();
   assert.equal(left.chats['#ops'].unread, 0);
   const [model] = receive(firstModel({ ...kept, marks: left.marks }), snapshot({ cursor: 9, lines: [line(1), line(2), line(8), line(9, { room: 'ops', text: '@ann' })] }));
-  assert.deepEqual([model.chats['#general'].unread, model.chats['#ops'].unread, model.chats['#ops'].mention], [1, 1, true]);
-});
-
-test('a mention above the newest lines is searched for', () => {
-  const unread = { rooms: [{ room: 'general', unread: 100, marker: 0 }, { room: 'ops', unread: 0, marker: 0 }], dms: [] };
-  const [model, commands] = receive(firstModel({ ...kept, me: MEMBER }), snapshot({ cursor: 200, lines: [line(200)], unread }));
-  assert.deepEqual(commands.find((command) => command.do === 'find-mentions'), { do: 'find-mentions', since: { '#general': 0 } });
-  assert.equal(calls(after(model, { type: 'mentioned', chat: '#general' })), 1);
+  assert.deepEqual([model.chats['#general'].unread, model.chats['#ops'].unread, model.chats['#ops'].mentions], [1, 1, 1]);
 });
 
 test('a room to which the reader was added keeps its owner', () => {

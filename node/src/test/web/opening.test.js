@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { after, line, opened, receive, sent, texts } from './sample.js';
+import { after, line, opened, receive, sent, shown, texts } from './sample.js';
 import { update } from './state/update.js';
 
 const open = (chat, more = {}) => ({ type: 'open', chat, ...more });
@@ -9,14 +9,14 @@ const page = (place, ...lines) => ({ type: 'page', chat: '#general', place, line
 /** Whether effects.js reads the newest lines of a room that is opened. */
 const isRead = ({ lines, older, gone }) => !lines.length && older && !gone;
 
-test('a room where the reader was in the past opens at its end, with what waits to be sent', () => {
+test('a room where the reader was in the past is read again, with what waits to be sent', () => {
   const past = after(opened(), sent('waits'), open('#general', { line: line(1) }), page('around', line(1)), open('#ops'));
   assert.equal(past.chats['#general'].live, false);
   const [missed] = receive(past, ['chat', line(900)]);
   const [back, commands] = update(missed, open('#general'));
   assert.ok(isRead(back.chats['#general']));
   assert.deepEqual([commands, back.chats['#general'].live, back.outbox.length], [[{ do: 'open', chat: '#general' }], true, 1]);
-  const read = after(back, page('latest', line(900)), { type: 'visible', visible: true });
+  const read = after(back, page('latest', line(900)), shown(900, 900, { started: back.panes.main.start }));
   assert.deepEqual([texts(read), read.chats['#general'].unread], [['line 900'], 0]);
 });
 
@@ -36,6 +36,6 @@ test('a room that reaches up to now, or leads to a known line, keeps its lines',
 test('new messages below an old part are read once the reader has asked for the latest', () => {
   const [missed] = receive(after(opened(), page('around', line(1)), { type: 'scrolled', atEnd: false }), ['chat', line(900)]);
   assert.equal(missed.chats['#general'].unread, 1);
-  const [read, commands] = update(after(missed, { type: 'latest' }), page('latest', line(900)));
+  const [read, commands] = update(after(missed, { type: 'latest' }, page('latest', line(900))), shown(900, 900));
   assert.deepEqual([read.chats['#general'].unread, commands], [0, [{ do: 'mark-read', chat: '#general', index: 900 }]]);
 });

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parse, run } from './composer/slash.js';
 import { draftOf } from './composer/writing.js';
-import { MEMBER, after, line, opened, receive, sent, snapshot, typed } from './sample.js';
+import { MEMBER, after, line, opened, receive, sent, shown, snapshot, typed } from './sample.js';
 import { update } from './state/update.js';
 
 const side = (message) => ({ ...message, pane: 'side' });
@@ -13,7 +13,7 @@ test('each pane has its own position, and only one at its end reads new messages
   const scrolled = after(two('#ops'), { type: 'scrolled', atEnd: false });
   const [model] = receive(scrolled, ['chat', line(3)], ['chat', line(4, { room: 'ops' })]);
   assert.deepEqual([model.chats['#general'].unread, model.chats['#ops'].unread], [1, 0]);
-  const jumped = after(model, side({ type: 'open', chat: '#ops', line: line(4) }), { type: 'latest' });
+  const jumped = after(model, side({ type: 'open', chat: '#ops', line: line(4) }), { type: 'latest' }, shown(1, 3));
   const { main, side: other } = jumped.panes;
   assert.deepEqual([main.atEnd, main.jump, other.atEnd, other.jump], [true, null, false, { id: 'm4' }]);
   assert.equal(jumped.chats['#general'].unread, 0);

@@ -24,6 +24,9 @@ export const opened = (more = {}, ...events) => receive(firstModel({ ...kept, ..
 /** Returns the model after some messages. */
 export const after = (model, ...messages) => messages.reduce((next, message) => update(next, message)[0], model);
 
+/** The timeline's report that it shows these messages. */
+export const shown = (from, to, more = {}) => ({ type: 'scrolled', shown: { from, to }, ...more });
+
 export const typed = (text, chat = '#general') => ({ type: 'draft', chat, text });
 export const sent = (text, more = {}) => ({ type: 'send', chat: '#general', text, id: 'x1', at: AT, who: '~ann', ...more });
-export const texts = (model, key = '#general') => model.chats[key].lines.map((shown) => shown.text);
+export const texts = (model, key = '#general') => model.chats[key].lines.map((one) => one.text);

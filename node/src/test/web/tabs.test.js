@@ -8,7 +8,7 @@ function browser() {
   const tabs = [];
   const locks = { request(_, granted) { queue.push(granted); if (queue.length === 1) granted(); } };
   const open = (cursor, token) => {
-    const tab = { model: { cursor, me: token && { name: 'ann', token } }, got: [], closed: false };
+    const tab = { model: { cursor, panes: {}, chats: {}, me: token && { name: 'ann', token } }, got: [], closed: false };
     const channel = { postMessage: (data) => tabs.filter((other) => other !== tab && !other.closed).forEach((other) => other.channel.onmessage({ data })) };
     tab.channel = channel;
     tab.tabs = new Tabs(() => tab.model, (events) => {
@@ -47,6 +47,18 @@ test('a tab that has missed something, or belongs to someone else, reads its own
   one.reads(6);
   one.reads(7);
   assert.deepEqual([late.tabs.follows, late.got, other.tabs.follows], [false, [], false]);
+});
+
+test('a tab that shows a room which the shared stream leaves out reads its own stream', () => {
+  const open = browser();
+  const [one, two] = [open(5, 'token'), open(5, 'token')];
+  Object.assign(two.model, { panes: { main: { chat: '#ops' } }, chats: { '#ops': { kind: 'room', name: 'ops', joined: false } } });
+  one.reads(6);
+  two.model.cursor = 6;
+  one.reads(7);
+  assert.deepEqual([two.tabs.follows, two.got], [false, []]);
+  one.tabs.share([{ type: 'chat', id: 8, data: {} }], 6, ['ops']);
+  assert.deepEqual([two.tabs.follows, two.got], [true, [8]]);
 });
 
 test('the next tab takes over when the first one is closed', () => {

@@ -173,10 +173,11 @@ test('a message whose files were ready late doesn’t move the conversation that
   assert.deepEqual([late.outbox[0].files.length, late.panes.main.atEnd, late.chats['#general'].unread], [1, false, 1]);
 });
 
-test('whoever answers has read the messages above, on all devices', () => {
+test('an answer leads to the end, and reads only what is shown there', () => {
   const up = after(opened({ me: MEMBER }), { type: 'scrolled', atEnd: false });
   const [model, commands] = update(receive(up, ['chat', line(3)])[0], sent('yes', { who: 'ann' }));
-  assert.deepEqual([model.chats['#general'].unread, commands], [0, [{ do: 'deliver' }, { do: 'mark-read', chat: '#general', index: 3 }]]);
+  assert.deepEqual([model.panes.main.atEnd, model.chats['#general'].unread, commands], [true, 1, [{ do: 'deliver' }]]);
+  assert.deepEqual(update(model, { type: 'scrolled', shown: { from: 1, to: 3 } })[1], [{ do: 'mark-read', chat: '#general', index: 3 }]);
 });
 
 test('nothing private stays on the page after signing out', () => {

@@ -10,7 +10,7 @@ import { download, forget, forgetUnused, prepared, upload } from './files/files.
 import { isComposing } from './page/forms.js';
 import { Keeper } from './storage/keeper.js';
 import { Markers } from './messages/markers.js';
-import { calls, conversations, firstModel, isModerator, unreadInAll, whoOf } from './state/model.js';
+import { calls, firstModel, hasUnread, isModerator, whoOf } from './state/model.js';
 import { Nodes } from './api/nodes.js';
 import { isSeen } from './notifications/notify.js';
 import { Outbox, newId } from './composer/outbox.js';
@@ -24,13 +24,15 @@ import { loadTheRest } from './page/lazy.js';
 import { App } from './page/view.js';
 import { Watcher } from './cluster/watcher.js';
 import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
-import { GENERAL, conversationOf, directKey, roomKey } from './state/conversation.js';
+import { GENERAL, conversationOf, directKey, keyIn, roomKey } from './state/conversation.js';
 import { MAIN, inputId } from './state/panes.js';
 import { acceptFiles } from './composer/composer.js';
 import { api } from './api/calls.js';
 import { requests } from './page/requests.js';
 import { roomActions } from './rooms/room-actions.js';
 import { moderationActions } from './moderation/moderation-actions.js';
+import { following, nextUnread } from './rooms/sections.js';
+import { isTimeToOffer } from './notifications/offer.js';
 import { presentKey } from './rooms/renaming.js';
 /** @import { Key } from './state/conversation.js' */
 
@@ -49,6 +51,10 @@ let model = firstModel({
   urls: recall('nodes', []),
   demo,
 });
+
+const narrow = matchMedia('(max-width: 700px)');
+model = { ...model, narrow: narrow.matches, linked: route.linked };
+narrow.addEventListener('change', () => actions.set({ narrow: narrow.matches }));
 
 const nodes = new Nodes(location.origin, recall('nodes', []));
 const current = () => model;
@@ -90,7 +96,9 @@ function actionsIn(pane) {
     dispatch: tell,
     current: here,
     open: (chat) => tell({ type: 'open', chat, panel: panelBeside() }),
-    jump: (chat, line) => tell({ type: 'open', chat, line, panel: panelBeside() }),
+    /** Shows a message, as nodes send it, in its conversation. */
+    jump: (line) => tell({ type: 'open', chat: keyIn(line, model.me?.name), line, panel: panelBeside() }),
+    markUnread: (chat, line) => tell({ type: 'mark-unread', chat, line }),
     send: (chat, text, who) => act('send', { chat, text, who }),
     tell: (chat, text) => act('tell', { chat, text }),
     react: (line, emoji, chat = here()) => act('react', { chat, line, emoji }),
@@ -108,7 +116,7 @@ function actionsIn(pane) {
     about: (what, line) => tell({ type: 'about', about: { act: what, line } }),
     toQuoted(line) {
       const quoted = model.chats[here()].lines.find((other) => other.id === line.replyTo);
-      if (quoted) this.jump(here(), quoted);
+      if (quoted) tell({ type: 'open', chat: here(), line: quoted });
       else actions.set({ problem: 'That message is older than those loaded here. Scroll up to find it.' });
     },
   };
@@ -144,6 +152,20 @@ const shared = {
   inPane: actionsIn,
   set: (change) => dispatch({ type: 'set', change }),
   dialog: (dialog) => dispatch({ type: 'dialog', dialog }),
+  /** @param {number} index of a message */
+  openMessage: (index) => dispatch({ type: 'link', index }),
+  nextUnread(step = 1) {
+    const next = nextUnread(model, step);
+    if (next) actions.open(next.key);
+    else actions.set({ notice: 'No other conversation is unread.' });
+  },
+  /** Asks first if that would clear a mention or a direct message, because it can't be undone. */
+  markAllRead() {
+    const waiting = model.personal ? calls(model) : 0;
+    if (!waiting) return dispatch({ type: 'mark-all-read' });
+    const words = `This includes ${waiting === 1 ? 'one mention or direct message' : `${waiting} mentions and direct messages`} that you haven’t read.`;
+    actions.dialog({ kind: 'confirm', question: { title: 'Mark everything as read?', words, done: 'Mark as read' }, call: api.markAllRead(model.cursor) });
+  },
   /** Someone who pastes a picture and presses Enter wants to send it. @returns {Promise<unknown> | null} */
   attaching: () => (preparing ? attaching : null),
   /** Sends a refused text as a file. @param {import('./state/model.js').Outgoing} line */
@@ -190,6 +212,8 @@ function dispatch(message) {
   if (model !== before) {
     keeper.follow(before, model);
     push.follow(before, model);
+    connection.widen();
+    if (isTimeToOffer(before, model)) model = { ...model, offersNotifications: true };
     // On a slow device, the next key comes before the next frame, and it already belongs to the new dialog or conversation.
     if (takesKeysElsewhere(before, model)) queueMicrotask(paint);
     else paintSoon();
@@ -220,10 +244,13 @@ function paintSoon() {
 }
 
 function paint() {
-  render(h(App, { model, actions }), /** @type {HTMLElement} */ (document.getElementById('app')));
-  const unread = unreadInAll(model);
+  const draw = () => render(h(App, { model, actions }), /** @type {HTMLElement} */ (document.getElementById('app')));
+  const drawn = model;
+  draw();
+  // What has just got on the screen is read, and must not flash as unread.
+  if (model.chats !== drawn.chats) draw();
   const title = titleOf(model, conversationOf(actions.current()));
-  document.title = `${calls(model) ? `(${calls(model)}) ` : unread ? '· ' : ''}${title} – DChat`;
+  document.title = `${calls(model) ? `(${calls(model)}) ` : hasUnread(model) ? '· ' : ''}${title} – DChat`;
   showRoute();
   if (model.started) loadTheRest();
   watcher.watch(model.panel === 'cluster');
@@ -243,22 +270,26 @@ async function people() {
 setInterval(people, 10_000);
 
 function readRoute() {
+  const [, linked] = location.hash.match(/^#\/message\/(\d{1,15})$/) ?? [];
+  if (linked) return { chat: null, line: null, linked: Number(linked) };
   const [, chat, panel, index, id] = location.hash.replace(/^[^/]*\/[^/]*/, (start) => start.replace(/%2C/gi, ',')).match(/^#\/(@[\w.-]+(?:,[\w.-]+)*|[\w.-]+)(?:\/(\w+))?(?:\/(\d+)-(.+))?$/) ?? [];
   // A notification leads to its message.
   const line = index ? { index: Number(index), id: decodeURIComponent(id) } : null;
-  return { chat: chat ? (chat.startsWith('@') ? directKey(chat.slice(1)) : roomKey(chat)) : null, panel, line };
+  return { chat: chat ? (chat.startsWith('@') ? directKey(chat.slice(1)) : roomKey(chat)) : null, panel, line, linked: 0 };
 }
 
 let routed = false;
 
 function showRoute() {
+  // The link has to outlast a reload before the reader signs in.
+  if (model.linked) return;
   const { kind, name, key } = conversationOf(actions.current());
   const hash = `#/${kind === 'room' ? name : key}${model.panel ? '/' + model.panel : ''}`;
   if (location.hash !== hash) {
     const shown = readRoute();
     // Neither the first address nor a former name of this room is a step to which anybody wants to go back.
     const renamed = shown.chat && shown.chat !== key && presentKey(model, shown.chat) === key;
-    history[routed && !renamed ? 'pushState' : 'replaceState'](null, '', hash);
+    history[routed && !renamed && !shown.linked ? 'pushState' : 'replaceState'](null, '', hash);
   }
   routed = true;
 }
@@ -275,24 +306,20 @@ function readDemo() {
 }
 
 addEventListener('popstate', () => {
-  const { chat, panel = null } = readRoute();
-  if (chat) dispatch({ type: 'open', chat, panel });
+  const { chat, panel = null, linked } = readRoute();
+  if (linked) actions.openMessage(linked);
+  else if (chat) dispatch({ type: 'open', chat, panel });
 });
 addEventListener('keydown', (event) => {
   if (isComposing(event)) return;
   const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
   if ((event.ctrlKey || event.metaKey) && event.key === 'k') actions.dialog({ kind: 'switch' });
-  else if (event.altKey && step) actions.open(neighbour(step));
+  else if (event.altKey && event.shiftKey && step) actions.nextUnread(step);
+  else if (event.altKey && step) actions.open(following(model, step)[0]?.key ?? actions.current());
+  else if (event.shiftKey && event.key === 'Escape' && !model.dialog) actions.markAllRead();
   else return;
   event.preventDefault();
 });
-
-/** Returns the conversation above or below the open one. */
-function neighbour(step) {
-  const { rooms, directs } = conversations(model);
-  const keys = [...rooms, ...directs].map((chat) => chat.key);
-  return keys[(keys.indexOf(actions.current()) + step + keys.length) % keys.length];
-}
 
 addEventListener('online', () => nodes.check());
 for (const event of ['visibilitychange', 'focus', 'blur']) {

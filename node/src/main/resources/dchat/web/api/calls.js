@@ -27,13 +27,22 @@ const IN_CONVERSATIONS = {
   setPinning: (chat, restricted) => put(`${chatPath(chat)}/pinning`, { restricted }),
   typing: (chat) => put(`${chatPath(chat)}/typing`),
   markRead: (chat, index) => put(`${chatPath(chat)}/read-marker`, { index }),
+  markUnread: (chat, index) => put(`${chatPath(chat)}/unread`, { index }),
+  setStar: (chat, on) => (on ? put : remove)(`${chatPath(chat)}/star`),
+  setLevel: (chat, level) => put(`${chatPath(chat)}/notifications`, { level }),
 };
 
 /** @satisfies {Record<string, (...values: any[]) => Call>} */
 export const api = {
   ...IN_CONVERSATIONS,
   command: (command) => post('/chat', command),
-  unread: () => get('/v1/unread'),
+  unread: () => get('/v1/unread?scope=joined'),
+  markAllRead: (index) => put('/v1/read-markers', { index }),
+  activity: (parameters) => get(`/v1/activity${query({ limit: 50, ...parameters })}`),
+  readActivity: (index) => put(path`/v1/activity/${index}/read`),
+  message: (index) => get(path`/v1/messages/${index}`),
+  pause: (until) => put('/v1/accounts/me/pause', { until }),
+  endPause: () => remove('/v1/accounts/me/pause'),
   search: (q, before) => get(`/v1/search${query({ limit: 50, q, before })}`),
   saved: () => get('/v1/saved'),
   cluster: () => get('/v1/cluster'),
@@ -51,6 +60,7 @@ export const api = {
   members: (room) => get(path`/v1/rooms/${room}/members`),
   addMember: (room, name) => put(path`/v1/rooms/${room}/members/${name}`),
   removeMember: (room, name) => remove(path`/v1/rooms/${room}/members/${name}`),
+  setJoined: (room, on) => (on ? put : remove)(path`/v1/rooms/${room}/members/me`),
   deletedRooms: () => get('/v1/deleted-rooms'),
   restoreRoom: (room, id) => post(path`/v1/rooms/${room}/restore`, { id }),
 

@@ -4,6 +4,8 @@
 import { isProxyLogin, pause } from './nodes.js';
 import { readEvents } from './stream.js';
 import { Tabs } from './tabs.js';
+import { query } from './paths.js';
+import { visitedRooms } from '../state/model.js';
 
 /** The stream sends something every 5 seconds. */
 const SILENCE = 6500;
@@ -32,6 +34,8 @@ export class Connection {
     /** When a node has sent something, whatever was tried since. */
     this.heardAt = Date.now();
     this.stream = new AbortController();
+    /** The rooms that the stream includes although they aren't joined. @type {string[]} */
+    this.also = [];
     nodes.onLeave = () => this.stream.abort();
     this.tabs = new Tabs(model, (events) => this.deliver(events), () => this.stream.abort());
   }
@@ -45,6 +49,14 @@ export class Connection {
   /** Begins with a new snapshot, for example for another person. */
   restart() {
     this.dispatch({ type: 'set', change: { cursor: 0 } });
+    this.tabs.follow(false);
+    this.stream.abort();
+  }
+
+  /** Resumes with a wider stream if the reader has opened a room that it leaves out. */
+  widen() {
+    const also = this.tabs.follows ? this.tabs.also : this.also;
+    if (!this.model().cursor || visitedRooms(this.model()).every((room) => also.includes(room))) return;
     this.tabs.follow(false);
     this.stream.abort();
   }
@@ -76,9 +88,12 @@ export class Connection {
   async read(node) {
     const { me, cursor } = this.model();
     const token = me?.token;
-    const response = await fetch(`${node}/v1/events${cursor ? `?after=${cursor}` : ''}`, {
+    const also = (this.also = visitedRooms(this.model()));
+    const { signal } = this.stream;
+    const scope = token ? { scope: 'joined', also: also.join() } : {};
+    const response = await fetch(`${node}/v1/events${query({ after: cursor || undefined, ...scope })}`, {
       headers: token ? { Authorization: `Bearer ${token}` } : {},
-      signal: this.stream.signal,
+      signal,
       cache: 'no-store',
       credentials: 'omit',
     });
@@ -96,10 +111,10 @@ export class Connection {
     this.dispatch({ type: 'connected', node });
     this.connected();
     await readEvents(response, (events) => {
-      if (this.tabs.follows || token !== this.model().me?.token) return;
+      if (signal.aborted || this.tabs.follows || token !== this.model().me?.token) return;
       const before = this.model().cursor;
       this.deliver(events);
-      if (events.length) this.tabs.share(events, before);
+      if (events.length) this.tabs.share(events, before, also);
     });
     return false;
   }

@@ -4,6 +4,8 @@
  * the seventh tab would wait for ever. The tab that has the lock reads the stream and passes it on.
  */
 
+import { visitedRooms } from '../state/model.js';
+
 /** @typedef {import('./stream.js').StreamEvent} StreamEvent */
 
 const LOCK = 'dchat.stream';
@@ -24,12 +26,14 @@ export class Tabs {
     this.channel = channel;
     this.leads = false;
     this.follows = false;
+    /** The rooms that the followed stream includes although they aren't joined. @type {string[]} */
+    this.also = [];
     channel.onmessage = ({ data }) => this.take(data);
   }
 
-  /** Passes on events. @param {StreamEvent[]} events @param {number} cursor the position before them */
-  share(events, cursor) {
-    if (this.leads) this.channel.postMessage({ events, cursor, token: this.model().me?.token });
+  /** Passes on events. @param {StreamEvent[]} events @param {number} cursor the position before them @param {string[]} [also] the stream's rooms that aren't joined */
+  share(events, cursor, also = []) {
+    if (this.leads) this.channel.postMessage({ events, cursor, also, token: this.model().me?.token });
     // The lock is kept until the tab is closed. Then the browser gives it to the next one.
     this.locks?.request(LOCK, () => new Promise(() => this.lead()));
     this.locks = /** @type {any} */ (undefined);
@@ -47,12 +51,14 @@ export class Tabs {
     this.changed();
   }
 
-  /** @param {{events: StreamEvent[], cursor: number, token?: string}} news */
-  take({ events, cursor, token }) {
+  /** @param {{events: StreamEvent[], cursor: number, token?: string, also?: string[]}} news */
+  take({ events, cursor, token, also = [] }) {
     const { me, cursor: mine } = this.model();
     if (this.leads) return;
     // Otherwise this tab needs a stream of its own, until it has caught up.
-    const continues = mine > 0 && cursor <= mine && token === me?.token && !events.some(({ type }) => type === 'snapshot');
+    const continues = mine > 0 && cursor <= mine && token === me?.token && !events.some(({ type }) => type === 'snapshot')
+      && visitedRooms(this.model()).every((room) => also.includes(room));
+    this.also = also;
     this.follow(continues);
     if (continues) this.deliver(events.filter(({ id }) => id === null || id > mine));
   }

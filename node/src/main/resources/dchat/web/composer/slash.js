@@ -6,10 +6,11 @@
 import { isName, knownAccounts } from '../accounts/directory.js';
 import { chatOf, isModerator } from '../state/model.js';
 import { parseRestriction } from '../moderation/restrictions.js';
-import { GENERAL, MAX_PARTICIPANTS, conversationOf, directWith, roomKey } from '../state/conversation.js';
+import { GENERAL, MAX_PARTICIPANTS, directWith } from '../state/conversation.js';
 import { MAIN } from '../state/panes.js';
 import { api } from '../api/calls.js';
 import { obstacle } from './writing.js';
+import { ROOM_COMMANDS } from '../rooms/room-commands.js';
 import { presentKey } from '../rooms/renaming.js';
 
 /**
@@ -82,11 +83,7 @@ function group(typed, model, actions) {
 
 /** @type {Command[]} */
 export const COMMANDS = [
-  { names: ['join', 'room'], what: 'ROOM', does: 'go to a room', run(name, model, actions) {
-    const key = presentKey(model, roomKey(name.replace(/^#/, '')));
-    if (!model.chats[key]) return `There is no room ${key} in your list; /archived shows archived ones. To create it, write /create ${conversationOf(key).name}`;
-    actions.open(key);
-  } },
+  ...ROOM_COMMANDS,
   { names: ['create'], what: 'ROOM', does: 'create a room', run: (name, model, actions) =>
     actions.dialog({ kind: 'new-room', name: name.replace(/^#/, '') }) },
   { names: ['topic'], what: '[TEXT]', does: 'show or change the topic of this room', run: (topic, model, actions, chat) =>
@@ -129,13 +126,12 @@ export const COMMANDS = [
   { names: ['status', 'away'], what: '[3d] [TEXT]', does: 'set or clear your status, such as “on holiday”, and when it expires', run: status },
   { names: ['group', 'groups'], what: '[NAME]', does: 'list groups such as @oncall; for moderators, with a name: create or change one', run: group },
   { names: ['who', 'users', 'names'], does: 'show who is here', run: (_, model, actions) => actions.set({ panel: 'people' }) },
-  { names: ['mute'], what: '[NAME …]', does: 'no notifications from here; with a name, as for /ban: that person can’t write', run: muting(true, restrict('mute')) },
-  { names: ['unmute'], what: '[NAME [here]]', does: 'notifications from here again; with a name: that person can write again', run: muting(false, lift('mute')) },
+  { names: ['mute'], what: '[NAME …]', does: 'only mentions of you and replies stand out here; with a name, as for /ban: that person can’t write', run: muting(true, restrict('mute')) },
+  { names: ['unmute'], what: '[NAME [here]]', does: 'undo /mute; with a name: that person can write again', run: muting(false, lift('mute')) },
   { names: ['ban'], what: 'NAME [2h] [here] [REASON]', does: 'for moderators: ban someone, by default permanently and everywhere', run: restrict('ban') },
   { names: ['unban'], what: 'NAME [here]', does: 'for moderators: end a ban', run: lift('ban') },
   { names: ['kick'], what: 'NAME …', does: 'for moderators: as /ban, by default for a minute', run: restrict('kick') },
   { names: ['invite'], what: '[NAME …]', does: 'add people to this private room; elsewhere, for moderators: invite people to the chat', run: invite },
-  { names: ['close'], does: 'take this conversation off the list', run: (_, model, actions, chat) => actions.dispatch({ type: 'close', chat: chat.key }) },
   { names: ['name', 'nick'], what: '[NAME]', does: 'change the name that others see', run: (name, model, actions) =>
     name && model.me?.token ? void actions.change(api.setDisplayName(name), api.people()) : actions.dialog({ kind: 'account' }) },
   { names: ['login', 'register', 'logout'], does: 'your account', run: (_, model, actions) => actions.dialog({ kind: 'account' }) },

@@ -5,7 +5,7 @@
  * stays there until that person decides.
  */
 
-import { chatOf, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
+import { NOTHING_UNREAD, chatOf, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
 import { GENERAL, conversationOf } from '../state/conversation.js';
 import { MAIN, chatOfDraft, draftKey, isOpen, panesOn, turned, withPane } from '../state/panes.js';
 import { followRenames } from '../rooms/renaming.js';
@@ -65,7 +65,7 @@ export const hasText = (model, chat) =>
  */
 export function lost(model, key, gone) {
   if (isOpen(model, key) || hasText(model, key)) {
-    return withChat(model, key, { gone, loading: false, unread: 0, mention: false, typing: {} });
+    return withChat(model, key, { gone, loading: false, ...NOTHING_UNREAD, typing: {} });
   }
   const { [key]: removed, ...chats } = model.chats;
   return { ...model, chats };
@@ -187,10 +187,8 @@ export const WRITING = {
       { id, chat, text, at, replyTo: about?.line.id, ...(files.length && { files }) });
     // Files may be ready only after the reader has opened another conversation.
     if (chat !== model.panes[pane]?.chat) return [next, commands];
-    const here = withPane(withChat(next, chat, { newAfter: null, unread: 0, mention: false }), pane, { atEnd: true, jump: null });
-    const { live, unread, lastIndex, lines } = chatOf(model, chat);
-    // Nodes don't take an answer for a sign that the messages before it were read.
-    if (unread) commands.push({ do: 'mark-read', chat, index: Math.max(lastIndex, lines.at(-1)?.index ?? 0) });
+    const { live, unread } = chatOf(model, chat);
+    const here = withPane(unread ? next : withChat(next, chat, { newAfter: null }), pane, { atEnd: true, jump: null, start: null, screen: null, held: false });
     if (!live) commands.push({ do: 'load', chat, latest: true });
     return [here, commands];
   },

@@ -22,6 +22,7 @@ export class Markers {
     this.token = '';
     /** @type {any} */ this.timer = 0;
     this.due = Infinity;
+    /** @type {Promise<unknown>} */ this.sending = Promise.resolve();
     for (const leaving of ['pagehide', 'blur']) addEventListener(leaving, () => this.send());
   }
 
@@ -37,6 +38,14 @@ export class Markers {
     this.timer = setTimeout(() => this.send(), at - Date.now());
   }
 
+  /** Waits for markers that are on their way, and drops a waiting one that would pass a message. @param {Key} chat @param {number} index */
+  async withdraw(chat, index) {
+    const drop = () => (this.waiting.get(chat) ?? 0) >= index && this.waiting.delete(chat);
+    drop();
+    await this.sending;
+    drop();
+  }
+
   /** Sends them now, and waits until a node has them. */
   async send() {
     clearTimeout(this.timer);
@@ -44,9 +53,11 @@ export class Markers {
     const { token } = this;
     const markers = [...this.waiting];
     this.waiting.clear();
-    await Promise.all(markers.map(async ([chat, index]) => {
+    const sent = Promise.all(markers.map(async ([chat, index]) => {
       const answer = await send(this.nodes, api.markRead(chat, index), { token, lasting: true });
       if (answer.passing && token === this.token) this.add({ chat, index, calm: true }, token);
     }));
+    this.sending = Promise.all([this.sending, sent]).then(() => {});
+    await sent;
   }
 }

@@ -8,9 +8,13 @@ import { OutgoingLines } from '../composer/outgoing.js';
 import { Component, h } from '../preact.js';
 import { changed, changesIn } from '../composer/writing.js';
 import { dayOf, dayWords } from './text.js';
+import { counts, covers } from '../reading/counts.js';
+import { UnreadBar } from '../reading/unread-bar.js';
 import { inputId } from '../state/panes.js';
 
 const NEAR = 800;
+/** So much of what was read stays visible above the first unread message. */
+const CONTEXT = 110;
 const DOUBLE_TAP = 400;
 
 export class Timeline extends Component {
@@ -21,7 +25,7 @@ export class Timeline extends Component {
     this.drawn = new WeakMap();
     this.changes = changesIn([]);
     this.list = null;
-    this.placed = false;
+    this.filled = false;
     this.chosen = false;
     this.left = false;
     this.touchedAt = 0;
@@ -34,11 +38,12 @@ export class Timeline extends Component {
     // A screen reader reads what is new, not what was read from the history.
     const live = this.first === chat.lines[0]?.id ? 'polite' : 'off';
     this.first = chat.lines[0]?.id;
-    let marked = false;
+    // Without the messages before them, the loaded ones may not be the first new ones.
+    let marked = chat.newAfter === null || !covers(chat, chat.newAfter);
     for (const line of chat.lines) {
       const newDay = !before || dayOf(before.at) !== dayOf(line.at);
       if (newDay) rows.push(h('h2', { key: 'day ' + line.id, class: 'day' }, h('span', null, dayWords(line.at, model.now))));
-      const isNew = !marked && chat.newAfter !== null && line.index > chat.newAfter && line.user !== model.me?.name;
+      const isNew = !marked && line.index > chat.newAfter && counts(model, line);
       marked ||= isNew;
       if (isNew) rows.push(h('h2', { key: 'new', class: 'day new' }, h('span', null, 'New')));
       rows.push(this.line(line, newDay || isNew ? null : before, model, line.id === active, actions));
@@ -64,9 +69,7 @@ export class Timeline extends Component {
           chat.lines.length === 0 && !chat.loading && !chat.older && !chat.gone && h(FirstSteps, { model, actions, chat }),
           rows,
           chat.live && h(OutgoingLines, { model, actions, chat }))),
-      !(pane.atEnd && chat.live) &&
-        h('button', { class: 'latest', onClick: () => { actions.dispatch({ type: 'latest' }); this.toEnd(); } },
-          chat.unread > 0 ? `${chat.unread} new` : 'Latest', ' ↓'));
+      h(UnreadBar, { model, actions, chat, pane }));
   }
 
   line(line, before, model, active, actions) {
@@ -107,23 +110,38 @@ export class Timeline extends Component {
   place(anchor) {
     if (!this.list) return;
     const { pane, chat } = this.props;
-    const target = pane.jump && this.row(pane.jump.id);
-    if (target && this.jumped !== pane.jump) {
+    const target = this.jumped !== pane.jump && pane.jump && this.row(pane.jump.id);
+    if (target) {
       this.jumped = pane.jump;
       target.scrollIntoView({ block: 'center' });
       target.focus({ preventScroll: true });
-      // If it was there already, nothing has moved, and no event says whether this is the end.
-      this.scrolled();
+    } else if (this.isWaiting()) {
+      return;
+    } else if (pane.start) {
+      this.toStart(pane.start.index);
     } else if (anchor) {
       const row = this.row(anchor.id);
       if (row) this.list.scrollTop += row.getBoundingClientRect().top - anchor.top;
-    } else if (pane.atEnd && !this.left && chat.live && (!pane.jump || this.jumped === pane.jump)) {
-      this.toEnd();
     }
-    if (!this.placed && chat.lines.length) {
-      this.placed = true;
-      this.scrolled();
-    }
+    const follows = !target && pane.atEnd && !this.left && chat.live && (!pane.jump || this.jumped === pane.jump);
+    if (follows) this.toEnd();
+    this.report({ moved: Boolean(target || follows || pane.start), started: pane.start });
+    // If it was there already, nothing has moved, and no event asks for more.
+    if (target || pane.start || (!this.filled && chat.lines.length)) this.fill();
+  }
+
+  /** Whether the messages to which the pane has to go are still on their way. */
+  isWaiting() {
+    const { pane, chat } = this.props;
+    return (chat.loading && (pane.start || (pane.jump && this.jumped !== pane.jump))) || (!chat.lines.length && chat.older);
+  }
+
+  toStart(index) {
+    const { chat, model } = this.props;
+    const first = chat.lines.find((line) => line.index >= index && counts(model, line));
+    if (!first) return this.toEnd();
+    const { top, height } = this.list.getBoundingClientRect();
+    this.list.scrollTop += this.row(first.id).getBoundingClientRect().top - top - Math.min(CONTEXT, height / 4);
   }
 
   row(id) {
@@ -135,14 +153,37 @@ export class Timeline extends Component {
   }
 
   scrolled() {
-    const { scrollTop, scrollHeight, clientHeight } = this.list;
-    const { chat, actions } = this.props;
-    const below = scrollHeight - scrollTop - clientHeight;
+    const { pane } = this.props;
+    if (pane.start || this.isWaiting()) return;
     // The model that is shown may be older than this.
-    this.left = below >= 30;
-    actions.dispatch({ type: 'scrolled', atEnd: !this.left });
-    if (scrollTop < NEAR && chat.older) actions.dispatch({ type: 'more' });
-    else if (below < NEAR && !chat.live) actions.dispatch({ type: 'more', newer: true });
+    this.left = this.below() >= 30;
+    this.report(this.left ? { atEnd: false } : {});
+    this.fill();
+  }
+
+  below() {
+    const { scrollTop, scrollHeight, clientHeight } = this.list;
+    return scrollHeight - scrollTop - clientHeight;
+  }
+
+  /** Tells the model which messages are on the screen. The end of a part that doesn't reach up to now isn't the end. */
+  report(more) {
+    const { chat, actions } = this.props;
+    const rows = [...this.inner.children].filter((child) => child.dataset.id);
+    const { top, bottom, height } = this.list.getBoundingClientRect();
+    const first = firstOf(rows, (box) => box.bottom > top);
+    // A message counts once its end is visible, or if it fills half of the screen.
+    const next = firstOf(rows, (box) => box.bottom > bottom + 4 && box.top > bottom - height / 2);
+    const shown = { from: chat.lines[first]?.index ?? chat.lines.at(-1)?.index ?? 0, to: chat.lines[next - 1]?.index ?? 0 };
+    actions.dispatch({ type: 'scrolled', shown, ...(chat.live && { atEnd: this.below() < 30 }), ...more });
+  }
+
+  /** Loads more messages before the reader gets to the edge of the loaded ones. */
+  fill() {
+    const { chat, actions } = this.props;
+    this.filled = true;
+    if (this.below() < NEAR && !chat.live) actions.dispatch({ type: 'more', newer: true });
+    else if (this.list.scrollTop < NEAR && chat.older) actions.dispatch({ type: 'more' });
   }
 
   /** Only one line at a time shows its actions. */
@@ -187,6 +228,17 @@ export class Timeline extends Component {
     this.chosen = true;
     this.setState({ active: next.dataset.id });
   }
+}
+
+/** Returns the position of the first row whose box passes a test that all later ones pass, too. */
+function firstOf(rows, test) {
+  let [low, high] = [0, rows.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (test(rows[middle].getBoundingClientRect())) high = middle;
+    else low = middle + 1;
+  }
+  return low;
 }
 
 const focusInput = (pane) => document.getElementById(inputId(pane.id))?.focus();

@@ -107,12 +107,20 @@ async function subscribed(key) {
 const textOf = (bytes) =>
   btoa(String.fromCharCode(...new Uint8Array(bytes ?? new ArrayBuffer(0)))).replace(/\+/g, '-').replace(/\//g, '_').replace(/=+$/, '');
 
-/** Lets the reader choose in the account's dialog. @param {{model: import('../state/model.js').Model, actions: any}} props */
-export function NotificationChoice({ model, actions }) {
-  if (!('Notification' in window)) {
-    return /** @type {any} */ (navigator).standalone === false &&
-      h('p', { class: 'faint' }, 'To get notifications on this device, add the chat to the Home Screen: tap Share, then “Add to Home Screen”.');
-  }
+export const HOME_SCREEN = 'To get notifications on this device, add the chat to the Home Screen: tap Share, then “Add to Home Screen”.';
+
+/** Safari on iPhones and iPads notifies only for pages that were added there. */
+export const needsHomeScreen = () => /** @type {any} */ (navigator).standalone === false;
+
+/** Lets the reader turn notifications on and off, and pause them. @param {{model: import('../state/model.js').Model, actions: any}} props */
+export const NotificationChoice = ({ model, actions }) => [
+  h(DeviceChoice, { model, actions }),
+  model.personal && h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'pause' }) }, 'Pause notifications …')),
+];
+
+/** @param {{model: import('../state/model.js').Model, actions: any}} props */
+function DeviceChoice({ model, actions }) {
+  if (!('Notification' in window)) return needsHomeScreen() && h('p', { class: 'faint' }, HOME_SCREEN);
   const { permission } = Notification;
   if (permission === 'denied') return h('p', { class: 'faint' }, 'This browser blocks notifications of the chat. You can allow them in its settings for this site.');
   const { who, off } = chosen();

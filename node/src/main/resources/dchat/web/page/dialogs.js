@@ -11,6 +11,8 @@ import { INVITATION_DIALOGS } from '../moderation/invitations.js';
 import { MESSAGE_DIALOGS } from '../messages/message-dialogs.js';
 import { PERSON_DIALOG } from '../accounts/people.js';
 import { ROOM_DIALOGS } from '../rooms/room-dialogs.js';
+import { DIRECTORY_DIALOG } from '../rooms/directory-dialog.js';
+import { NOTIFICATION_DIALOGS } from '../notifications/notification-dialogs.js';
 import { Switcher } from './switcher.js';
 import { DIRECT_DIALOGS } from '../direct/direct-dialogs.js';
 
@@ -21,6 +23,8 @@ const KINDS = {
   ...INVITATION_DIALOGS,
   ...GROUP_DIALOGS,
   ...ROOM_DIALOGS,
+  ...DIRECTORY_DIALOG,
+  ...NOTIFICATION_DIALOGS,
   ...DIRECT_DIALOGS,
   ...MESSAGE_DIALOGS,
   confirm: ({ actions, question: { title, words, done }, call, stale = [], ...state }) =>

@@ -13,6 +13,8 @@ const KEYS = [
   ['↑ in an empty line', 'edit your last message'],
   ['Ctrl K', 'go to a room or a person, or search'],
   ['Alt ↑, Alt ↓', 'the conversation above or below'],
+  ['Alt Shift ↑, Alt Shift ↓', 'the next unread conversation, mentions and direct messages first'],
+  ['Shift Esc', 'mark everything as read'],
   ['Shift Tab, then ↑ and ↓', 'choose a message; then R replies, E edits, L copies its link, B saves it, U marks it unread, P pins, D deletes, 1 to 6 and + react'],
   ['Esc', 'stop answering, editing or choosing'],
 ];

@@ -1,9 +1,10 @@
 // @ts-check
-/** What the reader has muted or taken off the list. Kept in this browser. */
+/** The reader's own settings of a conversation: star, notifications, leaving. */
 
 import { h } from '../preact.js';
-import { chatOf } from '../state/model.js';
+import { chatOf, isJoined, isMuted } from '../state/model.js';
 import { GENERAL } from '../state/conversation.js';
+import { leave } from '../rooms/room-commands.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /** Returns buttons for a conversation. @param {Key} key @param {import('../state/model.js').Model} model */
@@ -14,10 +15,17 @@ export function listButtons(key, model, actions) {
     actions.dispatch({ type, chat: key, ...more });
   };
   const place = chat.kind === 'room' ? '' : ' conversation';
+  const muted = isMuted(model, chat);
+  const returns = chat.kind === 'room' ? 'Mentions of your name still reach you' : 'It comes back with the next message';
+  const membership = isJoined(model, chat)
+    ? h('button', { title: chat.private ? undefined : returns, onClick: () => { actions.dialog(null); leave(chat, actions); } }, chat.private ? 'Leave …' : 'Leave' + place)
+    : h('button', { onClick: act('join') }, 'Join');
+  if (chat.archived) return [chat.private && membership];
   return [
-    h('button', { onClick: act('mute', { muted: !model.muted[key] }), title: 'No notifications from this conversation' }, (model.muted[key] ? 'Unmute' : 'Mute') + place),
-    key !== GENERAL && !chat.archived &&
-      h('button', { onClick: act('close'), title: 'It comes back when someone mentions you there' }, chat.kind === 'room' ? 'Hide' : 'Close' + place),
-    chat.private && h('button', { onClick: () => actions.dialog({ kind: 'leave-room', room: chat.name }) }, 'Leave …'),
+    model.personal && h('button', { onClick: act('star', { starred: !chat.starred }) }, chat.starred ? 'Unstar' : 'Star'),
+    model.personal && h('button', { onClick: () => actions.dialog({ kind: 'levels', chat: key }) }, 'Notifications …'),
+    h('button', { onClick: act('mute', { muted: !muted }), title: 'Only mentions of you and replies to you stand out' }, (muted ? 'Unmute' : 'Mute') + place),
+    key !== GENERAL && membership,
+    model.me && h('button', { onClick: act('mark-read') }, 'Mark as read'),
   ];
 }

@@ -72,7 +72,7 @@ export class SearchPanel extends Component {
 function hit(line, model, actions) {
   const { me, now } = model;
   const chat = conversationOf(keyIn(line, me?.name));
-  return h('button', { class: 'hit', onClick: () => actions.jump(chat.key, line) },
+  return h('button', { class: 'hit', onClick: () => actions.jump(line) },
     h('span', { class: 'place' },
       nameTag(model, line.user, Boolean(line.member)), ' in ', h('bdi', null, titleOf(model, chat)),
       h('time', { dateTime: line.at, title: momentOf(line.at) }, `${dayWords(line.at, now)}, ${timeOf(line.at)}`)),

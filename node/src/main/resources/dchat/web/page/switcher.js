@@ -4,7 +4,9 @@
 import { Component, h } from '../preact.js';
 import { accountsLike, isCalled, isName, titleOf } from '../accounts/directory.js';
 import { isEnter } from './forms.js';
-import { conversations } from '../state/model.js';
+import { chatOf, isBold, isJoined, numberOf } from '../state/model.js';
+import { badge } from './icons.js';
+import { likeliest } from '../rooms/sections.js';
 import { conversationOf, directKey, roomKey } from '../state/conversation.js';
 import { ARCHIVED, archivedRooms } from '../rooms/room-dialogs.js';
 
@@ -15,6 +17,7 @@ export class Switcher extends Component {
     this.props.actions.read(ARCHIVED);
   }
 
+  /** @returns {any[]} */
   choices() {
     const { model, actions } = this.props;
     const typed = this.state.text.trim();
@@ -25,9 +28,12 @@ export class Switcher extends Component {
     /** A whole name comes before one that begins like it, and that before all others. */
     const rank = ({ name }) => (name.toLowerCase().startsWith(text.toLowerCase()) ? (name.length === text.length ? 2 : 1) : 0);
     const archived = text ? archivedRooms(model).map(({ name }) => roomKey(name)).filter((key) => model.chats[key]?.archived ?? !model.chats[key]) : [];
-    const go = (chat) => ({ key: chat.key, label: titleOf(model, chat) + (archived.includes(chat.key) ? ' (archived)' : ''), act: () => actions.open(chat.key) });
-    const { rooms, directs } = conversations({ ...model, closed: {} });
-    const known = [...rooms, ...directs].map((chat) => chat.key);
+    const go = (place) => {
+      const chat = chatOf(model, place.key);
+      const note = archived.includes(chat.key) ? ' (archived)' : chat.kind === 'room' && !isJoined(model, chat) ? ' (not joined)' : '';
+      return { key: chat.key, label: titleOf(model, chat) + note, bold: isBold(model, chat), number: numberOf(model, chat), act: () => actions.open(chat.key) };
+    };
+    const known = [...likeliest(model), ...Object.values(model.chats)].map((chat) => chat.key);
     const people = model.me?.token ? [...model.people.connected, ...accountsLike(model, text), ...this.state.names, model.me.name].map((name) => directKey(name)) : [];
     const places = [...new Set([...known, ...people, ...archived])].map(conversationOf).filter(matches);
     const isNew = isName(text) && !model.chats[roomKey(text)] && !archived.includes(roomKey(text));
@@ -74,6 +80,7 @@ export class Switcher extends Component {
         onKeyDown: (event) => this.key(event, choices),
       }),
       h('ul', { id: 'choices', role: 'listbox', 'aria-label': 'Places' }, choices.map((choice, index) =>
-        h('li', { key: choice.key ?? choice.label, id: `choice-${index}`, role: 'option', 'aria-selected': String(index === at), onClick: () => this.choose(choice) }, choice.label))));
+        h('li', { key: choice.key ?? choice.label, id: `choice-${index}`, role: 'option', 'aria-selected': String(index === at), class: choice.bold ? 'unread' : '', onClick: () => this.choose(choice) },
+          badge(choice.number), choice.label))));
   }
 }

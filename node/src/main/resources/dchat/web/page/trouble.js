@@ -3,6 +3,7 @@
 
 import { h } from '../preact.js';
 import { copy } from './forms.js';
+import { showsCluster } from '../state/model.js';
 import { PROXY_LOGIN } from '../api/nodes.js';
 
 /** An election takes less than a second, so only longer interruptions are explained. */
@@ -33,13 +34,16 @@ function Outage({ model }) {
   const waiting = model.outbox.filter((line) => !line.kind && line.state !== 'sent' && line.state !== 'rejected');
   const kept = waiting.some((line) => line.stored === false)
     ? 'This browser stores nothing, so keep this page open until your messages are sent.'
-    : waiting.length ? 'Your messages are stored in this browser and sent as soon as a node is back.' : 'Keep writing: your messages are sent as soon as a node is back.';
+    : waiting.length ? 'Your messages are stored in this browser and sent as soon as the chat is back.' : 'Keep writing: your messages are sent as soon as the chat is back.';
+  // On a phone, the explanation would take a quarter of the screen.
+  const brief = h('span', { class: 'brief' }, waiting.some((line) => line.stored === false) ? 'Offline. Keep this page open to send your messages.' : 'Offline. Messages are sent later.');
   if (phase === 'electing') {
-    return h('p', { class: 'trouble' }, `There is no leader, probably because too few nodes are running. You can read. ${kept}`);
+    const cause = showsCluster(model) ? 'There is no leader, probably because too few nodes are running.' : 'Too few of the chat’s servers are running.';
+    return h('p', { class: 'trouble' }, brief, h('span', { class: 'full' }, `${cause} You can read. ${kept}`));
   }
   const others = urls.filter((url) => url !== location.origin);
   const text = waiting.map((line) => line.text).join('\n');
-  return h('p', { class: 'trouble' },
-    h('span', null, `No node answers. ${kept}`, others.length > 0 && [' If this lasts, try the chat’s other addresses: ', links(others), '.']),
-    text && h('button', { onClick: (/** @type {any} */ event) => copy(text, event.target) }, 'Copy unsent messages'));
+  return h('p', { class: 'trouble' }, brief,
+    h('span', { class: 'full' }, `No server answers. ${kept}`, others.length > 0 && [' If this lasts, try the chat’s other addresses: ', links(others), '.']),
+    text && h('button', { onClick: (/** @type {any} */ event) => copy(text, event.target) }, 'Copy unsent'));
 }

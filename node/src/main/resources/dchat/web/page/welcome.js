@@ -4,7 +4,7 @@
 import { h } from '../preact.js';
 import { NAME, accountFor, titleOf } from '../accounts/directory.js';
 import { NAME_HINT, submitTo } from './forms.js';
-import { roleOf } from '../state/model.js';
+import { conversations, roleOf } from '../state/model.js';
 import { isGroup, isNotes } from '../state/conversation.js';
 
 /** @param {{actions: any}} props */
@@ -24,6 +24,25 @@ export const Welcome = ({ actions }) =>
       h('button', { class: 'main' }, 'Start talking'),
       h('span', { class: 'or' }, 'or ',
         h('button', { type: 'button', onClick: () => actions.dialog({ kind: 'sign-in' }) }, 'sign in'))));
+
+/** The first steps after creating an account. @param {{model: import('../state/model.js').Model, actions: any}} props */
+export function Newcomer({ model, actions }) {
+  if (!model.newcomer || !model.personal) return null;
+  const { length } = conversations(model).rooms;
+  /** @param {string} label @param {string} kind */
+  const step = (label, kind) => h('button', { onClick: () => actions.dialog({ kind }) }, label);
+  return h('section', { class: 'newcomer', 'aria-label': 'First steps' },
+    h('p', null, h('b', null, 'Your account is ready. '),
+      `You are in ${length} ${length === 1 ? 'room' : 'rooms'}. Mentions of you and replies to you are listed under Activity.`),
+    h('p', null, step('Choose your rooms', 'directory'), step('Write to someone', 'new-direct'), step('Add your photo', 'account'),
+      h('button', { class: 'quiet', onClick: () => actions.set({ newcomer: false }) }, 'Got it')));
+}
+
+/** Stands above the input in a room that the reader only visits. @param {{actions: any, chat: import('../state/model.js').Chat}} props */
+export const JoinBar = ({ actions, chat }) =>
+  chat.joined === false && !chat.private && !chat.archived && !chat.gone && h('p', { class: 'join' },
+    h('span', null, `You haven’t joined ${chat.key}. Writing here joins it, too.`),
+    h('button', { class: 'main', onClick: () => actions.dispatch({ type: 'join', chat: chat.key }) }, 'Join'));
 
 /** @param {import('../state/model.js').Model} model @param {import('../state/model.js').Chat} chat */
 function emptyWords(model, chat) {

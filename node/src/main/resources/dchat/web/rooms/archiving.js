@@ -10,7 +10,7 @@
 
 import { GENERAL, roomKey } from '../state/conversation.js';
 import { isOpen, panesOn, turned } from '../state/panes.js';
-import { aboutRoom, chatOf, withChat } from '../state/model.js';
+import { NOTHING_UNREAD, aboutRoom, chatOf, withChat } from '../state/model.js';
 import { goneWords, hasText, lost } from '../composer/writing.js';
 import { followRenames } from './renaming.js';
 
@@ -18,7 +18,7 @@ import { followRenames } from './renaming.js';
 export function withArchived(model, key, archived) {
   if (!archived) return withChat(model, key, { archived, gone: undefined });
   if (isOpen(model, key) || hasText(model, key)) {
-    return withChat(model, key, { archived, gone: undefined, unread: 0, mention: false, typing: {} });
+    return withChat(model, key, { archived, gone: undefined, ...NOTHING_UNREAD, typing: {} });
   }
   return { ...model, chats: Object.fromEntries(Object.entries(model.chats).filter(([other]) => other !== key)) };
 }

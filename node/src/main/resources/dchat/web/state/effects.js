@@ -6,8 +6,9 @@ import { whoOf } from './model.js';
 import { isSeen, notifier } from '../notifications/notify.js';
 import { newId } from '../composer/outbox.js';
 import { keep } from '../storage/storage.js';
-import { mentions } from '../messages/text.js';
-import { conversationOf, roomKey } from './conversation.js';
+import { readingEffects } from '../reading/reading-effects.js';
+import { missingStart } from '../reading/screen.js';
+import { conversationOf } from './conversation.js';
 import { MAIN, inputId } from './panes.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
@@ -57,6 +58,8 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
   }
   /** @type {any} */ let readingNames = 0;
   let namesAt = 0;
+  /** Changes when the reader goes to another part of a conversation, so that late pages of the former one are dropped. @type {Map<Key, symbol | undefined>} */
+  const visits = new Map();
 
   /** @param {Key} chat @param {{before?: number, after?: number}} range */
   async function page(chat, range) {
@@ -80,23 +83,28 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
 
   /** @type {Record<string, (command: any) => void>} */
   const commands = {
+    ...readingEffects({ nodes, markers, model, dispatch }, spread),
+
     async open({ chat }) {
       keep('current', { chat: model().panes[MAIN].chat, who: whoOf(model().me) });
       const known = model().chats[chat];
-      if (!known?.lines.length && known?.older !== false && !known?.gone) await commands.load({ chat, latest: true });
+      const start = known?.gone ? undefined : missingStart(model(), chat);
+      if (start) await commands.load({ chat, around: start - 1 });
+      else if (!known?.lines.length && known?.older !== false && !known?.gone) await commands.load({ chat, latest: true });
       dispatch({ type: 'visible', visible: isSeen() });
     },
 
     async load({ chat, newer = false, latest = false, around }) {
       const lines = model().chats[chat]?.lines ?? [];
+      const visit = latest || around !== undefined ? Symbol() : visits.get(chat);
+      visits.set(chat, visit);
       dispatch({ type: 'loading', chat });
       /** @param {string} place @param {any[]} found @param {boolean} more */
       const report = (place, found, more) =>
-        dispatch({ type: 'page', chat, place, lines: inLines(found), more });
+        visit === visits.get(chat) && dispatch({ type: 'page', chat, place, lines: inLines(found), more });
       if (around !== undefined) {
-        const before = await page(chat, { before: around + 1 });
-        const after = before && (await page(chat, { after: around }));
-        if (!after) return;
+        const [before, after] = await Promise.all([page(chat, { before: around + 1 }), page(chat, { after: around })]);
+        if (!before || !after) return;
         report('around', before.messages, before.more);
         report('after', after.messages, after.more);
       } else if (newer) {
@@ -109,25 +117,11 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
       }
     },
 
-    'mark-read'(read) {
-      const reader = token();
-      if (reader) markers.add(read, reader);
-    },
-
     async search({ text, before }) {
       const answer = await get(api.search(text, before));
       if (answer === OBSOLETE) return;
       const found = answer.ok ? inLines(answer.data.messages) : [];
       dispatch({ type: 'found', text, found, more: answer.data?.prev, append: Boolean(before), problem: answer.reason, missingSince: answer.data?.missingSince });
-    },
-
-    /** Looks above the loaded messages for one that mentions the reader. */
-    async 'find-mentions'({ since }) {
-      const name = model().me?.name ?? '';
-      const answer = await get(api.search(name, undefined));
-      for (const { room, index, text, user } of answer.ok ? answer.data.messages : []) {
-        if (room && index > since[roomKey(room)] && user !== name && mentions(text, name)) dispatch({ type: 'mentioned', chat: roomKey(room) });
-      }
     },
 
     async 'find-room'({ chat }) {
@@ -136,13 +130,8 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
     },
 
     rooms: () => soon('rooms', async () => {
-      const answer = await get(api.rooms());
+      const answer = await get(api.rooms(model().personal ? { unread: false } : {}));
       if (answer.ok) dispatch({ type: 'rooms', rooms: answer.data.rooms });
-    }),
-
-    unread: () => soon('unread', async () => {
-      const answer = token() ? await get(api.unread()) : OBSOLETE;
-      if (answer.ok) dispatch({ type: 'unread', ...answer.data });
     }),
 
     /** Reads what people are called, and how they look. */

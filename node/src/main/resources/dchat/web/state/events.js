@@ -1,12 +1,14 @@
 // @ts-check
 /** What an event from a node changes. Pure: returns the next model and the commands to run. */
 
-import { MOST_LINES, MOST_LINES_IN_BACKGROUND, aboutRoom, chatOf, isWatching, newChat, withChat } from './model.js';
-import { shownName } from '../accounts/directory.js';
-import { mentions, roleWords } from '../messages/text.js';
+import { MOST_LINES, MOST_LINES_IN_BACKGROUND, aboutRoom, chatOf, isFollowed, newChat, numberOf, withChat } from './model.js';
+import { roleWords } from '../messages/text.js';
+import { RECOUNT, countedHere, withArrival, withCounts, withMarker, withRevision } from '../reading/counts.js';
+import { withStart } from '../reading/screen.js';
+import { joined, withLocalSaved } from '../rooms/preferences.js';
 import { goneWords, hasText, lost, placed, withReaction } from '../composer/writing.js';
 import { GENERAL, conversationOf, directKey, keyIn, roomKey } from './conversation.js';
-import { isOpen, panesOn, turned } from './panes.js';
+import { isOpen, panesOn, turned, withPane } from './panes.js';
 import { api } from '../api/calls.js';
 import { followRenames, presentKey, withNameTaken, withRenamed } from '../rooms/renaming.js';
 import { findMissing, withArchived } from '../rooms/archiving.js';
@@ -32,17 +34,19 @@ const HANDLERS = {
   cluster,
   chat: (model, line) => arrived(model, chatIn(model, line), line),
   dm: (model, line) => arrived(model, chatIn(model, line), { ...line, user: line.from, member: true }),
-  room_add: (model, { id, room, user, member }) => {
-    const there = withChat(withNameTaken(model, room), roomKey(room), { gone: undefined });
+  room_add(model, { id, index, room, user, member }) {
+    const key = roomKey(room);
+    // Whether others are in a new room is the chat's policy, which the next counts reveal.
+    const own = member && user === model.me?.name && !id.startsWith('room ');
+    const listing = model.personal && { joined: own || (model.chats[key]?.joined ?? false), changedAt: index };
+    const there = withChat(withNameTaken(model, room), key, { gone: undefined, ...listing });
     // A room that was restored, or to which the reader was added, may belong to someone else.
     // Messages may have been written before that.
-    return id.startsWith('room ')
-      ? addedTo(there, roomKey(room))
-      : withChat(there, roomKey(room), { owner: member ? user : `~${user}` });
+    return recounted(id.startsWith('room ') ? addedTo(there, key) : [withChat(there, key, { owner: member ? user : `~${user}` }), []]);
   },
   room_change(model, { room, renamedFrom, archived }) {
     const key = roomKey(room);
-    if (!renamedFrom && archived === undefined) return changedRoom(model, key);
+    if (!renamedFrom && archived === undefined) return recounted(changedRoom(model, key));
     const named = renamedFrom ? withRenamed(model, renamedFrom, room) : model;
     const next = archived === undefined ? named : withArchived(named, key, archived);
     return [next, [{ do: 'rooms' }, ...(archived === false ? [{ do: 'unread' }] : [])]];
@@ -60,7 +64,8 @@ const HANDLERS = {
   dm_edit: edited,
   dm_reaction_add: (model, event) => reacted(model, event, true),
   dm_reaction_delete: (model, event) => reacted(model, event, false),
-  read: (model, event) => readElsewhere(model, chatIn(model, event), event.marker),
+  read: (model, event) => withMarker(model, chatIn(model, event), event),
+  preferences: (model, { index }) => [{ ...model, preferencesAt: index }, [RECOUNT]],
   typing(model, event) {
     const user = event.from ?? event.user;
     const key = chatIn(model, event);
@@ -76,6 +81,9 @@ const HANDLERS = {
   people: (model) => [model, [{ do: 'people' }]],
   'session-ended': (model, { detail }) => [model, [{ do: 'end-session', detail }]],
 };
+
+/** A room's change may change who is in it. @param {Result} result @returns {Result} */
+const recounted = ([model, commands]) => [model, model.personal ? [...commands, { do: 'unread' }] : commands];
 
 /** The reader may be added to an archived room. @param {Model} model @param {Key} key @returns {Result} */
 function addedTo(model, key) {
@@ -107,27 +115,28 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
     const { name } = room;
     const key = roomKey(name);
     const own = lines.filter((/** @type {any} */ line) => line.type === 'chat' && line.room === name);
+    const chat = { ...newChat(key), ...aboutRoom(room), lines: own, lastIndex: own.at(-1)?.index ?? 0, countedTo: cursor };
     // Guests' read positions are only known in this browser. What was there before the first visit isn't new.
-    if (!unread) marks[key] ??= cursor;
-    const known = unread?.rooms.find((/** @type {any} */ one) => one.room === name);
-    const count = unread
-      ? known?.unread ?? 0
-      : own.filter((/** @type {Line} */ line) => line.index > marks[key]).length;
-    chats[key] = { ...newChat(key), ...aboutRoom(room), lines: own, lastIndex: own.at(-1)?.index ?? 0, countedTo: cursor, ...newSince(model, own, count, unread ? known?.marker : marks[key]) };
+    chats[key] = unread ? chat : { ...chat, ...countedHere(model, chat, (marks[key] ??= cursor)) };
   }
-  for (const direct of livingFirst(unread?.dms ?? [])) {
-    chats[directKey(direct.user)] ??= { ...newChat(directKey(direct.user)), unread: direct.unread, lastIndex: direct.lastIndex, countedTo: cursor, newAfter: direct.unread ? direct.marker : null };
+  for (const { user, lastIndex } of livingFirst(unread?.dms ?? [])) {
+    chats[directKey(user)] ??= { ...newChat(directKey(user)), lastIndex };
   }
   // Only a copy of the chat, such as a restored backup, knows this session. So the texts were meant for it.
   const same = model.me?.token && model.cluster && model.cluster !== clusterId;
   const outbox = same ? model.outbox.map((line) => (line.cluster === model.cluster ? { ...line, cluster: clusterId } : line)) : model.outbox;
-  const next = followRenames({ ...model, chats, marks, cursor, outbox, cluster: clusterId, started: true });
-  const whole = placed(Object.values(next.panes).reduce((rest, { chat }) => (next.chats[chat] ? rest : withUnlisted(rest, chat, model)), next));
+  const fresh = { ...model, chats, marks, cursor, outbox, cluster: clusterId, countedAt: 0, started: false };
+  const [counted] = unread ? withCounts(fresh, { cursor, ...unread }) : [fresh];
+  const next = followRenames({ ...counted, started: true });
+  const listed = placed(Object.values(next.panes).reduce((rest, { chat }) => (next.chats[chat] ? rest : withUnlisted(rest, chat, model)), next));
+  const whole = Object.values(listed.panes).reduce((rest, { id, chat }) =>
+    withStart(withPane(rest, id, { screen: null, start: null, called: numberOf(rest, chatOf(rest, chat)) > 0 }), id), listed);
   const opening = Object.values(whole.panes).map(({ chat }) => ({ do: whole.chats[chat] ? 'open' : 'find-room', chat }));
-  return [
+  const linked = model.linked ? [{ do: 'find-message', index: model.linked }] : [];
+  return withLocalSaved([
     withoutKnown(whole, lines),
-    [...opening, ...findMissing(whole), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...earlierMentions(whole, unread)],
-  ];
+    [...opening, ...findMissing(whole), { do: 'know-cluster', id: clusterId }, { do: 'deliver' }, ...linked],
+  ]);
 }
 
 /**
@@ -146,35 +155,6 @@ function withUnlisted(next, chat, { chats, me }) {
 
 /** An account may have the name of a deleted one. @param {any[]} directs */
 const livingFirst = (directs) => [...directs].sort((a, b) => Number(a.gone ?? false) - Number(b.gone ?? false));
-
-/** The snapshot has only the newest lines. A mention may be above them. @param {Model} model @param {any} unread */
-const earlierMentions = (model, unread) => {
-  const rooms = (unread?.rooms ?? []).filter((/** @type {any} */ { room, marker, unread: count }) => {
-    const chat = model.chats[roomKey(room)];
-    return marker !== undefined && !chat?.mention && count > 0 && (chat?.lines[0]?.index ?? 0) > marker + 1;
-  });
-  return rooms.length ? [{ do: 'find-mentions', since: Object.fromEntries(rooms.map((/** @type {any} */ { room, marker }) => [roomKey(room), marker])) }] : [];
-};
-
-/**
- * Finds the last line before the unread ones.
- *
- * @param {Model} model @param {Line[]} lines @param {number} unread
- * @param {number} [marker]   the last message that was read, which may be above these lines
- * @returns {Partial<import('./model.js').ChatState>}
- */
-function newSince(model, lines, unread, marker = 0) {
-  if (unread === 0) return {};
-  let left = unread;
-  let at = lines.length;
-  while (at > 0 && left > 0) if (counts(model, lines[--at])) left--;
-  return { unread, newAfter: at > 0 ? lines[at - 1].index : marker, mention: lines.slice(at).some((line) => callsMe(model, line)) };
-}
-
-/** Whether a message can be unread. @param {Model} model @param {Line} line */
-const counts = (model, line) => line.user !== model.me?.name && !line.deleted;
-/** @param {Model} model @param {Line} line */
-const callsMe = (model, line) => counts(model, line) && model.me !== null && mentions(line.text, model.me.name);
 
 /** @param {Model} model @param {any} data @returns {Result} */
 function cluster(model, { leader, term, node, nodes, clusterId, commitIndex = Infinity }) {
@@ -195,28 +175,21 @@ function cluster(model, { leader, term, node, nodes, clusterId, commitIndex = In
 /** A new message, from someone else or from the reader. @param {Model} model @param {Key} key @param {Line} line @returns {Result} */
 function arrived(model, key, line) {
   const chat = chatOf(model, key);
+  if (line.index <= Math.min(chat.lastIndex, chat.lines.at(-1)?.index ?? 0)) return [withoutKnown(model, [line]), []];
   // It may have been read from the history a moment ago.
-  if (line.index <= (chat.lines.at(-1)?.index ?? 0)) return [withoutKnown(model, [line]), []];
-  const own = line.user === model.me?.name;
-  const seen = own || isWatching(model, key);
-  const called = !seen && (chat.kind === 'direct' || callsMe(model, line));
+  const grows = chat.live && isFollowed(model, chat) && line.index > (chat.lines.at(-1)?.index ?? 0);
   const most = isOpen(model, key) ? MOST_LINES : MOST_LINES_IN_BACKGROUND;
-  const lines = chat.live ? trimmed([...chat.lines, line], most) : chat.lines;
+  const lines = grows ? trimmed([...chat.lines, line], most) : chat.lines;
   const change = {
     typing: { ...chat.typing, [line.user]: 0 },
     lines,
-    older: chat.older || lines.length <= chat.lines.length,
+    older: chat.older || (grows && lines.length <= chat.lines.length),
     lastIndex: line.index,
-    unread: seen || line.index <= chat.countedTo ? chat.unread : chat.unread + 1,
-    mention: chat.mention || (called && chat.kind === 'room'),
-    newAfter: seen || chat.unread > 0 ? chat.newAfter : line.index - 1,
     gone: undefined,
   };
   const next = withoutKnown(withChat(model, key, change), [line]);
-  const commands = [];
-  if (called && !model.muted[key]) commands.push({ do: 'notify', chat: key, user: shownName(model, line.user, Boolean(line.member)), text: line.text, id: line.id, index: line.index });
-  if (seen && !own) commands.push({ do: 'mark-read', chat: key, index: line.index, calm: true });
-  return [seen ? { ...next, marks: { ...next.marks, [key]: line.index } } : next, commands];
+  // Writing in a room joins it.
+  return model.outbox.some(({ id }) => id === line.id) && line.user === model.me?.name ? joined(next, key) : withArrival(next, key, line);
 }
 
 /** @param {Line[]} lines @param {number} most */
@@ -257,36 +230,20 @@ function deleted(model, event) {
     if (line.id === id) return stubOf(line);
     return line.replyTo === id ? { ...line, quote: { user: line.quote?.user ?? '' } } : line;
   });
-  const chat = model.chats[key];
-  if (!chat?.unread) return next;
-  const at = chat.lines.findIndex((line) => line.id === id);
-  if (at < 0) return [next, [{ do: 'unread' }]];
-  const newer = chat.lines.slice(at + 1).filter((line) => counts(model, line)).length;
-  if (!counts(model, chat.lines[at]) || newer >= chat.unread) return next;
-  const { mention } = newSince(next, next.chats[key].lines, chat.unread - 1);
-  return withChat(next, key, { unread: chat.unread - 1, mention: callsMe(model, chat.lines[at]) ? Boolean(mention) : chat.mention });
+  return withRevision(next, key, event);
 }
 
 /** @param {Model} model @param {any} event */
 function edited(model, event) {
-  const { message, text, at } = event;
+  const { message, text, at, mentions, cause } = event;
   const key = chatIn(model, event);
-  return revised(withHit(model, key, message, text), key, (line) => {
-    if (line.id === message) return line.deleted ? line : { ...line, text, editedAt: at };
+  const next = revised(withHit(model, key, message, text), key, (line) => {
+    if (line.id === message) return line.deleted ? line : { ...line, text, mentions, cause, editedAt: at };
     return line.replyTo === message && line.quote?.text ? { ...line, quote: { ...line.quote, text } } : line;
   });
+  return withRevision(next, key, event);
 }
 
 /** @param {Model} model @param {any} event @param {boolean} added */
 const reacted = (model, event, added) =>
   withLines(model, chatIn(model, event), (line) => (line.id === event.message ? withReaction(line, event.emoji, event.from ?? event.user, added) : line));
-
-/** The reader has read these messages on another device. @param {Model} model @param {Key} key @param {number} marker @returns {Model | Result} */
-function readElsewhere(model, key, marker) {
-  const chat = chatOf(model, key);
-  if (!chat.unread) return model;
-  const loaded = chat.live && (!chat.older || (chat.lines[0]?.index ?? Infinity) <= marker + 1);
-  if (!loaded && (chat.lines.at(-1)?.index ?? Infinity) > marker) return [model, [{ do: 'unread' }]];
-  const left = chat.lines.filter((line) => line.index > marker && counts(model, line));
-  return withChat(model, key, { unread: left.length, mention: left.some((line) => callsMe(model, line)) });
-}

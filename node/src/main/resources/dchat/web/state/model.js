@@ -16,6 +16,7 @@
  * @prop {string} [editedAt]
  * @prop {Record<string, string[]>} [reactions]    names by emoji
  * @prop {boolean} [pinned]
+ * @prop {boolean} [imported]
  * @prop {string[]} [mentions]   the names in the text that the node has resolved, in lower case
  * @prop {string} [cause]        why it reaches the reader
  * @prop {import('../files/files.js').SharedFile[]} [files]
@@ -29,9 +30,23 @@
  * @prop {boolean} older          there may be more before it
  * @prop {boolean} live           it reaches up to now
  * @prop {boolean} loading
- * @prop {number} unread
+ * @prop {number} unread          for a room, it only matters whether this is 0
  * @prop {number} countedTo       messages up to this index are part of the unread count
- * @prop {boolean} mention
+ * @prop {number} mentions        unread items of Activity
+ * @prop {number} firstMention    the index of the oldest one's message
+ * @prop {number} firstUnread     the index of the first unread message, or 0 if it isn't known
+ * @prop {number} marker          the last message that was read, as the nodes know it
+ * @prop {number} seenTo          the same on this page, which may be ahead
+ * @prop {boolean} estimated      the page has lowered the mentions without a node's answer
+ * @prop {{index: number, calls: boolean}[]} recent   unread messages that arrived after the last counts from a node
+ * @prop {number} changedAt       counts from before this index are outdated
+ * @prop {{at: number, line: Line}} [edit]   notifies if the next counts show that it has added a mention
+ * @prop {boolean} [joined]
+ * @prop {boolean} [starred]
+ * @prop {string} [level]         of notifications
+ * @prop {number} saving          how many changes of these three are on their way
+ * @prop {boolean} [default]      people start in this room
+ * @prop {number} [visit]         the main pane's last visit here
  * @prop {number | null} newAfter the index after which lines were new when the reader came
  * @prop {string} [gone]          why the reader can't use it any more
  * @prop {boolean} [archived]
@@ -86,7 +101,7 @@
  * @typedef {ReturnType<typeof firstModel>} Model
  */
 
-import { conversationOf } from './conversation.js';
+import { GENERAL, conversationOf } from './conversation.js';
 import { MAIN, isOpen, newPane, panesOn } from './panes.js';
 import { api } from '../api/calls.js';
 
@@ -114,8 +129,18 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
   /** The reader's own, and those of guests who used this browser. */ outbox,
   /** By draftKey. Those of other people are only in the store. */ drafts,
   /** Up to where each conversation was read in this browser. */ marks,
-  /** Conversations without notifications. @type {Record<string, true>} */ muted: {},
-  /** Conversations that the reader has taken off the list. @type {Record<string, true>} */ closed: {},
+  /** Muted in this browser, and not with an account. @type {Record<string, true>} */ muted: {},
+  /** Left in this browser, and not with an account. @type {Record<string, true>} */ closed: {},
+  /** Nodes keep the reader's rooms, levels and mentions. Not so for guests, or if the node is older. */ personal: false,
+  /** The index of the last counts from a node. */ countedAt: 0,
+  /** The index of the last event that may have changed Activity. */ activityAt: 0,
+  /** The same for a join, star, level, pause or saved message. */ preferencesAt: 0,
+  /** The end of a pause of notifications. */ pausedUntil: '',
+  /** The index of the message to which a link leads, until it is found. */ linked: 0,
+  /** The sidebar also lists older direct conversations. */ allDirects: false,
+  /** The screen is so small that the list or a panel covers the conversation. */ narrow: false,
+  offersNotifications: false,
+  /** The reader has just created the account. */ newcomer: false,
   /** The page is on the screen and has the focus. */ visible: true,
   link: { phase: 'connecting', since: now, node: '', leader: '', term: 0, urls },
   /** Members that work, but not from this browser. @type {string[]} */ hidden: [],
@@ -139,8 +164,14 @@ export const roleOf = (model) => (model.me?.token && model.data[api.me().path]?.
 /** @param {Model} model */
 export const isModerator = (model) => /moderator|owner/.test(roleOf(model));
 
+/** Terms and leaders are for owners and the demo. @param {Model} model */
+export const showsCluster = (model) => Boolean(model.demo) || roleOf(model) === 'owner';
+
 /** What the server says about a room, for its conversation. @param {any} room */
-export const aboutRoom = ({ topic, owner, private: closed, slowMode, retention, formerNames }) => ({ topic, owner, private: closed, slowMode, retention, formerNames });
+export const aboutRoom = ({ topic, owner, private: closed, slowMode, retention, formerNames, default: starts = true }) =>
+  ({ topic, owner, private: closed, slowMode, retention, formerNames, default: starts });
+
+export const NOTHING_UNREAD = { unread: 0, mentions: 0, firstMention: 0, firstUnread: 0 };
 
 /** @param {Key} key @returns {Chat} */
 export const newChat = (key) => ({
@@ -150,19 +181,31 @@ export const newChat = (key) => ({
   older: true,
   live: true,
   loading: false,
-  unread: 0,
+  ...NOTHING_UNREAD,
   countedTo: 0,
-  mention: false,
+  marker: 0,
+  seenTo: 0,
+  estimated: false,
+  recent: [],
+  changedAt: 0,
+  saving: 0,
   newAfter: null,
   typing: {},
   lastIndex: 0,
   askedAt: 0,
 });
 
+/** Whether the stream brings all messages of a conversation. @param {Model} model @param {Chat} chat */
+export const isFollowed = (model, chat) => chat.joined !== false || isOpen(model, chat.key);
+
+/** @param {Chat} chat @returns {Chat} */
+export const withoutLines = (chat) => ({ ...chat, lines: [], older: true, live: true });
+
 /** Forgets the lines of a conversation unless they reach up to now or a pane shows them, so that it opens at its end. @param {Model} model @param {Key} key @returns {Model} */
 export function withoutPast(model, key) {
   const chat = model.chats[key];
-  return !chat || chat.live || chat.gone || isOpen(model, key) ? model : withChat(model, key, { lines: [], older: true, live: true });
+  const stays = !chat || (chat.live && chat.joined !== false) || chat.gone || isOpen(model, key);
+  return stays ? model : withChat(model, key, withoutLines(chat));
 }
 
 /** @param {Model} model @param {Key} key @returns {Chat} */
@@ -175,37 +218,67 @@ export const withChat = (model, key, change) => ({
 });
 
 /** Forgets what only the previous session could see. @param {Model} model @returns {Model} */
-export const withoutSecrets = (model) => ({ ...model, started: false, cursor: 0, chats: {}, data: {}, search: NO_SEARCH });
+export const withoutSecrets = (model) =>
+  ({ ...model, started: false, cursor: 0, chats: {}, data: {}, search: NO_SEARCH, personal: false, countedAt: 0, pausedUntil: '' });
 
-/** Whether a room mentions the reader, or a direct conversation has unread messages. @param {Chat} chat */
-const isCalling = (chat) => (chat.kind === 'room' ? chat.mention : chat.unread > 0);
+/** @param {Chat} chat */
+export const defaultLevel = (chat) => (chat.kind === 'room' ? 'mentions' : 'all');
+
+/** @param {Model} model @param {Chat} chat @returns {string} "all", "mentions", "muted" or "nothing" */
+export const levelOf = (model, chat) =>
+  model.muted[chat.key] && chat.level !== 'nothing' ? 'muted' : chat.level ?? defaultLevel(chat);
+
+/** @param {Model} model @param {Chat} chat */
+export const isMuted = (model, chat) => /muted|nothing/.test(levelOf(model, chat));
+
+/** @param {Model} model @param {Chat} chat */
+export const isJoined = (model, chat) => chat.joined !== false && !model.closed[chat.key];
+
+/** Only mentions and direct messages get a number. @param {Model} model @param {Chat} chat */
+export const numberOf = (model, chat) =>
+  chat.kind === 'room' || isMuted(model, chat) ? chat.mentions : Math.max(chat.unread, chat.mentions);
+
+/** @param {Model} model @param {Chat} chat */
+export const isBold = (model, chat) =>
+  numberOf(model, chat) > 0 || (chat.unread > 0 && isJoined(model, chat) && !isMuted(model, chat));
+
+const BY_NAME = new Intl.Collator(undefined, { numeric: true });
 
 /**
- * Rooms in the order of their creation, then direct conversations, the latest first. Leaves out a closed one until it
- * needs the reader's attention.
+ * The reader's rooms by name, and direct conversations, the latest first. Others are listed while they need the reader's
+ * attention.
  *
  * @param {Model} model
  */
 export function conversations(model) {
+  const unsent = new Set([...Object.keys(model.drafts), ...model.outbox.map((line) => line.chat)]);
   const all = Object.values(model.chats).filter((chat) =>
-    !model.closed[chat.key] || chat.gone || isOpen(model, chat.key) || isCalling(chat));
+    isJoined(model, chat) || chat.gone || unsent.has(chat.key) || isOpen(model, chat.key) || numberOf(model, chat) > 0);
   return {
-    rooms: all.filter((chat) => chat.kind === 'room'),
+    rooms: all.filter((chat) => chat.kind === 'room')
+      .sort((a, b) => Number(b.key === GENERAL) - Number(a.key === GENERAL) || BY_NAME.compare(a.name, b.name)),
     directs: all.filter((chat) => chat.kind === 'direct').sort((a, b) => b.lastIndex - a.lastIndex),
   };
 }
 
+/** Whether the reader sees the panes. @param {Model} model */
+export const isLooking = (model) => model.visible && !(model.narrow && (model.drawer || model.panel));
+
 /** Whether the reader sees the newest line of a conversation. @param {Model} model @param {Key} key */
 export const isWatching = (model, key) =>
-  model.visible && chatOf(model, key).live && panesOn(model, key).some((pane) => pane.atEnd);
+  isLooking(model) && chatOf(model, key).live && panesOn(model, key).some((pane) => pane.atEnd && !pane.held);
 
-/** Conversations that may draw attention. @param {Model} model */
-const audible = (model) => Object.values(model.chats).filter((chat) => !model.muted[chat.key]);
+/** @param {Model} model @returns {number} unread mentions and direct messages */
+export const calls = (model) => Object.values(model.chats).reduce((sum, chat) => sum + numberOf(model, chat), 0);
 
-/** @param {Model} model @returns {number} rooms that mention the reader, and unread direct messages */
-export const calls = (model) =>
-  audible(model).reduce((sum, chat) => sum + (chat.kind === 'room' ? (chat.mention ? 1 : 0) : chat.unread), 0);
+/** @param {Model} model @returns {number} the unread items of Activity */
+export const mentionsInAll = (model) => Object.values(model.chats).reduce((sum, chat) => sum + chat.mentions, 0);
 
 /** @param {Model} model */
-export const unreadInAll = (model) =>
-  audible(model).reduce((sum, chat) => sum + (model.closed[chat.key] ? 0 : chat.unread), 0);
+export const hasUnread = (model) => Object.values(model.chats).some((chat) => isBold(model, chat));
+
+/** Returns the open rooms that the stream has to include although the reader may not have joined them. @param {Model} model */
+export const visitedRooms = (model) =>
+  Object.values(model.panes).map(({ chat }) => chatOf(model, chat))
+    .filter((chat) => model.me?.token && chat.kind === 'room' && (!model.cursor || chat.joined === false))
+    .map((chat) => chat.name);

@@ -8,6 +8,11 @@
  * @prop {number} visit                 grows each time the pane turns to another conversation
  * @prop {boolean} atEnd                the newest message is on the screen
  * @prop {{id: string} | null} jump     the message to which a search has led, a new object each time
+ * @prop {{index: number} | null} start where the unread messages begin, until the timeline has gone there
+ * @prop {{from: number, to: number} | null} screen   the messages that were on the screen since the last jump
+ * @prop {boolean} held                 messages were marked as unread, so showing them doesn't read them
+ * @prop {number[] | null} noted        messages whose mentions were reported as read
+ * @prop {boolean} called               the conversation had a number when it was opened
  *
  * @import { Key } from './conversation.js'
  * @import { Model } from './model.js'
@@ -16,7 +21,8 @@
 export const MAIN = 'main';
 
 /** @param {string} id @param {Key} chat @returns {Pane} */
-export const newPane = (id, chat, visit = 0) => ({ id, chat, visit, atEnd: true, jump: null });
+export const newPane = (id, chat, visit = 0) =>
+  ({ id, chat, visit, atEnd: true, jump: null, start: null, screen: null, held: false, noted: null, called: false });
 
 /** @param {Model} model @param {string} id @param {Partial<Pane>} change @returns {Model} */
 export function withPane(model, id, change) {

@@ -2,11 +2,14 @@
 /** What the reader's actions and the nodes' answers change. Pure, like events.js and writing.js. */
 
 import { onEvent, withoutKnown } from './events.js';
-import { MOST_LINES, aboutRoom, chatOf, isWatching, withChat, withoutPast } from './model.js';
+import { MOST_LINES, aboutRoom, chatOf, numberOf, withChat, withoutPast } from './model.js';
 import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.js';
-import { GENERAL, conversationOf, directKey, isGroup, roomKey } from './conversation.js';
-import { MAIN, turned, withPane } from './panes.js';
+import { GENERAL, conversationOf, isGroup, keyIn, roomKey } from './conversation.js';
+import { MAIN, panesOn, turned, withPane } from './panes.js';
 import { followRenames, presentKey, withNameTaken } from '../rooms/renaming.js';
+import { withCounts } from '../reading/counts.js';
+import { READING, withNewLine, withStart } from '../reading/screen.js';
+import { PREFERENCES, withLocalSaved, withoutLocal } from '../rooms/preferences.js';
 import { roomFound, roomMissing } from '../rooms/archiving.js';
 
 /**
@@ -26,6 +29,12 @@ export function update(model, message) {
 /** @type {Record<string, (model: Model, message: any) => Model | Result>} */
 const HANDLERS = {
   ...WRITING,
+  ...READING,
+  ...PREFERENCES,
+
+  kept: (model, message) => withLocalSaved(/** @type {Result} */ (WRITING.kept(model, message))),
+  become: (model, message) =>
+    ({ .../** @type {Model} */ (WRITING.become(model, message)), newcomer: Boolean(message.me?.token) && model.dialog?.kind === 'register' }),
 
   set: (model, { change }) => ({ ...model, ...change }),
 
@@ -60,20 +69,30 @@ const HANDLERS = {
   cut: (model, { now }) =>
     model.link.phase === 'offline' ? model : { ...model, link: { ...model.link, phase: 'offline', since: now } },
 
-  visible: (model, { visible }) => seen({ ...model, visible }),
-  scrolled: (model, { pane, atEnd }) => (atEnd === model.panes[pane].atEnd ? model : seen(withPane(model, pane, { atEnd }))),
-
-  /** Shows a conversation in a pane, which may be a new one: its end, or the line to which a search has led. */
+  /** Shows a conversation in a pane, which may be a new one: its first unread message, its end, or a given message. */
   open(model, { pane, chat, panel = model.panel, line = null }) {
     const left = model.panes[pane]?.chat;
     const same = chat === left;
-    const { [chat]: reopened, ...closed } = model.closed;
-    const there = same ? model : withoutLeft(turned(line ? model : withoutPast(model, chat), pane, chat), left);
-    const opened = withPane({ ...there, closed, panel, drawer: false, problem: '' }, pane, { jump: line && { id: line.id }, atEnd: !line && there.panes[pane].atEnd });
-    const known = !line || chatOf(model, chat).lines.some((other) => other.id === line.id);
-    const commands = known ? (same && chatOf(model, chat).lines.length ? [] : [{ do: 'open', chat }]) : [{ do: 'load', chat, around: line.index }];
+    const there = same ? model : entered(model, pane, chat, line);
+    const shown = { ...withoutLocal(there, 'closed', chat), panel, drawer: false, linked: 0 };
+    const position = { jump: line && { id: line.id }, atEnd: !line && there.panes[pane].atEnd, held: false, ...(line && { start: null, screen: null }) };
+    const placed = withPane(shown, pane, position);
+    const opened = line || (same && !chatOf(model, chat).unread && !chatOf(model, chat).mentions) ? placed : withStart(placed, pane);
+    const known = !line || chatOf(there, chat).lines.some((other) => other.id === line.id);
+    const commands = known ? (same && chatOf(model, chat).lines.length && !opened.panes[pane].start ? [] : [{ do: 'open', chat }]) : [{ do: 'load', chat, around: line.index }];
     if (model.chats[chat]) return [opened, commands];
     return conversationOf(chat).kind === 'room' ? [opened, [...commands, { do: 'find-room', chat }]] : [withChat(opened, chat, {}), commands];
+  },
+
+  /** Follows a link to a message. Before the first snapshot, that waits for it. */
+  link: (model, { index }) => [{ ...model, linked: index }, model.started ? [{ do: 'find-message', index }] : []],
+
+  'message-found'(model, { index, message, reason }) {
+    if (index !== model.linked) return model;
+    if (message) return update(model, { type: 'open', chat: keyIn(message, model.me?.name), line: message, panel: model.narrow ? null : model.panel });
+    if (reason || model.me?.token) return { ...model, linked: 0, notice: reason || 'That message was deleted, or you can’t read its conversation.' };
+    // The link is followed again after signing in.
+    return { ...model, dialog: model.dialog ?? { kind: 'sign-in' }, notice: 'Sign in to read that message. It may also have been deleted.' };
   },
 
   'room-found': (model, { asked, room }) => (room ? roomFound(model, asked, room) : roomMissing(model, asked)),
@@ -84,15 +103,10 @@ const HANDLERS = {
     return withoutLeft({ ...model, panes }, closed.chat);
   },
 
-  mute(model, { chat, muted }) {
-    const { [chat]: before, ...others } = model.muted;
-    return { ...model, muted: muted ? { ...others, [chat]: true } : others };
-  },
-
   /** Takes a conversation off the list. */
   close(model, { chat }) {
     const [next, commands] = chat === model.panes[MAIN].chat ? update(model, { type: 'open', chat: GENERAL }) : [model, []];
-    return [{ ...next, closed: { ...next.closed, [chat]: true } }, commands];
+    return withLocalSaved([{ ...next, closed: { ...next.closed, [chat]: true } }, commands]);
   },
 
   loading: (model, { chat }) => withChat(model, chat, { loading: true, askedAt: chatOf(model, chat).lastIndex }),
@@ -120,7 +134,9 @@ const HANDLERS = {
     // because in direct conversations it may belong to a reaction or a deleted message.
     const gap = next.live && old.lastIndex > old.askedAt && (next.lines.at(-1)?.index ?? 0) < old.lastIndex;
     const changed = withoutKnown(withChat(model, chat, { ...next, live: next.live && !gap, loading: false }), lines);
-    return gap ? [changed, [{ do: 'load', chat, newer: true }]] : seen(changed);
+    // What a pane has shown isn't next to these lines.
+    const replaced = place === 'latest' || place === 'around' ? panesOn(model, chat) : [];
+    return [replaced.reduce((rest, { id }) => withPane(rest, id, { screen: null }), changed), gap ? [{ do: 'load', chat, newer: true }] : []];
   },
 
   /** There may be no such conversation, for example after a step back in the browser. */
@@ -135,12 +151,6 @@ const HANDLERS = {
     return chat.loading || chat.gone || !useful ? model : [model, [{ do: 'load', chat: chat.key, newer }]];
   },
 
-  latest: (model, { pane }) => {
-    const chat = chatOf(model, model.panes[pane].chat);
-    const next = withPane(model, pane, { atEnd: true, jump: null });
-    return chat.live ? seen(next) : [next, [{ do: 'load', chat: chat.key, latest: true }]];
-  },
-
   /** The rooms with their settings. The list may be older than an event that has renamed or archived one of them. */
   rooms(model, { rooms }) {
     const listed = rooms.filter((/** @type {any} */ { name }) => presentKey(model, roomKey(name)) === roomKey(name));
@@ -149,16 +159,7 @@ const HANDLERS = {
   },
 
   /** Unread messages, as a node has counted them. */
-  unread: (model, { cursor, rooms, dms }) =>
-    [...rooms.map((/** @type {any} */ one) => [roomKey(one.room), one]), ...dms.filter((/** @type {any} */ one) => !one.gone).map((/** @type {any} */ one) => [presentKey(model, directKey(one.user)), one])]
-      .reduce((next, [key, { unread }]) => {
-        const chat = next.chats[key];
-        if (!chat) return next;
-        const later = chat.lines.filter((/** @type {Line} */ line) => line.index > cursor && line.user !== model.me?.name && !line.deleted).length;
-        return withChat(next, key, { unread: unread + later, countedTo: Math.max(cursor, chat.countedTo), mention: chat.mention && unread + later > 0 });
-      }, model),
-
-  mentioned: (model, { chat }) => (chatOf(model, chat).unread > 0 ? withChat(model, chat, { mention: true }) : model),
+  unread: withCounts,
 
   /** Opens a dialog, changes the open one, or closes it with null. */
   dialog: (model, { dialog }) => ({
@@ -183,19 +184,12 @@ const HANDLERS = {
 /** @param {import('./conversation.js').Conversation} conversation */
 const missingWords = ({ kind, key, name }) => (kind === 'room' ? `There is no room ${key}.` : `There is no account ${name}.`);
 
-/** Whatever the reader sees now is read. @param {Model} model @returns {Result} */
-function seen(model) {
-  /** @type {Command[]} */ const commands = [];
-  let next = model;
-  for (const pane of Object.values(model.panes)) {
-    const chat = chatOf(next, pane.chat);
-    const index = chat.lines.at(-1)?.index ?? chat.lastIndex;
-    // An empty conversation whose messages haven't come yet isn't read.
-    if (!isWatching(next, chat.key) || !chat.lines.length && chat.older !== false) continue;
-    if (index > (next.marks[chat.key] ?? 0)) next = { ...next, marks: { ...next.marks, [chat.key]: index } };
-    if (chat.unread === 0) continue;
-    next = withChat(next, chat.key, { unread: 0, mention: false });
-    commands.push({ do: 'mark-read', chat: chat.key, index });
-  }
-  return [next, commands];
+/** Turns a pane to another conversation. @param {Model} model @param {string} pane @param {import('./conversation.js').Key} key @param {Line | null} line */
+function entered(model, pane, key, line) {
+  const chat = chatOf(model, key);
+  const current = line && chat.joined !== false ? model : withoutPast(model, key);
+  const there = withNewLine(withoutLeft(turned(current, pane, key), model.panes[pane]?.chat), key);
+  const next = withPane(there, pane, { called: numberOf(model, chat) > 0 });
+  // A notice was about the conversation that is left.
+  return pane === MAIN && next.chats[key] ? { ...withChat(next, key, { visit: next.panes[pane].visit }), notice: '' } : next;
 }

@@ -1,0 +1,53 @@
+// @ts-check
+/**
+ * Which messages notify the reader. Pure.
+ *
+ * @import { Chat, Line, Model } from '../state/model.js'
+ */
+
+import { shownName } from '../accounts/directory.js';
+import { levelOf } from '../state/model.js';
+
+/** The levels of a conversation: name, label and effect. */
+export const LEVELS = [
+  ['all', 'All messages', 'Every message notifies you.'],
+  ['mentions', 'Mentions', 'Mentions, replies to you, @here and @channel notify you.'],
+  ['muted', 'Muted', 'Never bold. Only your name, your groups and replies to you notify you.'],
+  ['nothing', 'Nothing', 'Never bold, and nothing notifies you. Mentions still get a number.'],
+];
+
+/** @param {Model} model */
+export const isPaused = (model) => Date.parse(model.pausedUntil) > model.now;
+
+/**
+ * Returns the command that notifies of a message, or none.
+ *
+ * @param {Model} model @param {Chat} chat @param {Line} line @param {boolean} calls whether it is meant for the reader
+ * @returns {import('../state/update.js').Command[]}
+ */
+export function notification(model, chat, { user, member, text, id, index }, calls) {
+  const level = levelOf(model, chat);
+  if (isPaused(model) || level === 'nothing' || !(calls || (level === 'all' && chat.joined !== false))) return [];
+  return [{ do: 'notify', chat: chat.key, user: shownName(model, user, Boolean(member)), text, id, index }];
+}
+
+/** @type {Record<string, number>} */
+const UNITS = { m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
+
+/** Returns when a duration (2h), a time of day (17:00) or a date (2027-01-04) is next reached. @param {string} text @param {number} now */
+function timeAfter(text, now) {
+  const [, number, unit] = text.match(/^(\d+)([mhdw])$/) ?? [];
+  if (unit) return now + Number(number) * UNITS[unit];
+  const [, hour, minute] = text.match(/^([01]?\d|2[0-3]):([0-5]\d)$/) ?? [];
+  const end = new Date(hour ? now : `${text}T00:00`);
+  // Browsers take February 30 for a day in March.
+  if (!hour) return end.getDate() === Number(text.match(/^\d{4}-\d\d-(\d\d)$/)?.[1]) ? end.getTime() : NaN;
+  if (end.setHours(Number(hour), Number(minute), 0, 0) <= now) end.setDate(end.getDate() + 1);
+  return end.getTime();
+}
+
+/** Returns the end of a pause, or an empty text unless it is within a year. @param {string} text @param {number} now */
+export function pauseEnd(text, now) {
+  const end = timeAfter(text, now);
+  return end > now && end - now <= 365 * UNITS.d ? new Date(end).toISOString() : '';
+}

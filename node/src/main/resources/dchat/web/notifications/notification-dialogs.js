@@ -1,0 +1,69 @@
+// @ts-check
+/** Dialogs for a conversation's level of notifications, and for pausing all of them. */
+
+import { titleOf } from '../accounts/directory.js';
+import { momentOf } from '../messages/text.js';
+import { choice, form } from '../page/forms.js';
+import { h } from '../preact.js';
+import { chatOf, levelOf } from '../state/model.js';
+import { LEVELS, isPaused, pauseEnd } from './levels.js';
+import { NotificationChoice } from './push.js';
+
+/** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/conversation.js').Key}} Props */
+
+const PAUSES = [
+  ['30m', 'for 30 minutes'],
+  ['1h', 'for 1 hour'],
+  ['4h', 'for 4 hours'],
+  ['9:00', 'until 9:00 in the morning'],
+  ['3d', 'for 3 days'],
+  ['1w', 'for 1 week'],
+];
+
+/** @param {Props} props */
+function Levels({ model, actions, chat }) {
+  const present = levelOf(model, chatOf(model, chat));
+  const option = (/** @type {string[]} */ [level, label, effect]) =>
+    h(
+      'label',
+      { key: level },
+      h('input', {
+        type: 'radio',
+        name: 'level',
+        checked: level === present,
+        onChange: () => actions.dispatch({ type: 'level', chat, level }),
+      }),
+      h('span', null, label, h('small', null, effect)),
+    );
+  return [
+    h('h2', { id: 'levels' }, 'Notifications of ', titleOf(model, chatOf(model, chat))),
+    h('div', { class: 'levels', role: 'radiogroup', 'aria-labelledby': 'levels' }, LEVELS.map(option)),
+    h('p', { class: 'faint' }, 'This applies to all your devices.'),
+    h(NotificationChoice, { model, actions }),
+    h('p', { class: 'buttons' }, h('button', { class: 'main', onClick: () => actions.dialog(null) }, 'Done')),
+  ];
+}
+
+/** @param {Props} props */
+function Pause({ model, actions }) {
+  /** @param {string} until */
+  function pause(until) {
+    actions.dialog(null);
+    actions.dispatch({ type: 'pause', until });
+  }
+  const submit = (/** @type {{duration: string}} */ { duration }) => pause(pauseEnd(duration, Date.now()));
+  return form(
+    { title: 'Pause notifications', done: 'Pause', submit },
+    isPaused(model) &&
+      h(
+        'p',
+        null,
+        `Paused until ${momentOf(model.pausedUntil)}. `,
+        h('button', { type: 'button', onClick: () => pause('') }, 'Resume now'),
+      ),
+    choice('How long?', 'duration', PAUSES, '1h'),
+    h('p', { class: 'faint' }, 'Nothing notifies you on any device. Numbers and Activity stay.'),
+  );
+}
+
+export const NOTIFICATION_DIALOGS = { levels: Levels, pause: Pause };

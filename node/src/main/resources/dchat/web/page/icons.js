@@ -1,0 +1,31 @@
+// @ts-check
+/** The icons of the header and the sidebar, and the numbers beside them. */
+
+import { h } from '../preact.js';
+
+/** @type {Record<string, string>} */
+const PATHS = {
+  more: 'M4.500 10h.01M10 10h.01M15.500 10h.01',
+  manage: 'M10 2.5l6 2v5c0 4-2.5 6.5-6 8c-3.5-1.5-6-4-6-8v-5z',
+  archive: 'M3 4.500h14v3H3zM4.500 7.500V16h11V7.500M8 10.500h4',
+  lock: 'M5 9.5h10v7H5zM7 9.5V7a3 3 0 0 1 6 0v2.5',
+  muted: 'M3.500 3.500l13 13M6 8.500v4l-1.500 2h10M14 10.500V8a4 4 0 0 0-6.500-3M8.500 16.500a1.600 1.600 0 0 0 3 0',
+  bell: 'M6 8a4 4 0 0 1 8 0v4.500l1.500 2h-11l1.500-2zM8.500 16.500a1.600 1.600 0 0 0 3 0',
+  star: 'M10 3l2.100 4.600l5 .6l-3.700 3.400l1 4.900L10 14l-4.400 2.500l1-4.900L2.900 8.200l5-.6z',
+  saved: 'M5.500 3.500h9v13L10 13l-4.500 3.500z',
+  menu: 'M3 5h14M3 10h14M3 15h14',
+  pin: 'M7 3h6M8 3v5l-2.500 3h9L12 8V3M10 11v6',
+  search: 'M8.5 3a5.5 5.5 0 1 0 0 11a5.5 5.5 0 0 0 0-11zM13 13l4 4',
+  people:
+    'M7.5 4a3 3 0 1 0 0 6a3 3 0 0 0 0-6zM2.5 16.5c0-2.8 2.2-4.5 5-4.5s5 1.7 5 4.5M13 4.5a2.6 2.6 0 0 1 0 5M15 12.4c1.6.7 2.5 2.1 2.5 4.1',
+  cluster:
+    'M10 3.2a2 2 0 1 0 0 4a2 2 0 0 0 0-4zM4.5 12.8a2 2 0 1 0 0 4a2 2 0 0 0 0-4zM15.5 12.8a2 2 0 1 0 0 4a2 2 0 0 0 0-4zM9 7l-3.5 6M11 7l3.5 6M6.8 14.8h6.400',
+};
+
+/** @param {string} name */
+export const icon = (name) =>
+  h('svg', { viewBox: '0 0 20 20', class: 'icon', 'aria-hidden': 'true' }, h('path', { d: PATHS[name] }));
+
+/** @param {number} number of mentions or direct messages @param {string} [look] */
+export const badge = (number, look = 'badge') =>
+  number > 0 && h('span', { class: look }, number > 99 ? '99+' : number, h('span', { class: 'unseen' }, ' unread'));

@@ -1,0 +1,143 @@
+// @ts-check
+/**
+ * Where a conversation opens, and what counts as read: only what was on the screen. Pure.
+ *
+ * @import { Key } from '../state/conversation.js'
+ * @import { Chat, Model } from '../state/model.js'
+ * @import { Pane } from '../state/panes.js'
+ * @import { Command, Result } from '../state/update.js'
+ */
+
+import { NOTHING_UNREAD, chatOf, isLooking, withChat } from '../state/model.js';
+import { panesOn, withPane } from '../state/panes.js';
+import { counts, covers, passed, reaches, readTo, withMarkerBack } from './counts.js';
+
+/** Turns a pane to the first unread message or mention, if there is one. @param {Model} model @param {string} id @returns {Model} */
+export function withStart(model, id) {
+  const chat = chatOf(model, model.panes[id].chat);
+  const index = Math.min(chat.unread ? readTo(chat) + 1 : Infinity, (chat.mentions && chat.firstMention) || Infinity);
+  if (index === Infinity) return model;
+  return withPane(withNewLine(model, chat.key), id, {
+    start: { index },
+    atEnd: false,
+    jump: null,
+    screen: null,
+    held: false,
+  });
+}
+
+/** Puts the line "New" above what is unread now. @param {Model} model @param {Key} key */
+export const withNewLine = (model, key) =>
+  model.chats[key]?.unread ? withChat(model, key, { newAfter: readTo(model.chats[key]) }) : model;
+
+/** Returns the index around which messages have to be loaded before a conversation can open. @param {Model} model @param {Key} key */
+export function missingStart(model, key) {
+  const chat = chatOf(model, key);
+  const isLoaded = (/** @type {number} */ index) =>
+    covers(chat, index - 1) && (chat.live || (chat.lines.at(-1)?.index ?? 0) >= index);
+  return panesOn(model, key).find(({ start }) => start && !isLoaded(start.index))?.start?.index;
+}
+
+/** Whether there are unread messages above what a pane has shown. @param {Model} model @param {Chat} chat @param {Pane} pane */
+export function hasSkipped(model, chat, { screen }) {
+  const read = readTo(chat);
+  if (!chat.unread || !screen || screen.from <= read + 1) return false;
+  const isSkipped = (/** @type {Chat['lines'][0]} */ line) =>
+    line.index > read && line.index < screen.from && counts(model, line);
+  return !covers(chat, read) || chat.lines.some(isSkipped);
+}
+
+/** Marks as read what the reader sees now. @param {Model} model @returns {Result} */
+export function seen(model) {
+  /** @type {Command[]} */ const commands = [];
+  let next = model;
+  for (const pane of isLooking(model) ? Object.values(model.panes) : []) {
+    const chat = next.chats[pane.chat];
+    if (!chat || !pane.screen || pane.held || pane.start) continue;
+    const { key } = chat;
+    const { from, to } = pane.screen;
+    const read = readTo(chat);
+    const isAtEnd = chat.live && to >= (chat.lines.at(-1)?.index ?? 0);
+    // A marker stands for all messages before it, so it can't pass one that wasn't shown.
+    const moves = chat.unread > 0 && (to > read || isAtEnd) && !hasSkipped(next, chat, pane);
+    if (moves) {
+      next = withChat(next, key, {
+        ...passed(next, chat, read, to, pane.noted ?? []),
+        seenTo: Math.max(to, chat.seenTo),
+      });
+      commands.push({ do: 'mark-read', chat: key, index: to });
+    }
+    if ((moves || !chat.unread) && to > (next.marks[key] ?? 0)) next = { ...next, marks: { ...next.marks, [key]: to } };
+    if (!model.personal || !chat.mentions) continue;
+    // The marker doesn't reach a mention beyond it, before it, or in an edit.
+    const messages = chat.lines
+      .filter((line) => line.index >= from && line.index <= to && reaches(next, line))
+      .filter((line) => (!moves || line.index <= read || line.editedAt) && !pane.noted?.includes(line.index))
+      .filter(
+        (line) =>
+          line.index >= chat.firstMention && (line.index <= chat.marker || line.index > chat.seenTo || line.editedAt),
+      )
+      .map((line) => line.index);
+    if (!messages.length && (pane.noted || !chat.private)) continue;
+    next = withPane(next, pane.id, { noted: [...(pane.noted ?? []), ...messages] });
+    commands.push({ do: 'read-items', chat: key, messages });
+  }
+  return [next, commands];
+}
+
+/** @param {Model} model @param {Key} key @returns {Model} */
+function withAllRead(model, key) {
+  const estimated = chatOf(model, key).mentions > 0;
+  const next = withChat(model, key, { ...NOTHING_UNREAD, estimated, seenTo: model.cursor, newAfter: null });
+  const released = panesOn(model, key).reduce((rest, { id }) => withPane(rest, id, { held: false }), next);
+  return { ...released, marks: { ...released.marks, [key]: model.cursor } };
+}
+
+/** @type {Record<string, (model: Model, message: any) => Model | Result>} */
+export const READING = {
+  visible: (model, { visible }) => seen({ ...model, visible }),
+
+  /** The timeline reports what it shows. What the reader scrolls past was on the screen, but not what the page has moved over. */
+  scrolled(model, { pane, atEnd = model.panes[pane].atEnd, shown, moved, started }) {
+    const old = model.panes[pane];
+    const before = moved ? null : old.screen;
+    const screen =
+      shown && before
+        ? { from: Math.min(shown.from, before.from), to: Math.max(shown.to, before.to) }
+        : (shown ?? null);
+    const start = started === old.start ? null : old.start;
+    const isSame =
+      atEnd === old.atEnd && start === old.start && screen?.from === old.screen?.from && screen?.to === old.screen?.to;
+    return seen(isSame ? model : withPane(model, pane, { atEnd, screen, start }));
+  },
+
+  latest(model, { pane }) {
+    const chat = chatOf(model, model.panes[pane].chat);
+    const next = withPane(model, pane, { atEnd: true, jump: null, start: null, screen: null });
+    return chat.live ? next : [next, [{ do: 'load', chat: chat.key, latest: true }]];
+  },
+
+  'first-unread': (model, { pane }) => [withStart(model, pane), [{ do: 'open', chat: model.panes[pane].chat }]],
+
+  'mark-unread': (model, { chat, line }) => [
+    withMarkerBack(model, chat, line.index - 1),
+    [{ do: 'mark-unread', chat, index: line.index }],
+  ],
+
+  'mark-read': (model, { chat }) => [
+    withAllRead(model, chat),
+    [
+      { do: 'mark-read', chat, index: model.cursor },
+      ...(model.personal && chatOf(model, chat).mentions ? [{ do: 'read-items', chat }] : []),
+    ],
+  ],
+
+  /** For accounts, the badges stay until the nodes have stored that. */
+  'mark-all-read'(model) {
+    if (model.personal) return [model, [{ do: 'mark-all-read', index: model.cursor }]];
+    const keys = Object.values(model.chats)
+      .filter((chat) => chat.unread)
+      .map((chat) => chat.key);
+    return [keys.reduce(withAllRead, model), keys.map((chat) => ({ do: 'mark-read', chat, index: model.cursor }))];
+  },
+};

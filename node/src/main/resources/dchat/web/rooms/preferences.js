@@ -1,0 +1,91 @@
+// @ts-check
+/**
+ * Joining, leaving, stars and levels. The page shows a change at once, and the next counts from a node correct it if it
+ * has failed. Muting and leaving are kept in this browser until a node has stored them; for guests, they stay there.
+ * Pure.
+ *
+ * @import { Call } from '../api/calls.js'
+ * @import { Key } from '../state/conversation.js'
+ * @import { ChatState, Model } from '../state/model.js'
+ * @import { Result } from '../state/update.js'
+ */
+
+import { api } from '../api/calls.js';
+import { GENERAL } from '../state/conversation.js';
+import { chatOf, defaultLevel, isFollowed, isMuted, withChat, withoutLines } from '../state/model.js';
+
+/** @param {Result} result @param {Key} key @param {Partial<ChatState>} change @param {Call} call @param {string} [local] @returns {Result} */
+function saved([model, commands], key, change, call, local) {
+  const saving = chatOf(model, key).saving + 1;
+  return [withChat(model, key, { ...change, saving }), [...commands, { do: 'prefer', chat: key, call, local }]];
+}
+
+/** @param {Model} model @param {'muted' | 'closed'} part @param {Key} key @returns {Model} */
+export const withoutLocal = (model, part, key) =>
+  model[part][key]
+    ? { ...model, [part]: Object.fromEntries(Object.entries(model[part]).filter(([other]) => other !== key)) }
+    : model;
+
+/** Moves what was muted or left in this browser to the account. @param {Result} result @returns {Result} */
+export function withLocalSaved(result) {
+  const [model] = result;
+  let next = result;
+  for (const chat of model.personal ? Object.values(model.chats) : []) {
+    const { key } = chat;
+    if (chat.saving || chat.gone || chat.archived) continue;
+    const level = chat.level === 'nothing' ? chat.level : 'muted';
+    if (model.muted[key]) next = saved(next, key, { level }, api.setLevel(key, level), 'muted');
+    if (!model.closed[key] || chat.kind !== 'room' || key === GENERAL) continue;
+    // Leaving a private room would end the access to it, which hiding it never did.
+    next = chat.private
+      ? saved(next, key, { level }, api.setLevel(key, level), 'closed')
+      : saved(next, key, { joined: false, starred: false, unread: 0 }, api.setJoined(chat.name, false), 'closed');
+  }
+  return next;
+}
+
+/** Puts a room on the reader's list. @param {Model} before @param {Key} key @returns {Result} */
+export function joined(before, key) {
+  const model = withoutLocal(before, 'closed', key);
+  const chat = chatOf(model, key);
+  if (chat.joined !== false) return [model, []];
+  const current = isFollowed(model, chat) ? model : withChat(model, key, withoutLines(chat));
+  return saved([current, []], key, { joined: true }, api.setJoined(chat.name, true));
+}
+
+/** @param {Model} model @param {Key} key @param {string} level */
+const withLevel = (model, key, level) =>
+  saved([withoutLocal(model, 'muted', key), []], key, { level }, api.setLevel(key, level));
+
+/** @type {Record<string, (model: Model, message: any) => Model | Result>} */
+export const PREFERENCES = {
+  join: (model, { chat }) => joined(model, chat),
+
+  /** Only the reader's own rooms have stars. */
+  star: (model, { chat, starred }) =>
+    saved(starred ? joined(model, chat) : [model, []], chat, { starred }, api.setStar(chat, starred)),
+
+  level: (model, { chat, level }) => withLevel(model, chat, level),
+
+  mute(model, { chat, muted }) {
+    if (muted) return withLocalSaved([{ ...model, muted: { ...model.muted, [chat]: true } }, []]);
+    const known = chatOf(model, chat);
+    if (model.personal && isMuted(model, known)) return withLevel(model, chat, defaultLevel(known));
+    return withoutLocal(model, 'muted', chat);
+  },
+
+  /** A node has answered a change. */
+  preferred(model, { chat, index = 0, local }) {
+    const known = model.chats[chat];
+    const next = local ? withoutLocal(model, local, chat) : model;
+    if (!known) return next;
+    const done = withChat(next, chat, {
+      saving: Math.max(0, known.saving - 1),
+      changedAt: Math.max(index, known.changedAt),
+    });
+    // Something may have waited for this answer.
+    return index ? withLocalSaved([done, []]) : done;
+  },
+
+  pause: (model, { until }) => [model, [{ do: 'pause', until }]],
+};

@@ -1,0 +1,66 @@
+// @ts-check
+/**
+ * The order of the reader's conversations. Pure.
+ *
+ * @import { Key } from '../state/conversation.js'
+ * @import { Chat, Model } from '../state/model.js'
+ */
+
+import { conversations, isBold, numberOf } from '../state/model.js';
+import { MAIN, isOpen } from '../state/panes.js';
+
+/** Older direct conversations would push the rooms off the screen. */
+const RECENT_DIRECTS = 5;
+
+/** Returns the sections of the sidebar, and how many direct conversations it leaves out. @param {Model} model */
+export function sections(model) {
+  const { rooms, directs } = conversations(model);
+  const main = model.panes[MAIN];
+  // The open one stays, so that the list doesn't move under the pointer.
+  const isCalling = (/** @type {Chat} */ chat) => (chat.key === main.chat ? main.called : numberOf(model, chat) > 0);
+  const all = [...directs, ...rooms];
+  const others = all.filter((chat) => !isCalling(chat));
+  const plain = others.filter((chat) => !chat.starred);
+  const talks = plain.filter((chat) => chat.kind === 'direct');
+  const shown = talks.filter(
+    (chat, at) => model.allDirects || at < RECENT_DIRECTS || isOpen(model, chat.key) || hasUnsent(model, chat.key),
+  );
+  return {
+    calling: all.filter(isCalling),
+    starred: others.filter((chat) => chat.starred).sort((a, b) => a.key.localeCompare(b.key)),
+    directs: shown,
+    rooms: plain.filter((chat) => chat.kind === 'room'),
+    omitted: talks.length - shown.length,
+  };
+}
+
+/** @param {Model} model @param {Key} key */
+const hasUnsent = (model, key) => model.drafts[key] || model.outbox.some((line) => line.chat === key);
+
+/** Returns the conversations from the top of the sidebar to its bottom. @param {Model} model */
+export function inOrder(model) {
+  const { calling, starred, directs, rooms } = sections(model);
+  return [...calling, ...starred, ...directs, ...rooms];
+}
+
+/** Returns the others, beginning below (1) or above (-1) the open conversation. @param {Model} model @param {number} step */
+export function following(model, step) {
+  const all = step > 0 ? inOrder(model) : inOrder(model).reverse();
+  const at = all.findIndex((chat) => chat.key === model.panes[MAIN].chat);
+  return [...all.slice(at + 1), ...all.slice(0, Math.max(at, 0))];
+}
+
+/** Returns the next conversation with a number, or else the next bold one. @param {Model} model @returns {Chat | undefined} */
+export function nextUnread(model, step = 1) {
+  const others = following(model, step);
+  return others.find((chat) => numberOf(model, chat) > 0) ?? others.find((chat) => isBold(model, chat));
+}
+
+/** Returns the likeliest places to go: those with a number, the last visited, and other unread ones. @param {Model} model */
+export function likeliest(model) {
+  const others = inOrder(model).filter((chat) => chat.key !== model.panes[MAIN].chat);
+  const visited = others.filter((chat) => chat.visit).sort((a, b) => (b.visit ?? 0) - (a.visit ?? 0));
+  const calling = others.filter((chat) => numberOf(model, chat) > 0);
+  const unread = others.filter((chat) => isBold(model, chat));
+  return [...new Set([...calling, ...visited.slice(0, 3), ...unread, ...visited, ...others])];
+}

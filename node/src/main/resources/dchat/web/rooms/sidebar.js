@@ -1,0 +1,213 @@
+// @ts-check
+/**
+ * The reader's conversations. Those with a mention or a direct message stand above the part that scrolls.
+ *
+ * @import { Chat, Model } from '../state/model.js'
+ * @typedef {{model: Model, actions: any}} Props
+ */
+
+import { titleOf } from '../accounts/directory.js';
+import { nameTag } from '../accounts/faces.js';
+import { dayWords, spanWords, timeOf } from '../messages/text.js';
+import { isPaused } from '../notifications/levels.js';
+import { badge, icon } from '../page/icons.js';
+import { PATIENCE } from '../page/trouble.js';
+import { h } from '../preact.js';
+import { isGroup } from '../state/conversation.js';
+import { isBold, isMuted, mentionsInAll, numberOf, showsCluster } from '../state/model.js';
+import { nextUnread, sections } from './sections.js';
+
+/** @param {Props} props */
+export function Sidebar({ model, actions }) {
+  const { calling, starred, directs, rooms, omitted } = sections(model);
+  const online = new Set(model.people.connected);
+  const member = model.me?.token;
+  const stop = model.chats[actions.current()] ?? rooms[0];
+  /** @param {Chat[]} chats */
+  const list = (chats) =>
+    h(
+      'ul',
+      null,
+      chats.map((chat) => entry({ model, actions }, chat, online, chat === stop)),
+    );
+  /** @param {string} label @param {string} kind @param {import('../preact.js').ComponentChild} sign */
+  const opener = (label, kind, sign) =>
+    h('button', { class: 'quiet', 'aria-label': label, title: label, onClick: () => actions.dialog({ kind }) }, sign);
+  return h(
+    'nav',
+    { 'aria-label': 'Conversations', onKeyDown: moveFocus },
+    h(
+      'header',
+      null,
+      h('strong', null, 'DChat'),
+      h(
+        'button',
+        { class: 'jump', onClick: () => actions.dialog({ kind: 'switch' }) },
+        'Go to …',
+        h('kbd', null, 'Ctrl K'),
+      ),
+    ),
+    model.personal && h(Shortcuts, { model, actions }),
+    calling.length > 0 && h('div', { class: 'calling' }, heading('For you'), list(calling)),
+    h(
+      'div',
+      { class: 'lists' },
+      starred.length > 0 && [heading('Starred'), list(starred)],
+      (directs.length > 0 || member) &&
+        heading('Direct messages', member && opener('New direct message', 'new-direct', '+')),
+      list(directs),
+      omitted > 0 &&
+        h('button', { class: 'further', onClick: () => actions.set({ allDirects: true }) }, `Show ${omitted} more`),
+      heading(
+        'Rooms',
+        opener('Browse rooms', 'directory', h('small', null, 'Browse')),
+        opener('New room', 'new-room', '+'),
+      ),
+      list(rooms),
+    ),
+    h(
+      'footer',
+      null,
+      h(PauseWords, { model, actions }),
+      h(Me, { model, actions }),
+      h(ClusterWords, { model, actions }),
+    ),
+  );
+}
+
+/** @param {string} title @param {...import('../preact.js').ComponentChild} buttons */
+const heading = (title, ...buttons) => h('h2', null, h('span', null, title), ...buttons);
+
+/** @param {Props} props */
+function Shortcuts({ model, actions }) {
+  /** @param {string} panel @param {string} label @param {string} glyph */
+  const row = (panel, label, glyph, number = 0) =>
+    h(
+      'button',
+      {
+        'aria-pressed': model.panel === panel,
+        onClick: () => actions.set({ panel: model.panel === panel ? null : panel, drawer: false }),
+      },
+      icon(glyph),
+      h('span', { class: 'text' }, label),
+      badge(number),
+    );
+  return h(
+    'div',
+    { class: 'shortcuts' },
+    row('activity', 'Activity', 'bell', mentionsInAll(model)),
+    row('saved', 'Saved', 'saved'),
+    h(
+      'p',
+      null,
+      h(
+        'button',
+        { title: 'Alt Shift ↓', disabled: !nextUnread(model), onClick: () => actions.nextUnread() },
+        'Next unread',
+      ),
+      h('button', { title: 'Shift Esc', onClick: () => actions.markAllRead() }, 'Mark all read'),
+    ),
+  );
+}
+
+/** The conversations are one Tab stop, and the arrows move between them. @param {KeyboardEvent} event */
+function moveFocus(event) {
+  const nav = /** @type {HTMLElement} */ (event.currentTarget);
+  const entries = /** @type {HTMLElement[]} */ ([...nav.querySelectorAll('li button')]);
+  const at = entries.indexOf(/** @type {HTMLElement} */ (event.target));
+  const to = { ArrowUp: at - 1, ArrowDown: at + 1, Home: 0, End: entries.length - 1 }[event.key];
+  if (at < 0 || to === undefined || event.altKey) return;
+  event.preventDefault();
+  entries[to]?.focus();
+}
+
+/** @param {Chat} chat @param {Set<string>} online */
+function signOf(chat, online) {
+  if (chat.kind === 'room') {
+    const title = chat.archived ? 'archived' : chat.private ? 'private' : undefined;
+    return h('span', { class: 'hash', title }, chat.archived ? icon('archive') : chat.private ? icon('lock') : '#');
+  }
+  return isGroup(chat)
+    ? h('span', { class: 'group', title: `${chat.people.length} people and you` }, chat.people.length)
+    : h('span', { class: online.has(chat.name) ? 'here' : 'away', title: online.has(chat.name) ? 'online' : 'away' });
+}
+
+/** Preact calls this once when an entry becomes the open one, so the reader can still scroll away. @param {HTMLElement | null} button */
+const reveal = (button) => button?.scrollIntoView({ block: 'nearest' });
+
+/** @param {Props} props @param {Chat} chat @param {Set<string>} online @param {boolean} isTabStop */
+function entry({ model, actions }, chat, online, isTabStop) {
+  const muted = isMuted(model, chat);
+  const current = chat.key === actions.current();
+  const { text, files } = model.drafts[chat.key] ?? {};
+  const draft = Boolean(text || files?.length) && !current;
+  const refused = model.outbox.some((line) => line.chat === chat.key && line.state === 'rejected');
+  const number = numberOf(model, chat);
+  const bold = isBold(model, chat);
+  const looks = [muted && 'muted', chat.gone && 'gone', bold && 'unread', chat.joined === false && 'visited'];
+  /** @param {string} words */
+  const unseen = (words) => h('span', { class: 'unseen' }, words);
+  return h(
+    'li',
+    { key: chat.key },
+    h(
+      'button',
+      {
+        class: looks.filter(Boolean).join(' '),
+        tabIndex: isTabStop ? 0 : -1,
+        'aria-current': current ? 'page' : undefined,
+        'aria-description': bold && !number ? 'unread' : undefined,
+        ref: current ? reveal : undefined,
+        onClick: () => actions.open(chat.key),
+      },
+      signOf(chat, online),
+      h('span', { class: 'text' }, chat.kind === 'room' ? chat.name : h('bdi', null, titleOf(model, chat))),
+      muted && h('span', { class: 'sign', title: 'Muted' }, icon('muted'), unseen('muted')),
+      draft && h('span', { class: 'sign', title: 'Unsent draft' }, '✎'),
+      refused && h('span', { class: 'sign alarm', title: 'A message wasn’t sent' }, '!', unseen('not sent')),
+      badge(number, 'count call'),
+    ),
+  );
+}
+
+/** @param {Props} props */
+function PauseWords({ model, actions }) {
+  if (!isPaused(model)) return null;
+  const day = dayWords(model.pausedUntil, model.now);
+  return h(
+    'button',
+    { class: 'paused', title: 'Notifications are paused', onClick: () => actions.dialog({ kind: 'pause' }) },
+    icon('muted'),
+    `Paused until ${day === 'Today' ? '' : `${day}, `}${timeOf(model.pausedUntil)}`,
+  );
+}
+
+/** @param {Props} props */
+function Me({ model, actions }) {
+  const { me } = model;
+  if (!me) return h('button', { class: 'me', onClick: () => actions.dialog({ kind: 'sign-in' }) }, 'Sign in');
+  return h(
+    'button',
+    { class: 'me', onClick: () => actions.dialog({ kind: 'account' }) },
+    nameTag(model, me.name, Boolean(me.token || me.ended)),
+    h('small', null, me.token ? 'signed in' : me.ended ? 'signed out' : 'guest'),
+  );
+}
+
+/** The connection's state in a few words, always in the same place. @param {Props} props */
+function ClusterWords({ model, actions }) {
+  const { phase, leader, urls, since } = model.link;
+  const long = model.now - since > PATIENCE;
+  const expert = showsCluster(model);
+  const electing = long ? `No leader for ${spanWords(model.now - since)}` : 'Choosing a leader …';
+  const words = {
+    connecting: 'Connecting …',
+    live: 'Connected',
+    electing: expert ? electing : 'Reconnecting …',
+    offline: long ? `Offline for ${spanWords(model.now - since)}` : 'Reconnecting …',
+  }[phase];
+  if (!expert) return h('p', { class: `state ${phase}` }, words);
+  const led = phase === 'live' ? `${leader} leads ${urls.length} ${urls.length === 1 ? 'node' : 'nodes'}. ` : '';
+  const open = () => actions.set({ panel: 'cluster', drawer: false });
+  return h('button', { class: `state ${phase}`, title: `${led}Show the cluster`, onClick: open }, words);
+}

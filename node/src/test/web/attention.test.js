@@ -1,0 +1,221 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { parse, run } from './composer/slash.js';
+import { pauseEnd } from './notifications/levels.js';
+import { hasSkipped, missingStart } from './reading/screen.js';
+import { roomsLike } from './rooms/directory-dialog.js';
+import { likeliest, nextUnread, sections } from './rooms/sections.js';
+import { AT, MEMBER, after, kept, line, receive, sent, shown, snapshot } from './sample.js';
+import { calls, firstModel, isBold, visitedRooms } from './state/model.js';
+import { update } from './state/update.js';
+
+const ROOMS = ['general', 'ops', 'pets', 'alerts'].map((name) => ({
+  name,
+  topic: name === 'pets' ? 'Cats and dogs' : '',
+}));
+const entry = (room, more) => ({
+  room,
+  joined: true,
+  level: 'mentions',
+  unread: 0,
+  marker: 1000,
+  mentions: 0,
+  ...more,
+});
+const AWAY = { unread: 1, marker: 100, mentions: 1, firstMention: 130 };
+const counts = (ops, more) => ({
+  cursor: 1000,
+  rooms: [entry('general'), entry('alerts'), entry('ops', ops)],
+  dms: [],
+  ...more,
+});
+const start = (unread, more) =>
+  receive(
+    { ...firstModel({ ...kept, me: MEMBER }), ...more },
+    snapshot({ cursor: 1000, rooms: ROOMS, lines: [], unread }),
+  );
+const signedIn = (ops, more) => start(counts(ops, more))[0];
+const inOps = (index, more) => line(index, { room: 'ops', ...more });
+const open = (chat, more) => ({ type: 'open', chat, ...more });
+const keys = (chats) => chats.map(({ key }) => key);
+const done = ([, commands]) => commands.map((command) => command.do);
+const requests = ([, commands]) => commands.flatMap(({ call }) => (call ? `${call.method} ${call.path}` : []));
+
+/** #ops with 61 unread messages, of which the 30th is a mention, before the timeline has shown any. */
+function backFromLeave(how) {
+  const lines = Array.from({ length: 71 }, (_, at) => inOps(91 + at, at === 39 ? { cause: 'mention' } : {}));
+  return after(signedIn(AWAY), open('#ops', how), { type: 'page', chat: '#ops', place: 'latest', lines, more: true });
+}
+const arrivedAt = (model, from, to) => update(model, shown(from, to, { moved: true, started: model.panes.main.start }));
+
+test('a mention has its badge although the snapshot has no message of its room', () => {
+  const model = signedIn(AWAY);
+  assert.deepEqual([calls(model), keys(sections(model).calling)], [1, ['#ops']]);
+});
+
+test('a room opens at its first unread message or mention, which is loaded however old it is', () => {
+  const startOf = (ops) => missingStart(after(signedIn(ops), open('#ops')), '#ops');
+  assert.equal(startOf(AWAY), 101);
+  assert.equal(startOf({ ...AWAY, firstMention: 40 }), 40);
+  assert.equal(startOf({ unread: 1, marker: 0, firstUnread: 700 }), 700);
+  assert.equal(startOf({ ...AWAY, joined: false }), 130);
+  assert.equal(startOf({}), undefined);
+  assert.equal(missingStart(backFromLeave(), '#ops'), undefined);
+});
+
+test('only what was on the screen is read', () => {
+  const [first, commands] = arrivedAt(backFromLeave(), 99, 112);
+  assert.deepEqual(commands, [{ do: 'mark-read', chat: '#ops', index: 112 }]);
+  assert.deepEqual([first.chats['#ops'].unread, calls(first)], [49, 1]);
+  const [scrolled, more] = update(first, shown(150, 161));
+  assert.deepEqual([scrolled.chats['#ops'].unread, calls(scrolled), more.length], [0, 0, 1]);
+});
+
+test('nothing is read in a hidden page, or behind the list or a panel of a phone', () => {
+  for (const change of [{ visible: false }, { narrow: true, drawer: true }, { narrow: true, panel: 'activity' }])
+    assert.deepEqual(arrivedAt({ ...backFromLeave(), ...change }, 99, 112)[1], []);
+});
+
+test('a jump reads the mention that it shows, and leaves the messages above unread', () => {
+  const [model, commands] = arrivedAt(backFromLeave({ line: inOps(130) }), 125, 135);
+  assert.deepEqual(commands, [{ do: 'read-items', chat: '#ops', messages: [130] }]);
+  assert.ok(hasSkipped(model, model.chats['#ops'], model.panes.main));
+  assert.deepEqual(update(model, shown(126, 136))[1], []);
+  assert.deepEqual(arrivedAt(after(model, { type: 'latest' }), 150, 161)[1], []);
+});
+
+test('a flood of messages is not read before it was shown', () => {
+  const [watching] = receive(signedIn({}), ['chat', line(1001)]);
+  const flood = Array.from({ length: 50 }, (_, at) => ['chat', line(1002 + at)]);
+  const [model] = receive(after(watching, shown(1001, 1001)), ...flood);
+  assert.equal(arrivedAt(model, 1040, 1051)[0].chats['#general'].unread, 45);
+});
+
+test('counts that lack the latest marker or the latest message are brought up to date', () => {
+  const [read] = arrivedAt(backFromLeave(), 99, 135);
+  assert.equal(calls(after(read, { type: 'unread', ...counts(AWAY) })), 0);
+  const [called] = receive(signedIn(AWAY), ['chat', inOps(1005, { cause: 'reply' })]);
+  assert.equal(calls(after(called, { type: 'unread', ...counts(AWAY, { cursor: 1004 }) })), 2);
+  const counted = after(called, { type: 'unread', ...counts({ ...AWAY, mentions: 2 }, { cursor: 1005 }) });
+  assert.equal(calls(counted), 2);
+  assert.equal(calls(after(counted, { type: 'unread', ...counts({}, { cursor: 1001 }) })), 2);
+});
+
+test('whatever may change a number asks the node', () => {
+  for (const event of [
+    ['read', { room: 'ops', marker: 120 }],
+    ['message_delete', { room: 'ops', message: 'm130' }],
+    ['message_edit', { room: 'ops', message: 'm130', text: 'never mind' }],
+    ['message_edit', { room: 'pets', message: 'm7', text: '@ann', cause: 'mention' }],
+    ['room_add', { id: 'room 1', room: 'plans', user: 'bob' }],
+    ['room_change', { room: 'ops' }],
+    ['preferences', {}],
+  ])
+    assert.ok(done(receive(signedIn(AWAY), [event[0], { index: 1001, ...event[1] }])).includes('unread'), event[0]);
+});
+
+test('an edit notifies only if it adds a mention', () => {
+  const edit = { index: 1001, room: 'ops', user: 'bob', message: 'm7', text: '@ann', cause: 'mention' };
+  const [model] = receive(signedIn({}), ['message_edit', edit]);
+  const answered = (ops) => done(update(model, { type: 'unread', ...counts(ops, { cursor: 1001 }) }));
+  assert.deepEqual([answered({ mentions: 1, firstMention: 7 }), answered({})], [['notify'], []]);
+});
+
+test('a message that was marked as unread, here or elsewhere, stays unread on the screen', () => {
+  const read = after(arrivedAt(backFromLeave(), 99, 112)[0], shown(150, 161));
+  const here = update(read, { type: 'mark-unread', chat: '#ops', line: inOps(155) });
+  assert.deepEqual(here[1], [{ do: 'mark-unread', chat: '#ops', index: 155 }]);
+  for (const [model] of [here, receive(read, ['read', { index: 1001, room: 'ops', marker: 154, back: true }])]) {
+    const [later, commands] = update(model, shown(150, 161));
+    assert.deepEqual([later.chats['#ops'].unread, commands], [7, []]);
+    assert.deepEqual(after(later, open('#general'), open('#ops')).panes.main.start, { index: 155 });
+  }
+});
+
+test('the level and the pause decide what notifies, and a mention always has a number', () => {
+  const outcome = (level, more, pausedUntil) => {
+    const result = receive(signedIn({ level }, { pausedUntil }), ['chat', inOps(1001, { text: '@ann', ...more })]);
+    return [done(result).includes('notify'), calls(result[0]), isBold(result[0], result[0].chats['#ops'])];
+  };
+  const cause = { cause: 'mention' };
+  assert.deepEqual(outcome('all'), [true, 0, true]);
+  assert.deepEqual(outcome('mentions'), [false, 0, true]);
+  assert.deepEqual(outcome('muted'), [false, 0, false]);
+  assert.deepEqual(outcome('muted', cause), [true, 1, true]);
+  assert.deepEqual(outcome('nothing', cause), [false, 1, true]);
+  assert.deepEqual(outcome('all', cause, AT), [false, 1, true]);
+});
+
+test('a room that isn’t joined is listed for a mention, streamed while it is open, and joined by writing', () => {
+  assert.deepEqual(keys(sections(signedIn({})).rooms), ['#general', '#alerts', '#ops']);
+  const [called] = receive(signedIn({}), ['chat', line(1001, { room: 'pets', cause: 'mention' })]);
+  assert.deepEqual([keys(sections(called).calling), called.chats['#pets'].lines], [['#pets'], []]);
+  const visiting = after(called, open('#pets'), sent('hi', { chat: '#pets', who: 'ann', id: 'm1002' }));
+  assert.deepEqual(visitedRooms(visiting), ['pets']);
+  const written = receive(visiting, ['chat', line(1002, { room: 'pets', user: 'ann' })]);
+  assert.deepEqual(requests(written), ['PUT /v1/rooms/pets/members/me']);
+  const [streamed] = receive(visiting, ['chat', line(1003, { room: 'pets' })]);
+  assert.deepEqual(after(streamed, open('#general'), open('#pets')).chats['#pets'].lines, []);
+});
+
+test('what this browser has muted or hidden moves to the account once, and no private room is left', () => {
+  const local = { muted: { '#alerts': true }, closed: { '#ops': true } };
+  const moving = start(counts({}), local);
+  assert.deepEqual(requests(moving), ['DELETE /v1/rooms/ops/members/me', 'PUT /v1/rooms/alerts/notifications']);
+  const stored = (chat, part) => ({ type: 'preferred', chat, index: 1001, local: part });
+  const model = after(moving[0], stored('#ops', 'closed'), stored('#alerts', 'muted'));
+  assert.deepEqual([model.muted, model.closed, model.chats['#alerts'].level], [{}, {}, 'muted']);
+  const closed = after(signedIn({}), { type: 'rooms', rooms: [{ name: 'ops', private: true }] });
+  const hidden = update(closed, { type: 'kept', kept: { closed: local.closed } });
+  assert.deepEqual(requests(hidden), ['PUT /v1/rooms/ops/notifications']);
+});
+
+test('numbers come first for next unread and Ctrl K, and the open conversation keeps its place', () => {
+  const [model] = receive(signedIn(AWAY), ['chat', line(1001, { room: 'alerts' })]);
+  assert.deepEqual([nextUnread(model).key, keys(likeliest(model))], ['#ops', ['#ops', '#alerts']]);
+  const read = after(model, open('#ops'), { type: 'mark-read', chat: '#ops' });
+  assert.deepEqual([keys(sections(read).calling), nextUnread(read).key], [['#ops'], '#alerts']);
+  assert.deepEqual(sections(after(read, open('#alerts'))).calling, []);
+  assert.deepEqual(keys(roomsLike(model, 'DOGS cat')), ['#pets']);
+});
+
+test('a link to a message waits until the reader has signed in', () => {
+  const guest = after(firstModel({ ...kept, me: null }), { type: 'link', index: 130 });
+  const asked = after(receive(guest, snapshot())[0], { type: 'message-found', index: 130 });
+  assert.equal(asked.dialog.kind, 'sign-in');
+  const [member, commands] = receive(after(asked, { type: 'become', me: MEMBER }), snapshot({ unread: counts({}) }));
+  assert.deepEqual(commands.at(-1), { do: 'find-message', index: 130 });
+  const { panes, linked } = after(member, { type: 'message-found', index: 130, message: inOps(130) });
+  assert.deepEqual([panes.main.chat, panes.main.jump, linked], ['#ops', { id: 'm130' }, 0]);
+  assert.match(after(member, { type: 'message-found', index: 130 }).notice, /deleted, or you can’t read/);
+});
+
+test('commands change the account, or say what is wrong', () => {
+  const type = (text) => {
+    let result = [after(signedIn({}), open('#ops')), []];
+    const dispatch = (message) => void (result = update(result[0], message));
+    return (
+      run(parse(text), result[0], { dispatch, open() {}, set() {} }) || requests(result).join() || done(result).join()
+    );
+  };
+  assert.equal(type('/join #pets'), 'PUT /v1/rooms/pets/members/me');
+  assert.equal(type('/leave'), 'DELETE /v1/rooms/ops/members/me');
+  assert.equal(type('/star'), 'PUT /v1/rooms/ops/star');
+  assert.equal(type('/mute'), 'PUT /v1/rooms/ops/notifications');
+  assert.equal(type('/notify ALL'), 'PUT /v1/rooms/ops/notifications');
+  assert.equal(type('/read all'), 'mark-all-read');
+  assert.equal(type('/pause off'), 'pause');
+  for (const wrong of ['/notify loud', '/read everything', '/pause 2 years']) assert.match(type(wrong), /^Write /);
+  assert.match(type('/leave general'), /Nobody can leave/);
+});
+
+test('a pause ends after a duration, at a time or on a date, within a year', () => {
+  const local = (text) => new Date(text).toISOString();
+  const end = (text) => pauseEnd(text, new Date('2027-01-04T12:00').getTime());
+  assert.deepEqual(
+    ['2h', '17:00', '9:00', '2027-02-01'].map(end),
+    ['2027-01-04T14:00', '2027-01-04T17:00', '2027-01-05T09:00', '2027-02-01T00:00'].map(local),
+  );
+  for (const wrong of ['0m', '53w', '25:00', '2027-02-30', '2026-12-01', '2027', '1M'])
+    assert.equal(end(wrong), '', wrong);
+});
