@@ -12,6 +12,9 @@ const [get, put, post, patch, remove] = ['GET', 'PUT', 'POST', 'PATCH', 'DELETE'
   (method) => /** @type {(path: string, body?: unknown) => Call} */ ((path, body) => ({ method, path, body })),
 );
 
+/** Nodes of earlier versions refuse a time zone, so only a search with a date has one. @param {string} search */
+const zoneFor = (search) => (/\b(before|after|on|during):/i.test(search) ? Intl.DateTimeFormat().resolvedOptions().timeZone : '');
+
 /** @satisfies {Record<string, (chat: Key, ...values: any[]) => Call>} */
 const IN_CONVERSATIONS = {
   messages: (chat, parameters) => get(`${chatPath(chat)}/messages${query(parameters)}`),
@@ -43,7 +46,7 @@ export const api = {
   message: (index) => get(path`/v1/messages/${index}`),
   pause: (until) => put('/v1/accounts/me/pause', { until }),
   endPause: () => remove('/v1/accounts/me/pause'),
-  search: (q, before) => get(`/v1/search${query({ limit: 50, q, before })}`),
+  search: (q, before) => get(`/v1/search${query({ limit: 50, q, before, timeZone: zoneFor(q) })}`),
   saved: () => get('/v1/saved'),
   cluster: () => get('/v1/cluster'),
   file: (id) => get(path`/v1/files/${id}`),

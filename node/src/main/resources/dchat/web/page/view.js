@@ -21,7 +21,7 @@ const Dialogs = lazy(() => import('./dialogs.js'), 'Dialogs');
 const PANELS = {
   activity: ['Activity', lazy(() => import('../activity/activity-panel.js'), 'ActivityPanel')],
   people: ['People', lazy(() => import('./panels.js'), 'PeoplePanel')],
-  search: ['Search', lazy(() => import('./panels.js'), 'SearchPanel')],
+  search: ['Search', lazy(() => import('../search/search-panel.js'), 'SearchPanel')],
   pins: ['Pinned', lazy(() => import('./panels.js'), 'PinsPanel')],
   saved: ['Saved', lazy(() => import('../messages/saved-panel.js'), 'SavedPanel')],
   cluster: ['Cluster', lazy(() => import('../cluster/cluster.js'), 'ClusterPage')],

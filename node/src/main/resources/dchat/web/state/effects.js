@@ -120,7 +120,8 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
     async search({ text, before }) {
       const answer = await get(api.search(text, before));
       if (answer === OBSOLETE) return;
-      const found = answer.ok ? inLines(answer.data.messages) : [];
+      const withMatches = (message, i) => ({ ...message, matches: { ...answer.data.matches?.[i], searched: message.text } });
+      const found = answer.ok ? inLines(answer.data.messages.map(withMatches)) : [];
       dispatch({ type: 'found', text, found, more: answer.data?.prev, append: Boolean(before), problem: answer.reason, missingSince: answer.data?.missingSince });
     },
 

@@ -102,8 +102,8 @@ final class Effects implements AutoCloseable {
         }
       }
       case Cmd.ReadDisplayNames r -> threads.execute(people::readProfiles);
-      case Cmd.Search(String words) ->
-          ask(() -> new Msg.Searched(words, client.library().search(words)));
+      case Cmd.Search(String words, var known) ->
+          ask(() -> new Msg.Searched(words, client.library().search(words, known)));
       case Cmd.SignIn signIn -> threads.execute(() -> signIn(signIn));
       case Cmd.Ask(ApiAction<?> action) -> untilEnded(() -> people.ask(action));
       case Cmd.Weigh(ApiAction<?> preview, ApiAction<?> change) ->

@@ -90,6 +90,15 @@ class BrowserRoomsIT {
       bob.locator("#line").press("Enter");
       assertThat(carl.locator("nav").getByText("launch")).isHidden();
       say(carl, "/search fish");
+      assertThat(carl.locator(".hit mark")).hasText("fish");
+      Assertions.assertThat(WebBrowser.accessibilityProblems(carl)).isEmpty();
+      carl.keyboard().press("ArrowDown");
+      assertThat(carl.locator(".hit")).isFocused();
+      carl.keyboard().press("Escape");
+      assertThat(carl.locator("aside")).isHidden();
+      say(carl, "/search in:launch after:2020");
+      assertThat(carl.locator(".search-page [role=status]")).hasText("1 found");
+      assertThat(carl.locator(".hit mark")).isHidden();
       carl.locator(".hit").click();
       assertThat(carl.locator(".obstacle")).containsText("#launch is archived");
       assertThat(lines(carl)).hasText("the red fish");

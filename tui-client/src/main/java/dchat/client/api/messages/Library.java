@@ -15,17 +15,21 @@ import dchat.client.api.transport.Binding;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
 import dchat.client.api.transport.Request;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /** Searches for messages and people, and reads older messages. Uses the session if there is one. */
 public final class Library {
-  /** The maximum number of results. To find older messages, add another word. */
-  private static final int MOST_FOUND = 50;
+  private static final int PAGE_RESULTS = 50;
+
+  /** Nodes of earlier versions refuse a time zone, so it is only sent if it matters. */
+  private static final Pattern DATE_FILTER = Pattern.compile("(?i)\\b(before|after|on|during):");
 
   private static final int PAGE_LINES = 100;
 
@@ -35,11 +39,35 @@ public final class Library {
     this.cluster = cluster;
   }
 
-  /** Finds messages with these words, newest first, on the first node that answers. */
+  /** Finds messages by words and filters, newest first, on the first node that answers. */
   public Outcome<SearchResults> search(String words) {
-    return askForMessages("/v1/search?limit=" + MOST_FOUND + "&q=" + Request.encoded(words))
-        .map(Reply::body)
-        .map(body -> new SearchResults(messages(body), Json.optionalInstant(body, "missingSince")));
+    return search(words, SearchResults.NONE);
+  }
+
+  /** Adds the next page to the results that are known. */
+  public Outcome<SearchResults> search(String words, SearchResults known) {
+    String zone =
+        DATE_FILTER.matcher(words).find()
+            ? "&timeZone=" + Request.encoded(ZoneId.systemDefault().getId())
+            : "";
+    String before = known.older().map(cursor -> "&before=" + Request.encoded(cursor)).orElse("");
+    return askForMessages(
+            "/v1/search?limit=" + PAGE_RESULTS + zone + before + "&q=" + Request.encoded(words))
+        .map(reply -> known.followedBy(results(reply.body())));
+  }
+
+  private SearchResults results(JsonNode body) {
+    Map<Long, Matches> matches = new HashMap<>();
+    for (int i = 0; i < body.path("messages").size(); i++) {
+      JsonNode message = body.path("messages").path(i);
+      matches.put(
+          message.path("index").asLong(), Matches.of(body.path("matches").path(i), message));
+    }
+    return new SearchResults(
+        messages(body),
+        Json.optionalInstant(body, "missingSince"),
+        matches,
+        Optional.ofNullable(body.path("prev").textValue()));
   }
 
   /** Finds registered names with this prefix of at least two characters. */

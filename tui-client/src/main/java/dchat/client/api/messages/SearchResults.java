@@ -1,21 +1,45 @@
 package dchat.client.api.messages;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The messages found, newest first.
  *
  * @param missingSince messages from this time on can't be found yet; empty if all can be
+ * @param matches by the index of the message; none if the messages aren't from a search
+ * @param older the cursor for the next page; empty after the last one
  */
-public record SearchResults(List<ChatEvent> lines, Optional<Instant> missingSince) {
+public record SearchResults(
+    List<ChatEvent> lines,
+    Optional<Instant> missingSince,
+    Map<Long, Matches> matches,
+    Optional<String> older) {
+
+  /** What there is before the first page. */
+  public static final SearchResults NONE = new SearchResults(List.of());
+
   public SearchResults {
     lines = List.copyOf(lines);
+    matches = Map.copyOf(matches);
   }
 
-  /** Creates the results of a complete search. */
+  /** Creates a complete list without matches. */
   public SearchResults(List<ChatEvent> lines) {
-    this(lines, Optional.empty());
+    this(lines, Optional.empty(), Map.of(), Optional.empty());
+  }
+
+  SearchResults followedBy(SearchResults next) {
+    Map<Long, Matches> all = new HashMap<>(matches);
+    all.putAll(next.matches);
+    return new SearchResults(
+        Stream.concat(lines.stream(), next.lines.stream()).toList(),
+        next.missingSince,
+        all,
+        next.older);
   }
 }

@@ -6,6 +6,7 @@ import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.api.messages.Part;
+import dchat.client.api.messages.SearchResults;
 import dchat.client.api.moderation.Restriction;
 import dchat.client.api.rooms.RoomCalls;
 import dchat.client.tui.input.Enrolment;
@@ -30,8 +31,8 @@ public sealed interface Cmd {
   /** Asks for the cluster's state. */
   record Poll() implements Cmd {}
 
-  /** Searches for messages. Ends in exactly one {@link Msg.Searched}. */
-  record Search(String words) implements Cmd {}
+  /** Adds a page to the known results of a search. Ends in exactly one {@link Msg.Searched}. */
+  record Search(String words, SearchResults known) implements Cmd {}
 
   /**
    * Signs in, after setting a new password if there is one. Ends in exactly one {@link

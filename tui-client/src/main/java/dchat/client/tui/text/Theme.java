@@ -89,7 +89,7 @@ public enum Theme {
       case MENTION -> Style.of(ANSI.MAGENTA, SGR.BOLD);
       case HEADING, OWN -> Style.of(ANSI.DEFAULT, SGR.BOLD);
       case SELECTED, BAR -> Style.of(ANSI.DEFAULT, SGR.REVERSE);
-      case BAR_WARNING -> new Style(ANSI.BLACK, ANSI.YELLOW, List.of());
+      case MATCH, BAR_WARNING -> new Style(ANSI.BLACK, ANSI.YELLOW, List.of());
       case BAR_ERROR -> new Style(ANSI.WHITE_BRIGHT, ANSI.RED, List.of(SGR.BOLD));
       case NICK_0 -> Style.of(ANSI.GREEN);
       case NICK_1 -> Style.of(ANSI.CYAN);
@@ -103,6 +103,7 @@ public enum Theme {
   private static Style plain(Tone tone) {
     return switch (tone) {
       case MENTION, HEADING, OWN, WARNING, ERROR -> Style.of(ANSI.DEFAULT, SGR.BOLD);
+      case MATCH -> Style.of(ANSI.DEFAULT, SGR.BOLD, SGR.UNDERLINE);
       case SELECTED, BAR -> Style.of(ANSI.DEFAULT, SGR.REVERSE);
       case BAR_WARNING, BAR_ERROR -> Style.of(ANSI.DEFAULT, SGR.REVERSE, SGR.BOLD);
       default -> Style.of(ANSI.DEFAULT);

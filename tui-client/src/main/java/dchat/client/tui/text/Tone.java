@@ -13,6 +13,7 @@ public enum Tone {
   ERROR('e'),
   NOTICE('n'),
   MENTION('m'),
+  MATCH('f'),
   HEADING('h'),
   SELECTED('s'),
   OWN('o'),

@@ -35,9 +35,15 @@ final class Pages {
     }
     if (!hits.isEmpty() && (key.name() == Key.Name.UP || key.name() == Key.Name.DOWN)) {
       int step = key.name() == Key.Name.UP ? -1 : 1;
-      return Step.of(choose(model, search, Math.clamp(search.chosen() + step, 0, hits.size() - 1)));
+      int chosen = Math.clamp(search.chosen() + step, 0, hits.size() - 1);
+      Model moved = choose(model, search, chosen);
+      return chosen == hits.size() - 1 ? Searches.loadOlder(moved, search) : Step.of(moved);
     }
     int rows = SearchPage.rows(timeline, search, pageWidth(model)).size();
+    boolean scrollsDown = key.name() == Key.Name.PAGE_DOWN || key.name() == Key.Name.WHEEL_DOWN;
+    if (scrollsDown && search.scroll() + Layout.of(model).height() >= rows) {
+      return Searches.loadOlder(model, search);
+    }
     return page(
         model,
         key,

@@ -80,7 +80,7 @@ final class SlashCommands {
         "who is online, or in this group (also /names)",
         note(m -> Statuses.withAll(m, Rooms.who(m))));
     add("/users PREFIX", "find registered names (also /whois)", DirectMessages::find);
-    add("/search WORDS", "search all rooms and direct messages", SlashCommands::search);
+    add("/search WORDS", "find messages; also from: in: has:file on:", Searches::begin);
     add("/upload FILE", "send files", inRoom((m, a) -> Attachments.upload(m, newId.get(), a)));
     add("/save [FILE]", "save the last file of this conversation", Attachments::save);
     add("/pins [WHO]", "list pins; let moderators or members pin here", RoomCommands::pins);
@@ -270,12 +270,6 @@ final class SlashCommands {
         .map(url -> Step.of(model, new Cmd.Reconnect(Optional.of(url))))
         .orElseGet(
             () -> Step.of(model.error("no member " + wanted + " is known; /node lists all")));
-  }
-
-  private static Step search(Model model, String words) {
-    return words.isEmpty()
-        ? Step.of(model.error("add words to search for: /search red fish"))
-        : Step.of(model.mode(new Mode.Search(words, Optional.empty(), 0)), new Cmd.Search(words));
   }
 
   /** Guests choose the name under which they write. Members have an account for that. */

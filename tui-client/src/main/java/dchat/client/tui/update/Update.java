@@ -20,7 +20,6 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Mentionable;
-import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pane;
@@ -114,7 +113,7 @@ public final class Update {
       case Msg.Recalled recalled -> Outgoing.onRecalled(model, recalled);
       case Msg.Keeping(Optional<String> reason) -> Step.of(Outgoing.onKeeping(model, reason));
       case Msg.Searched(String words, Outcome<SearchResults> outcome) ->
-          Step.of(onSearched(model, words, outcome));
+          Step.of(Searches.onAnswer(model, words, outcome));
       case Msg.SignInEnded ended -> SigningIn.onEnded(model, ended).then(Outgoing::pump);
       case Msg.Exposed exposed -> Step.of(SigningIn.onExposed(model, exposed));
       case Msg.AccountChanged changed -> SigningIn.onAccountChanged(model, changed);
@@ -437,13 +436,6 @@ public final class Update {
                     model.change(conversation.id(), t -> t.asked(part)),
                     new Cmd.GetPart(conversation.id(), part)))
         .orElseGet(() -> Step.of(model));
-  }
-
-  /** Shows the results, unless the reader has already closed the search. */
-  private static Model onSearched(Model model, String words, Outcome<SearchResults> outcome) {
-    boolean waits =
-        model.pane().mode() instanceof Mode.Search search && search.words().equals(words);
-    return waits ? model.mode(new Mode.Search(words, Optional.of(outcome), 0)) : model;
   }
 
   private static Step onPolled(Model model, Survey survey) {

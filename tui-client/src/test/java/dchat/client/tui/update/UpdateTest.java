@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -228,7 +229,7 @@ class UpdateTest {
   @Test
   void a_search_opens_a_page_and_shows_the_results_later() {
     c.enter("/search red fish");
-    assertThat(c.commands).contains(new Cmd.Search("red fish"));
+    assertThat(c.commands).contains(new Cmd.Search("red fish", SearchResults.NONE));
     assertThat(c.screen()).contains("SEARCH red fish").contains("searching ...");
     c.send(new Msg.Searched("red fish", new Outcome.Done<>(found("a red fish"))));
     assertThat(c.screen()).contains("one message").contains("#ops bob").contains("  a red fish");
@@ -259,13 +260,34 @@ class UpdateTest {
   }
 
   @Test
+  void older_results_are_loaded_at_the_end_of_the_list() {
+    var first =
+        new SearchResults(
+            found("one", "two").lines(), Optional.empty(), Map.of(), Optional.of("c"));
+    c.enter("/search from:bob").send(new Msg.Searched("from:bob", new Outcome.Done<>(first)));
+    assertThat(c.screen()).contains("the newest 2 messages; there are older ones");
+    c.press(Key.Name.DOWN);
+    assertThat(c.commands).contains(new Cmd.Search("from:bob", first));
+
+    c.send(new Msg.Searched("from:bob", new Outcome.Unavailable<>("no node")));
+    assertThat(c.screen()).contains("  two");
+    c.send(new Msg.Searched("from:bob", new Outcome.Done<>(found("one", "two", "three"))));
+    assertThat(c.screen()).contains("3 messages", "  three");
+    assertThat(((Mode.Search) c.model.pane().mode()).chosen()).isEqualTo(1);
+  }
+
+  @Test
   void a_search_shows_since_when_messages_are_missing() {
     c.enter("/search fish").send(new Msg.Searched("fish", new Outcome.Done<>(found())));
     assertThat(c.screen()).contains("nothing found").doesNotContain("can't be found yet");
     Optional<Instant> since = Optional.of(TestClient.START);
     for (SearchResults some : List.of(found(), found("fish"))) {
       c.press(Key.Name.ESCAPE).enter("/search fish");
-      c.send(new Msg.Searched("fish", new Outcome.Done<>(new SearchResults(some.lines(), since))));
+      c.send(
+          new Msg.Searched(
+              "fish",
+              new Outcome.Done<>(
+                  new SearchResults(some.lines(), since, Map.of(), Optional.empty()))));
       assertThat(c.screen()).contains("Messages since Fri 20 Nov 2026 14:00 can't be found yet");
     }
   }

@@ -1,0 +1,34 @@
+// @ts-check
+/** One message in a list of results. A click opens it in its conversation. */
+
+import { h } from '../preact.js';
+import { titleOf } from '../accounts/directory.js';
+import { nameTag } from '../accounts/faces.js';
+import { isOnlyNames } from '../files/attachments.js';
+import { dayWords, momentOf, timeOf } from '../messages/text.js';
+import { conversationOf, keyIn } from '../state/conversation.js';
+import { excerpt, parts } from './excerpt.js';
+
+/** @param {import('./excerpt.js').Part[]} all */
+const marked = (all) => all.map(({ text, match }) => (match ? h('mark', null, text) : text));
+
+/** @param {any} message @param {import('../state/model.js').Model} model @param {any} actions */
+export function hit(message, model, actions) {
+  const { at, text, files = [], matches } = message;
+  const chat = conversationOf(keyIn(message, model.me?.name));
+  // After an edit, the positions belong to another text.
+  const inText = (matches?.searched === text && matches.text) || [];
+  const author = nameTag(model, message.user, Boolean(message.member));
+  const place = h('span', null, author, ' in ', h('bdi', null, titleOf(model, chat)));
+  const time = h('time', { dateTime: at, title: momentOf(at) }, `${dayWords(at, model.now)}, ${timeOf(at)}`);
+  const names = files.map((/** @type {{name: string}} */ { name }, /** @type {number} */ i) =>
+    h('span', { class: 'file-name' }, h('bdi', null, marked(parts(name, matches?.files?.[i] ?? [])))),
+  );
+  return h(
+    'button',
+    { class: 'hit', onClick: () => actions.jump(message) },
+    h('span', { class: 'place' }, place, time),
+    !isOnlyNames(text, files) && h('span', { class: 'what', dir: 'auto' }, marked(excerpt(text, inText))),
+    names,
+  );
+}

@@ -1,0 +1,106 @@
+// @ts-check
+/**
+ * The panel that searches all messages.
+ *
+ * @typedef {{model: import('../state/model.js').Model, actions: any}} Props
+ */
+
+import { Component, h } from '../preact.js';
+import { searchStatus } from '../messages/text.js';
+import { isComposing } from '../page/forms.js';
+import { MAIN, inputId } from '../state/panes.js';
+import { suggestions } from './filters.js';
+import { hit } from './hit.js';
+
+const LABEL = 'Search all messages';
+
+/** @extends {Component<Props>} */
+export class SearchPanel extends Component {
+  /** @type {any} */ input = null;
+  /** @type {any} */ page = null;
+
+  /** The focus may be on the panel's header or nowhere. @param {KeyboardEvent} event */
+  escape = (event) => {
+    const isHere = event.target === document.body || this.page.parentElement.contains(event.target);
+    if (event.key !== 'Escape' || isComposing(event) || !isHere || this.props.model.dialog) return;
+    event.preventDefault();
+    this.props.actions.set({ panel: null });
+    document.getElementById(inputId(MAIN))?.focus();
+  };
+
+  componentDidMount() {
+    document.addEventListener('keydown', this.escape);
+    const { text, found } = this.props.model.search;
+    // On a phone, the keyboard would cover the results.
+    this.type(text, !found || matchMedia('(pointer: fine)').matches);
+  }
+
+  /** Shows what was searched for elsewhere. Between searches, the input belongs to the reader. @param {Props} old */
+  componentDidUpdate(old) {
+    const { text } = this.props.model.search;
+    if (text !== old.model.search.text) this.type(text, true);
+  }
+
+  componentWillUnmount() {
+    document.removeEventListener('keydown', this.escape);
+  }
+
+  /** @param {string} text @param {boolean} focus */
+  type(text, focus) {
+    this.input.value = text;
+    if (focus) this.input.focus();
+    this.forceUpdate();
+  }
+
+  /** @param {Event} event */
+  submit(event) {
+    event.preventDefault();
+    this.props.actions.dispatch({ type: 'search', text: this.input.value.trim() });
+  }
+
+  /** The arrows lead from the input through the results. @param {KeyboardEvent} event */
+  move(event) {
+    const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+    if (!step || event.altKey || isComposing(event)) return;
+    event.preventDefault();
+    const stops = [this.input, ...this.page.querySelectorAll('.hit, .older')];
+    stops[Math.max(0, Math.max(0, stops.indexOf(event.target)) + step)]?.focus();
+  }
+
+  /** The button disappears, so the focus moves to the last result. */
+  showOlder() {
+    const { text, more } = this.props.model.search;
+    this.page.querySelector('li:last-child .hit')?.focus({ preventScroll: true });
+    this.props.actions.dispatch({ type: 'search', text, more });
+  }
+
+  /** @param {Props} props */
+  render({ model, actions }) {
+    const { found, more, busy, problem } = model.search;
+    const input = h('input', {
+      type: 'search',
+      'aria-label': LABEL,
+      placeholder: LABEL,
+      autocapitalize: 'off',
+      ref: (/** @type {any} */ element) => (this.input = element),
+      onInput: () => this.forceUpdate(),
+    });
+    const filters = suggestions(model, this.input?.value ?? '', actions.current()).map(({ label, title, text }) =>
+      h('button', { type: 'button', title, onClick: () => this.type(text, true) }, label),
+    );
+    const results = (found ?? []).map((message) => h('li', { key: message.index }, hit(message, model, actions)));
+    return h(
+      'div',
+      {
+        class: 'search-page',
+        ref: (/** @type {any} */ page) => (this.page = page),
+        onKeyDown: (/** @type {KeyboardEvent} */ event) => this.move(event),
+      },
+      h('form', { role: 'search', onSubmit: (/** @type {Event} */ event) => this.submit(event) }, input),
+      h('div', { class: 'filters', role: 'group', 'aria-label': 'Filters' }, filters),
+      h('p', { role: 'status', class: problem ? 'faint problem' : 'faint' }, searchStatus(model.search, model.now)),
+      h('ol', null, results),
+      more && !busy && h('button', { class: 'older', onClick: () => this.showOlder() }, 'Show older results'),
+    );
+  }
+}
