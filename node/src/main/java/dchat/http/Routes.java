@@ -18,12 +18,14 @@ import dchat.http.endpoint.cluster.HealthEndpoints;
 import dchat.http.endpoint.cluster.MembershipEndpoints;
 import dchat.http.endpoint.cluster.MetricsEndpoint;
 import dchat.http.endpoint.cluster.RecoveryEndpoint;
+import dchat.http.endpoint.conversation.ActivityEndpoints;
 import dchat.http.endpoint.conversation.ChatEndpoint;
 import dchat.http.endpoint.conversation.ConversationEndpoints;
 import dchat.http.endpoint.conversation.MessagesEndpoint;
 import dchat.http.endpoint.conversation.RoomEndpoints;
 import dchat.http.endpoint.conversation.RoomSettingEndpoints;
 import dchat.http.endpoint.conversation.SearchEndpoints;
+import dchat.http.endpoint.conversation.SubscriptionEndpoints;
 import dchat.http.endpoint.conversation.UnreadEndpoints;
 import dchat.http.endpoint.file.FileEndpoints;
 import dchat.http.endpoint.file.FileUsageEndpoint;
@@ -78,6 +80,8 @@ final class Routes {
                     new PortraitEndpoints(context).routes(),
                     new SearchEndpoints(context).routes(),
                     new ConversationEndpoints(context).routes(),
+                    new SubscriptionEndpoints(context).routes(),
+                    new ActivityEndpoints(context).routes(),
                     new SessionEndpoints(context).routes(),
                     new PushEndpoint(context).routes(),
                     new AccountEndpoints(context).routes(),

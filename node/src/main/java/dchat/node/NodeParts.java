@@ -32,6 +32,7 @@ import dchat.service.AuditLines;
 import dchat.service.Authenticator;
 import dchat.service.Consensus;
 import dchat.service.Housekeeping;
+import dchat.service.MentionResolver;
 import dchat.service.Services;
 import dchat.storage.NodeData;
 import dchat.verification.Verification;
@@ -306,7 +307,8 @@ final class NodeParts {
             () -> stateMachine.view().appliedIndex(),
             settings.clients().proposeTimeout(),
             settings.clients().readTimeout(),
-            () -> Housekeeping.foundation(stateMachine.view(), settings.accounts().firstPolicy()));
+            () -> Housekeeping.foundation(stateMachine.view(), settings.accounts().firstPolicy()),
+            new MentionResolver(stateMachine::view, stateMachine.accounts(), presence));
     Authenticator authenticator =
         new Authenticator(
             stateMachine::view,

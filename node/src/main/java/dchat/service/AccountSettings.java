@@ -70,7 +70,7 @@ public record AccountSettings(
 
   private static Policy firstPolicy(Config config) {
     Map<String, String> first = new TreeMap<>();
-    for (String key : List.of("guests", "registration")) {
+    for (String key : List.of("guests", "registration", "new-rooms")) {
       first.put(key, config.getString(key));
     }
     try {

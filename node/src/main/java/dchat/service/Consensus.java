@@ -50,6 +50,7 @@ public final class Consensus {
   private final Duration proposeTimeout;
   private final Duration readTimeout;
   private final Supplier<Optional<LogCommand>> foundation;
+  private final MentionResolver mentions;
 
   /**
    * @param status what this node knows now; cheap
@@ -57,6 +58,7 @@ public final class Consensus {
    * @param proposeTimeout after which the outcome of a command counts as unknown
    * @param readTimeout how long a read may wait until it is fresh
    * @param foundation a command that has to precede all others, as long as it isn't applied; cheap
+   * @param mentions adds whom their text mentions to messages
    */
   public Consensus(
       ActorSystem<?> system,
@@ -65,7 +67,9 @@ public final class Consensus {
       LongSupplier appliedIndex,
       Duration proposeTimeout,
       Duration readTimeout,
-      Supplier<Optional<LogCommand>> foundation) {
+      Supplier<Optional<LogCommand>> foundation,
+      MentionResolver mentions) {
+    this.mentions = mentions;
     this.foundation = foundation;
     this.system = system;
     this.raft = raft;
@@ -106,12 +110,29 @@ public final class Consensus {
   }
 
   private CompletionStage<Outcome> proposeOrEarlier(LogCommand command, boolean forward) {
-    return propose(command, forward)
-        .thenCompose(
-            outcome ->
-                outcome instanceof Outcome.UpgradeUnderWay && command.earlier().isPresent()
-                    ? propose(command.earlier().get(), forward)
-                    : CompletableFuture.completedFuture(outcome));
+    Supplier<CompletionStage<Outcome>> plain =
+        () ->
+            orElse(
+                propose(command, forward),
+                () -> command.earlier().map(earlier -> propose(earlier, forward)));
+    try {
+      return mentions
+          .addTo(command)
+          .map(mentioning -> orElse(propose(mentioning, forward), () -> Optional.of(plain.get())))
+          .orElseGet(plain);
+    } catch (Refusal refusal) {
+      return CompletableFuture.failedFuture(refusal);
+    }
+  }
+
+  private static CompletionStage<Outcome> orElse(
+      CompletionStage<Outcome> proposed,
+      Supplier<Optional<CompletionStage<Outcome>>> duringUpgrade) {
+    return proposed.thenCompose(
+        outcome ->
+            outcome instanceof Outcome.UpgradeUnderWay
+                ? duringUpgrade.get().orElse(proposed)
+                : proposed);
   }
 
   private CompletionStage<Outcome> propose(LogCommand command, boolean forward) {
@@ -145,7 +166,14 @@ public final class Consensus {
       List<? extends LogCommand> commands, boolean forward) {
     List<byte[]> encoded;
     try {
-      encoded = commands.stream().map(CommandCheck::encoded).toList();
+      // A second attempt without mentions would change the order.
+      encoded =
+          commands.stream()
+              .map(
+                  command ->
+                      mentions.isUnderstood() ? mentions.addTo(command).orElse(command) : command)
+              .map(CommandCheck::encoded)
+              .toList();
     } catch (Refusal refusal) {
       return CompletableFuture.failedFuture(refusal);
     }

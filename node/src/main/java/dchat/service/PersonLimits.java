@@ -1,6 +1,7 @@
 package dchat.service;
 
 import dchat.chat.account.Account;
+import dchat.chat.command.AttentionCommand;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ImportCommand;
 import dchat.chat.command.LogCommand;
@@ -16,9 +17,9 @@ import java.util.function.LongSupplier;
 /**
  * Limits how much one person can post. Each node counts commands and characters per account, and
  * for guests per name and address. All guests from one address together get the limits of ten
- * people, because a guest can change names with every message. Read markers are counted separately
- * and may come ten times as fast. So may the commands of bots and webhooks, which also have no
- * limit for text.
+ * people, because a guest can change names with every message. Read markers and preferences are
+ * counted separately and may come ten times as fast. So may the commands of bots and webhooks,
+ * which also have no limit for text.
  */
 public final class PersonLimits {
   /** Characters are counted in units of this many. */
@@ -80,8 +81,9 @@ public final class PersonLimits {
       // Only owners import, and always a lot.
       return Optional.empty();
     }
-    if (command instanceof MessageCommand.MoveMarker marker) {
-      return generous.tryTake("reader " + marker.session().account());
+    if (command instanceof MessageCommand.MoveMarker
+        || command instanceof AttentionCommand.Personal) {
+      return generous.tryTake("reader " + command.sender().orElseThrow().account());
     }
     Optional<String> bot = bot(command);
     if (bot.isPresent()) {

@@ -962,7 +962,7 @@ paths:
       - {$ref: "#/components/parameters/path-name"}
     put:
       operationId: addRoomMember
-      summary: Add someone to a private room (its members)
+      summary: "Add someone to a private room (its members), or join a public room as `me`"
       security: [{session: []}, {admin: []}]
       parameters:
         - {$ref: "#/components/parameters/prefer"}
@@ -973,7 +973,7 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     delete:
       operationId: removeRoomMember
-      summary: "Leave a private room, or remove someone from it (its owner, moderators)"
+      summary: "Leave a room as `me`, or remove someone from a private room (its owner, moderators)"
       security: [{session: []}, {admin: []}]
       parameters:
         - {$ref: "#/components/parameters/prefer"}
@@ -1048,6 +1048,7 @@ paths:
       security: [{}, {session: []}]
       parameters:
         - {name: archived, in: query, schema: {type: boolean, default: false}, description: "lists only archived rooms, without unread counts"}
+        - {name: unread, in: query, schema: {type: boolean, default: true}, description: "false leaves out the counts, which is faster"}
         - {$ref: "#/components/parameters/consistency"}
         - {$ref: "#/components/parameters/minIndex"}
       responses:
@@ -1680,12 +1681,248 @@ paths:
         "200": {$ref: "#/components/responses/Index", description: Marked}
         "307": {$ref: "#/components/responses/Redirect"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/rooms/{room}/star:
+    parameters: [{$ref: "#/components/parameters/path-room"}]
+    put:
+      operationId: starRoom
+      summary: "Star a room, for all of your devices"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Starred}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: unstarRoom
+      summary: "Remove the star"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Removed}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/rooms/{room}/notifications:
+    parameters: [{$ref: "#/components/parameters/path-room"}]
+    put:
+      operationId: setRoomNotifications
+      summary: "Choose which messages of a room notify you, on all devices"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NotificationLevel"}}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Stored}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/rooms/{room}/unread:
+    parameters: [{$ref: "#/components/parameters/path-room"}]
+    put:
+      operationId: markRoomUnread
+      summary: "Mark the message at this index and all later ones as unread"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Marker"}}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Marked}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/rooms/{room}/messages/{id}/saved:
+    parameters: [{$ref: "#/components/parameters/path-room"}, {$ref: "#/components/parameters/path-message"}]
+    put:
+      operationId: saveRoomMessage
+      summary: "Save a message for later; at most 500"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Saved}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: unsaveRoomMessage
+      summary: "Remove a message from your saved ones"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Removed}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/rooms/{room}/audience:
+    parameters: [{$ref: "#/components/parameters/path-room"}]
+    post:
+      operationId: getRoomAudience
+      summary: "Whom a text would notify; nothing is stored"
+      security: [{session: []}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Text"}}}}
+      responses:
+        "200": {description: The audience, content: {application/json: {schema: {$ref: "#/components/schemas/Audience"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/dms/{user}/star:
+    parameters: [{$ref: "#/components/parameters/path-user"}]
+    put:
+      operationId: starDirect
+      summary: "Star a direct conversation, for all of your devices"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Starred}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: unstarDirect
+      summary: "Remove the star"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Removed}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/dms/{user}/notifications:
+    parameters: [{$ref: "#/components/parameters/path-user"}]
+    put:
+      operationId: setDirectNotifications
+      summary: "Choose which messages of a direct conversation notify you, on all devices"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/NotificationLevel"}}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Stored}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/dms/{user}/unread:
+    parameters: [{$ref: "#/components/parameters/path-user"}]
+    put:
+      operationId: markDirectUnread
+      summary: "Mark the message at this index and all later ones as unread"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Marker"}}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Marked}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/dms/{user}/messages/{id}/saved:
+    parameters: [{$ref: "#/components/parameters/path-user"}, {$ref: "#/components/parameters/path-message"}]
+    put:
+      operationId: saveDirectMessage
+      summary: "Save a message for later; at most 500"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Saved}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: unsaveDirectMessage
+      summary: "Remove a message from your saved ones"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Removed}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/dms/{user}/audience:
+    parameters: [{$ref: "#/components/parameters/path-user"}]
+    post:
+      operationId: getDirectAudience
+      summary: "Whom a text would notify; nothing is stored"
+      security: [{session: []}]
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Text"}}}}
+      responses:
+        "200": {description: The audience, content: {application/json: {schema: {$ref: "#/components/schemas/Audience"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/read-markers:
+    put:
+      operationId: markAllRead
+      summary: "Mark all of your conversations as read up to an index"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Marker"}}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Marked}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/activity:
+    get:
+      operationId: getActivity
+      summary: "Mentions of you and replies to you, newest first"
+      security: [{session: []}]
+      parameters:
+        - {name: before, in: query, schema: {type: integer, format: int64, minimum: 0}, description: the index of the last item that you have}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 50}}
+        - {name: unread, in: query, schema: {type: boolean, default: false}, description: lists only unread items}
+        - {$ref: "#/components/parameters/consistency"}
+        - {$ref: "#/components/parameters/minIndex"}
+      responses:
+        "200": {description: A page, content: {application/json: {schema: {$ref: "#/components/schemas/Activity"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/activity/{index}/read:
+    parameters: [{$ref: "#/components/parameters/path-index"}]
+    put:
+      operationId: markActivityRead
+      summary: "Mark one item as read, without moving a read marker"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Marked}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/saved:
+    get:
+      operationId: getSaved
+      summary: "Your saved messages, the last saved first"
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/consistency"}
+        - {$ref: "#/components/parameters/minIndex"}
+      responses:
+        "200": {description: The messages, content: {application/json: {schema: {$ref: "#/components/schemas/Saved"}}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/messages/{index}:
+    parameters: [{$ref: "#/components/parameters/path-index"}]
+    get:
+      operationId: getMessage
+      summary: "The message at a log index, if you may read it"
+      description: "A link to a message is `/#/message/INDEX`."
+      security: [{}, {session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/consistency"}
+        - {$ref: "#/components/parameters/minIndex"}
+      responses:
+        "200": {description: The message, content: {application/json: {schema: {$ref: "#/components/schemas/Event"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/unread:
     get:
       operationId: getUnread
       summary: Unread counts by conversation
       security: [{session: []}]
       parameters:
+        - {name: scope, in: query, schema: {type: string, enum: [joined]}, description: "lists only rooms that you have joined or are mentioned in; a room's `unread` is then 0 or 1, and its `marker` is right before the first unread message"}
         - {$ref: "#/components/parameters/consistency"}
         - {$ref: "#/components/parameters/minIndex"}
       responses:
@@ -1738,6 +1975,12 @@ components:
       required: true
       description: A room
       schema: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
+    path-index:
+      name: index
+      in: path
+      required: true
+      description: A log index
+      schema: {type: integer, format: int64, minimum: 0}
     path-user:
       name: user
       in: path
@@ -2046,6 +2289,7 @@ components:
             - member-exists
             - last-voter
             - too-many-reactions
+            - saved-limit
             - not-a-voter
             - body-too-large
             - text-too-long
@@ -2181,6 +2425,8 @@ components:
               size: {type: integer, format: int64, description: in bytes}
               width: {type: integer, description: of a picture in pixels}
               height: {type: integer, description: of a picture in pixels}
+        mentions: {type: array, items: {type: string}, description: "the names in the text that mean an account, a group or everybody, in lower case"}
+        cause: {type: string, enum: [mention, reply, group, here, channel], description: "why the message is meant for you, if it is"}
         pinned: {type: boolean}
         imported: {type: boolean, description: the message comes from another chat}
         changes:
@@ -2420,6 +2666,8 @@ components:
         owner: {type: string, description: ~ before the name marks a guest}
         private: {type: boolean}
         archived: {type: boolean}
+        default: {type: boolean, description: "false if people aren't in this public room until they join it"}
+        joined: {type: boolean, description: "whether you have joined it; not in the snapshot"}
         formerNames: {type: array, items: {type: string}, description: those that still lead to the room}
         slowMode: {type: integer}
         retention: {type: string, description: "how long messages are kept, if not by the policy"}
@@ -2506,10 +2754,51 @@ components:
         unread: {type: integer}
         orMore: {type: boolean}
         marker: {type: integer, format: int64, description: index of the last message read; 0 if there is none}
+        mentions: {type: integer, description: the number of your unread items of activity there}
+        firstMention: {type: integer, format: int64, description: "the index of the oldest one's message"}
+        level: {type: string, enum: [all, mentions, muted, nothing]}
+        starred: {type: boolean}
     Directs:
       type: object
       required: [dms]
       properties: {dms: {type: array, items: {$ref: "#/components/schemas/Direct"}}}
+    NotificationLevel:
+      type: object
+      additionalProperties: false
+      required: [level]
+      properties:
+        level:
+          type: string
+          enum: [all, mentions, muted, nothing]
+          description: "`all` notifies of every message, `mentions` of those with a `cause`. `muted` leaves out @here and @channel. `nothing` never notifies, but mentions still count"
+    Audience:
+      type: object
+      required: [notified, unreachable, confirm]
+      properties:
+        notified: {type: integer, description: how many people its mentions reach}
+        unreachable: {type: array, items: {type: string}, description: "those it mentions who can't read the conversation"}
+        confirm: {type: boolean, description: "whether to ask the sender: it reaches more than 20 people, or somebody is unreachable"}
+    Activity:
+      type: object
+      required: [items, more, unread]
+      properties:
+        items:
+          type: array
+          items:
+            type: object
+            required: [index, cause, read, message]
+            properties:
+              index: {type: integer, format: int64, description: "of the message, or of the edit that added the mention"}
+              cause: {type: string, enum: [mention, reply, group, here, channel, added]}
+              read: {type: boolean}
+              message: {$ref: "#/components/schemas/Event", description: "for `added`, the `room_add` of the private room"}
+        more: {type: boolean}
+        unread: {type: integer, description: the number of unread items on all pages}
+    Saved:
+      type: object
+      required: [messages]
+      properties:
+        messages: {type: array, items: {$ref: "#/components/schemas/Event"}}
     Unread:
       type: object
       required: [cursor, rooms, dms]
@@ -2525,6 +2814,11 @@ components:
               unread: {type: integer}
               orMore: {type: boolean}
               marker: {type: integer, format: int64}
+              joined: {type: boolean}
+              mentions: {type: integer, description: the number of your unread items of activity there}
+              firstMention: {type: integer, format: int64, description: "the index of the oldest one's message"}
+              level: {type: string, enum: [all, mentions, muted, nothing]}
+              starred: {type: boolean}
         dms: {type: array, items: {$ref: "#/components/schemas/Direct"}}
     Active:
       type: object
@@ -2776,6 +3070,7 @@ components:
         - files.total-mib
         - files.keep
         - push
+        - new-rooms
       properties:
         guests: {type: string, enum: [allow, read-only, deny]}
         registration: {type: string, enum: [open, invite, closed]}
@@ -2790,6 +3085,7 @@ components:
         files.mib-per-day: {type: integer}
         files.total-mib: {oneOf: [{const: unlimited}, {type: integer, minimum: 1, maximum: 999999999}]}
         files.keep: {type: string, pattern: "^(forever|[1-9][0-9]*d)$"}
+        new-rooms: {type: string, enum: [everybody, directory]}
         push: {type: string, enum: [texts, names, "off"]}
     Device:
       type: object
@@ -3034,6 +3330,7 @@ components:
       additionalProperties: false
       properties:
         private: {type: boolean}
+        default: {type: boolean, description: "whether everybody starts in this public room; for moderators, in a request of its own"}
         slowMode:
           type: integer
           description: seconds between two messages of the same person
@@ -3060,6 +3357,7 @@ components:
         files.mib-per-day: {type: integer, minimum: 1}
         files.total-mib: {oneOf: [{const: unlimited}, {type: integer, minimum: 1, maximum: 999999999}]}
         files.keep: {type: string, pattern: "^(forever|[1-9][0-9]*d)$"}
+        new-rooms: {type: string, enum: [everybody, directory]}
         push: {type: string, enum: [texts, names, "off"]}
     Instances:
       type: object
@@ -3175,6 +3473,7 @@ components:
         room: {type: string}
         user: {type: string, description: "the other person, if it is no room"}
         marker: {type: integer, format: int64}
+        back: {type: boolean, description: "messages were marked as unread, so the marker may be lower than before"}
     RoleChange:
       type: object
       required: [index, type, role]

@@ -48,6 +48,11 @@ final class RandomChoices {
   private long uncountedMillis;
   private int ids;
 
+  /** The entries that have posted or edited a text with mentions. */
+  final List<Written> mentioning = new ArrayList<>();
+
+  record Written(Conversation where, long index) {}
+
   RandomChoices(Random random, ChatStateMachine chat) {
     this.random = random;
     this.chat = chat;

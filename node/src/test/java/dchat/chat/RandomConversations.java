@@ -64,6 +64,7 @@ final class RandomConversations {
     addRooms();
     addMessages();
     addFilesAndImports();
+    new RandomAttention(all, a).addAll();
   }
 
   /**

@@ -4,6 +4,7 @@ import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.Mentioning;
 import dchat.chat.command.Once;
 import dchat.raft.log.LogEntry;
 import java.lang.reflect.InvocationTargetException;
@@ -185,6 +186,12 @@ final class RandomLog {
     choices.history.add(command);
     switch (command) {
       case Once once -> tookEffect(once.changed(), index);
+      case Mentioning mentioning -> {
+        mentioning
+            .where()
+            .ifPresent(where -> choices.mentioning.add(new RandomChoices.Written(where, index)));
+        tookEffect(mentioning.command(), index);
+      }
       case AsMember member -> effective.add(member.command().getClass());
       default -> {}
     }

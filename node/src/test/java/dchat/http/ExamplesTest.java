@@ -147,6 +147,13 @@ class ExamplesTest extends HttpTest {
       -                   ann PUT /v1/groups/oncall {"members":["ann"]}
       -                   ann PATCH /v1/groups/oncall {"add":["bob"]}
       groups              ann GET /v1/groups
+      audience            ann POST /v1/rooms/board/audience {"text":"@oncall @builder"}
+      -                   guest POST /chat {"type":"chat","user":"fred","room":"general","text":"@ann hi","id":"a1"}
+      activity            ann GET /v1/activity?limit=1
+      -                   ann PUT /v1/rooms/general/messages/a1/saved
+      saved               ann GET /v1/saved
+      message             ann GET /v1/messages/15
+      unread-in-joined    ann GET /v1/unread?scope=joined
       """;
 
   private static final String ON_A_FOLLOWER =

@@ -29,6 +29,7 @@ import dchat.service.AccountSettings;
 import dchat.service.AuditLines;
 import dchat.service.Authenticator;
 import dchat.service.Consensus;
+import dchat.service.MentionResolver;
 import dchat.service.Services;
 import dchat.storage.DataFolder;
 import dchat.storage.NewData;
@@ -160,7 +161,8 @@ final class HttpFixture implements AutoCloseable {
             () -> chat.view().appliedIndex(),
             settings.proposeTimeout(),
             settings.readTimeout(),
-            Optional::empty);
+            Optional::empty,
+            new MentionResolver(chat::view, chat.accounts(), presence));
     AccountSettings accountSettings = accounts(overrides);
     InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
     services =

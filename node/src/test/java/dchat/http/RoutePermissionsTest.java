@@ -119,6 +119,36 @@ class RoutePermissionsTest extends HttpTest {
       PUT /v1/dms/bob/typing | 401 204 204 204 204 204 403 401 401
       DELETE /v1/dms/bob/messages/nothing | 401 404 404 404 404 404 403 401 401
       PUT /v1/dms/bob/read-marker {"index":1} | 401 200 200 200 200 200 403 401 401
+      PUT /v1/rooms/{room}/star | 401 200 200 200 200 200 403 401 401
+      DELETE /v1/rooms/{room}/star | 401 200 200 200 200 200 403 401 401
+      PUT /v1/rooms/{room}/notifications {"level":"all"} | 401 200 200 200 200 200 403 401 401
+      POST /v1/rooms/{room}/audience {"text":"@here"} | 401 200 200 200 200 200 403 401 401
+      PUT /v1/rooms/{room}/unread {"index":1} | 401 404 404 404 404 404 403 401 401
+      PUT /v1/rooms/{room}/messages/{message}/saved | 401 200 200 200 200 200 403 401 401
+      DELETE /v1/rooms/{room}/messages/{message}/saved | 401 200 200 200 200 200 403 401 401
+      PUT /v1/rooms/{private}/star | 401 404 200 404 404 404 403 401 401
+      DELETE /v1/rooms/{private}/star | 401 404 200 404 404 404 403 401 401
+      PUT /v1/rooms/{private}/notifications {"level":"all"} | 401 404 200 404 404 404 403 401 401
+      POST /v1/rooms/{private}/audience {"text":"@here"} | 401 404 200 404 404 404 403 401 401
+      PUT /v1/rooms/{private}/unread {"index":1} | 401 404 404 404 404 404 403 401 401
+      PUT /v1/rooms/{private}/messages/{secret}/saved | 401 404 200 404 404 404 403 401 401
+      DELETE /v1/rooms/{private}/messages/{secret}/saved | 401 404 200 404 404 404 403 401 401
+      PUT /v1/dms/bob/star | 401 200 200 200 200 200 403 401 401
+      DELETE /v1/dms/bob/star | 401 200 200 200 200 200 403 401 401
+      PUT /v1/dms/bob/notifications {"level":"all"} | 401 200 200 200 200 200 403 401 401
+      POST /v1/dms/bob/audience {"text":"@here"} | 401 200 200 200 200 200 403 401 401
+      PUT /v1/dms/bob/unread {"index":1} | 401 404 404 404 404 404 403 401 401
+      PUT /v1/dms/bob/messages/nothing/saved | 401 404 404 404 404 404 403 401 401
+      DELETE /v1/dms/bob/messages/nothing/saved | 401 404 404 404 404 404 403 401 401
+      PUT /v1/rooms/{room}/members/me | 401 200 200 200 200 200 403 401 401
+      DELETE /v1/rooms/{room}/members/me | 401 200 200 200 200 200 403 401 401
+      GET /v1/activity | 401 200 200 200 200 200 403 401 401
+      PUT /v1/activity/1/read | 401 200 200 200 200 200 403 401 401
+      GET /v1/saved | 401 200 200 200 200 200 403 401 401
+      PUT /v1/read-markers {"index":1} | 401 200 200 200 200 200 403 401 401
+      PUT /v1/rooms/{private}/members/me | 401 404 200 404 404 404 403 401 401
+      PATCH /v1/rooms/{room} {"default":false} | 401 403 403 200 200 403 403 401 401
+      GET /v1/messages/1 | 404 404 404 404 404 404 403 401 401
       GET /v1/unread | 401 200 200 200 200 200 403 401 401
       GET /v1/users/active | 200 200 200 200 200 200 403 401 401
       GET /v1/search?q=hello | 200 200 200 200 200 200 403 401 401

@@ -56,6 +56,8 @@ final class ValidRequests {
       POST /v1/rooms/.room./restore | room=<deleted>
       .* /v1/rooms/.room./members.* | room=<private>
       PATCH /v1/rooms/.room. | slowMode!=0
+      PUT /v1/dms/.user./unread | index=<directIndex>
+      .* /v1/(messages/.index.|rooms/.room./unread) | index=<index>
       PUT /v1/rooms/.room./typing | user=olga
       PUT /v1/dms/.user./messages/.id. | id=<new> text!=hello replyTo=<direct>
       PUT /v1/rooms/.room./messages/.id. | id=<new> text!=hello
@@ -158,6 +160,14 @@ final class ValidRequests {
       }
       case "message" -> put("/v1/rooms/<room>/messages/", name, "{'text':'hello'}");
       case "direct" -> put("/v1/dms/<account>/messages/", name, "{'text':'hello'}");
+      case "index" ->
+          ask("PUT", "/v1/rooms/<room>/messages/" + name, "{'text':'hello'}")
+              .path("index")
+              .asText();
+      case "directIndex" ->
+          ask("PUT", "/v1/dms/<account>/messages/" + name, "{'text':'hello'}")
+              .path("index")
+              .asText();
       case "import" -> put("/v1/imports/", name, "{'room':'<new>'}");
       case "file" -> upload(name, PICTURE, PICTURE.length);
       case "upload" -> upload(name, new byte[131_072], 131_072 + PICTURE.length);

@@ -3,11 +3,15 @@ package dchat.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dchat.chat.ChatView;
+import dchat.chat.account.Accounts;
 import dchat.chat.command.ChatCommand.RoomAdd;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand.FoundPolicy;
+import dchat.chat.moderation.Moderation;
+import dchat.presence.Presence;
 import dchat.raft.RaftActor;
 import java.time.Duration;
 import java.util.List;
@@ -39,7 +43,13 @@ class FoundationTest {
           () -> 0,
           DEADLINE,
           DEADLINE,
-          () -> foundation);
+          () -> foundation,
+          new MentionResolver(
+              () ->
+                  new ChatView(
+                      0, 0, Map.of(), new Moderation(Optional.empty(), Map.of(), Map.of())),
+              new Accounts(),
+              new Presence()));
 
   @AfterAll
   static void stop() {

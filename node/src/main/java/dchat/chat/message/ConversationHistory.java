@@ -2,6 +2,7 @@ package dchat.chat.message;
 
 import dchat.chat.Page;
 import dchat.chat.ReadOnlyJdbi;
+import dchat.chat.attention.Attention;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.RequestIds;
 import dchat.chat.conversation.Conversations;
@@ -37,7 +38,7 @@ public final class ConversationHistory {
    *
    * @param marker log index up to which the account has read; 0 if never
    */
-  public record RoomUnread(Room room, int unread, long marker) {}
+  public record RoomUnread(Room room, int unread, long marker, Attention attention) {}
 
   /**
    * A direct conversation.
@@ -54,7 +55,8 @@ public final class ConversationHistory {
       boolean gone,
       long lastIndex,
       int unread,
-      long marker) {}
+      long marker,
+      Attention attention) {}
 
   /**
    * All conversations of an account, except archived rooms, with their numbers of unread messages.
@@ -63,6 +65,11 @@ public final class ConversationHistory {
 
   public Unread unread(long account) {
     return reading.inTransaction(handle -> UnreadCounts.of(handle, account));
+  }
+
+  /** See {@link UnreadCounts#ofJoined}. */
+  public Unread unreadInJoined(long account) {
+    return reading.inTransaction(handle -> UnreadCounts.ofJoined(handle, account));
   }
 
   /** The public snapshot and the account's unread counts, both from the same moment. */

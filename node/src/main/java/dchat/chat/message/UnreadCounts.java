@@ -1,5 +1,8 @@
 package dchat.chat.message;
 
+import dchat.chat.attention.ActivityHistory;
+import dchat.chat.attention.Attention;
+import dchat.chat.attention.Subscriptions;
 import dchat.chat.command.Conversation;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.Room;
@@ -16,46 +19,107 @@ import java.util.List;
 import org.jdbi.v3.core.Handle;
 
 /** Counts the unread messages of an account. */
-final class UnreadCounts {
+public final class UnreadCounts {
   /**
    * Only so many of the newest messages are looked at in each conversation. Programs never read,
    * and their own messages since the last read one may be half a million.
    */
   private static final int MAX_LOOKED_AT = 200;
 
-  /** Counts only messages since the reader has registered, and has last been shut out. */
-  private static final String COUNT =
-      "(SELECT count(*) FROM (SELECT 1 FROM (SELECT account, log_index FROM chat_event"
-          + " WHERE conversation = c.id AND type = 'chat' AND text IS NOT NULL"
-          // Combine the lower bounds into one, so that the database can use the index.
-          + " AND log_index > (SELECT max(bound) FROM (SELECT :me AS bound UNION ALL SELECT"
-          + " m.marker UNION ALL SELECT "
+  /**
+   * The messages of {@code c} since the reader has read it, has registered or joined, and has last
+   * been shut out. The lower bounds are combined into one, so that the database can use the index.
+   */
+  private static final String LATER =
+      "chat_event WHERE conversation = c.id AND type = 'chat' AND text IS NOT NULL AND log_index >"
+          + " (SELECT max(bound) FROM (SELECT coalesce(s.unread_after, :me) AS bound UNION ALL"
+          + " SELECT m.marker UNION ALL SELECT "
           + Visibility.MISSED_UNTIL
-          + ") AS bounds) ORDER BY log_index DESC LIMIT :newest) AS chat_event"
-          + " WHERE account IS DISTINCT FROM :me AND NOT "
-          + EventRows.IS_IMPORTED
-          + " LIMIT :most) AS unread)";
+          + ") AS bounds)";
 
-  private static final String LISTED =
-      "SELECT c.id, c.name, c.created_at, c.topic, c.last_index, coalesce(m.marker, 0), "
-          + COUNT
-          + ", "
-          + Conversations.participantsOf("c.id")
-          + ", c.id < 0 AND NOT EXISTS (SELECT 1 FROM chat_membership p JOIN chat_account a ON a.id"
-          + " = p.account WHERE p.conversation = c.id AND a.id <> :me AND a.deleted_at IS NULL)"
-          + " FROM chat_conversation c LEFT JOIN chat_membership m ON m.conversation = c.id AND"
-          + " m.account = :me WHERE c.state = 'active' AND (c.id >= 0 OR c.last_index > 0) AND "
-          + Visibility.ALL_KNOWN
-          + " ORDER BY c.last_index DESC, c.id";
+  private static final String IS_NEWS =
+      "account IS DISTINCT FROM :me AND NOT " + EventRows.IS_IMPORTED;
+
+  private static final String FIRST_UNREAD =
+      "(SELECT log_index FROM " + LATER + " AND " + IS_NEWS + " ORDER BY log_index LIMIT 1)";
+
+  private static final String LAST_MESSAGE =
+      "(SELECT max(log_index) FROM chat_event WHERE conversation = c.id AND type = 'chat')";
+
+  private static final String JOINED = Subscriptions.joined(":me");
+
+  private static final String ALL = select(count(":most"), "0", "");
+
+  private static final String OWN =
+      select(
+          "CASE WHEN c.id < 0 THEN " + count(":most") + " ELSE " + count("1") + " END",
+          "CASE WHEN c.id < 0 THEN 0 WHEN "
+              + count("1")
+              + " > 0 THEN "
+              + FIRST_UNREAD
+              + " - 1 ELSE coalesce("
+              + LAST_MESSAGE
+              + ", 0) END",
+          " AND (y.mentions > 0 OR " + JOINED + ")");
 
   private UnreadCounts() {}
 
-  static Unread of(Handle handle, long account) {
+  private static String count(String most) {
+    return "(SELECT count(*) FROM (SELECT 1 FROM (SELECT account, log_index FROM "
+        + LATER
+        + " ORDER BY log_index DESC LIMIT :newest) AS chat_event WHERE "
+        + IS_NEWS
+        + " LIMIT "
+        + most
+        + ") AS unread)";
+  }
+
+  /**
+   * @param read an index up to which nothing is unread, even if the marker is lower
+   */
+  private static String select(String count, String read, String condition) {
+    return "SELECT c.id, c.name, c.created_at, c.topic, c.last_index, coalesce(m.marker, 0), "
+        + count
+        + ", "
+        + Conversations.participantsOf("c.id")
+        + ", c.id < 0 AND NOT EXISTS (SELECT 1 FROM chat_membership p JOIN chat_account a ON a.id ="
+        + " p.account WHERE p.conversation = c.id AND a.id <> :me AND a.deleted_at IS NULL), "
+        + JOINED
+        + ", s.starred, "
+        + Subscriptions.level(":me")
+        + ", y.mentions, y.first_message, "
+        + read
+        + " FROM chat_conversation c LEFT JOIN chat_membership m ON m.conversation = c.id AND"
+        + " m.account = :me LEFT JOIN chat_subscription s ON s.conversation = c.id AND s.account ="
+        + " :me LEFT JOIN ("
+        + ActivityHistory.UNREAD_BY_CONVERSATION
+        + ") y ON y.conversation = c.id WHERE c.state = 'active' AND (c.id >= 0 OR c.last_index >"
+        + " 0) AND "
+        + Visibility.ALL_KNOWN
+        + condition
+        + " ORDER BY c.last_index DESC, c.id";
+  }
+
+  /** Counts in all conversations that the account can see. */
+  public static Unread of(Handle handle, long account) {
+    return read(handle, account, ALL);
+  }
+
+  /**
+   * Leaves out rooms that the account hasn't joined, unless it is mentioned there. A room has at
+   * most one unread message, and its marker is right before the first unread one, even if the
+   * account has never read there.
+   */
+  public static Unread ofJoined(Handle handle, long account) {
+    return read(handle, account, OWN);
+  }
+
+  private static Unread read(Handle handle, long account, String query) {
     long cursor = PublicHistory.appliedIndex(handle);
     List<RoomUnread> rooms = new ArrayList<>();
     List<DirectUnread> directs = new ArrayList<>();
     handle
-        .createQuery(LISTED)
+        .createQuery(query)
         .bind("me", account)
         .bind("newest", MAX_LOOKED_AT)
         .bind("most", ConversationHistory.MAX_UNREAD)
@@ -70,7 +134,17 @@ final class UnreadCounts {
     return new RoomUnread(
         new Room(row.getString(2), row.getLong(1), row.getLong(3), row.getString(4)),
         row.getInt(7),
-        row.getLong(6));
+        Math.max(row.getLong(6), row.getLong(15)),
+        attention(row));
+  }
+
+  private static Attention attention(ResultSet row) throws SQLException {
+    return new Attention(
+        row.getBoolean(10),
+        row.getLong(11) == 1,
+        row.getString(12),
+        row.getInt(13),
+        row.getLong(14));
   }
 
   private static DirectUnread direct(ResultSet row, long account) throws SQLException {
@@ -84,6 +158,7 @@ final class UnreadCounts {
         all.size() > 1 && row.getBoolean(9),
         row.getLong(5),
         row.getInt(7),
-        row.getLong(6));
+        row.getLong(6),
+        attention(row));
   }
 }

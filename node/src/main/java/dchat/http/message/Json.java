@@ -17,6 +17,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import dchat.chat.attention.Attention;
 import dchat.chat.attention.Mentioned;
 import dchat.chat.command.SharedFile;
 import dchat.chat.conversation.Room;
@@ -68,8 +69,8 @@ public final class Json {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-  /** A room in a list. Guests have no unread count. */
-  public record ListedRoom(Room room, OptionalInt unread) {}
+  /** A room in a list. Guests have no unread count, and don't join rooms. */
+  public record ListedRoom(Room room, OptionalInt unread, Optional<Boolean> joined) {}
 
   private interface Format<T> {
     void write(JsonGenerator json, T value) throws IOException;
@@ -350,6 +351,8 @@ public final class Json {
       json.writeStringField("room", room.room().name());
       writeCount(json, room.unread());
       json.writeNumberField("marker", room.marker());
+      json.writeBooleanField("joined", room.attention().joined());
+      writeAttention(json, room.attention());
       json.writeEndObject();
     }
     json.writeEndArray();
@@ -371,7 +374,19 @@ public final class Json {
     json.writeNumberField("lastIndex", direct.lastIndex());
     writeCount(json, direct.unread());
     json.writeNumberField("marker", direct.marker());
+    writeAttention(json, direct.attention());
     json.writeEndObject();
+  }
+
+  private static void writeAttention(JsonGenerator json, Attention attention) throws IOException {
+    json.writeNumberField("mentions", attention.mentions());
+    if (attention.mentions() > 0) {
+      json.writeNumberField("firstMention", attention.firstMention());
+    }
+    json.writeStringField("level", attention.level());
+    if (attention.starred()) {
+      json.writeBooleanField("starred", true);
+    }
   }
 
   /** Marks a count that has reached its limit, because there may be more. */
@@ -411,6 +426,9 @@ public final class Json {
   private static void writeListed(JsonGenerator json, ListedRoom listed) throws IOException {
     json.writeStartObject();
     writeRoom(json, listed.room());
+    if (listed.joined().isPresent()) {
+      json.writeBooleanField("joined", listed.joined().get());
+    }
     if (listed.unread().isPresent()) {
       writeCount(json, listed.unread().getAsInt());
     }

@@ -76,4 +76,15 @@ public final class QueryParameters {
     return ProblemType.INVALID_PARAMETER.exception(
         name.length() <= 64 ? name : name.substring(0, 64), detail);
   }
+
+  /**
+   * @throws ProblemException if it is neither {@code true} nor {@code false}
+   */
+  public boolean flag(String name, boolean defaultValue) {
+    return switch (text(name).orElse(Boolean.toString(defaultValue))) {
+      case "true" -> true;
+      case "false" -> false;
+      default -> throw invalid(name, name + " must be true or false.");
+    };
+  }
 }

@@ -112,6 +112,7 @@ record SetupPlan(
       accounts {
         guests = %s
         registration = %s
+        new-rooms = directory
       }
     }
     """

@@ -22,7 +22,6 @@ import dchat.chat.message.ConversationHistory.PageRequest;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
-import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
 import dchat.http.message.Problem;
@@ -45,19 +44,7 @@ import org.apache.pekko.http.javadsl.server.Route;
  * The messages of a conversation. The same routes are below the path of rooms and of direct
  * messages.
  */
-public final class ConversationEndpoints extends Endpoint {
-
-  /** What the name in a path stands for. */
-  private enum Kind {
-    ROOM("/v1/rooms/{room}"),
-    DIRECT("/v1/dms/{user}");
-
-    private final String path;
-
-    Kind(String path) {
-      this.path = path;
-    }
-  }
+public final class ConversationEndpoints extends ConversationResource {
 
   /**
    * A request about the message {@code id}.
@@ -83,21 +70,15 @@ public final class ConversationEndpoints extends Endpoint {
     }
   }
 
-  private final ConversationHistory history;
   private final TypingNotices typing;
 
   public ConversationEndpoints(Context context) {
     super(context);
-    history = new ConversationHistory(services.history());
     typing = new TypingNotices(services);
   }
 
   @Override
-  public Route routes() {
-    return concat(routes(Kind.ROOM), routes(Kind.DIRECT));
-  }
-
-  private Route routes(Kind kind) {
+  Route routes(Kind kind) {
     return concat(
         api.resource(
             kind.path + "/messages",
@@ -155,51 +136,6 @@ public final class ConversationEndpoints extends Endpoint {
             handler.apply(
                 new MessageCall(
                     request, member, named(kind, name, Optional.of(member)), Valid.id("id", id))));
-  }
-
-  /**
-   * Checks the name at once. The state machine and the queries look for a room themselves, because
-   * it may change meanwhile.
-   */
-  private Supplier<Conversation> named(Kind kind, String name, Optional<Caller> reader) {
-    if (kind == Kind.ROOM) {
-      var room = new Conversation.InRoom(Valid.name("room", name));
-      return () -> room;
-    }
-    Caller member = reader.orElseThrow();
-    List<String> others =
-        Valid.participants("user", name, member.name()).stream()
-            .filter(one -> !one.equalsIgnoreCase(member.name()))
-            .toList();
-    return () ->
-        others.size() > 1
-            ? group(others, member)
-            : partner(others.isEmpty() ? member.name() : others.getFirst(), member);
-  }
-
-  /** The partner's account may be deleted, because its messages remain. */
-  private Conversation partner(String name, Caller member) {
-    return services
-        .accounts()
-        .named(name)
-        .map(account -> new Conversation.With(account.id(), name))
-        .orElseGet(
-            () ->
-                await(
-                    lookups.inDatabase(
-                        () -> history.partner(member.id(), name), Reason.UNKNOWN_ACCOUNT, name)));
-  }
-
-  /** A group that has begun may include deleted accounts, but a new one doesn't. */
-  private Conversation group(List<String> others, Caller member) {
-    return query(() -> history.group(member.id(), others))
-        .orElseGet(
-            () ->
-                new Conversation.Group(
-                    others.stream()
-                        .map(name -> await(lookups.account(name)))
-                        .map(account -> new Conversation.With(account.id(), account.name()))
-                        .toList()));
   }
 
   private HttpResponse page(Request request, Optional<Caller> reader, Kind kind, String name) {

@@ -7,6 +7,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.patch;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
 import dchat.chat.ChatView;
+import dchat.chat.attention.ActivityHistory;
 import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult.Reason;
@@ -33,6 +34,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -48,11 +51,13 @@ public final class RoomEndpoints extends Endpoint {
   private record Pinning(boolean restricted) {}
 
   private final ConversationHistory history;
+  private final ActivityHistory activity;
   private final RoomSettingEndpoints roomSettings;
 
   public RoomEndpoints(Context context) {
     super(context);
     history = new ConversationHistory(services.history());
+    activity = new ActivityHistory(services.history());
     roomSettings = new RoomSettingEndpoints(context);
   }
 
@@ -83,18 +88,14 @@ public final class RoomEndpoints extends Endpoint {
   }
 
   private HttpResponse list(Request request, Optional<Caller> reader) {
-    QueryParameters parameters = request.parameters("archived", Consistency.PARAMETER);
-    boolean archived =
-        switch (parameters.text("archived").orElse("false")) {
-          case "true" -> true;
-          case "false" -> false;
-          default -> throw QueryParameters.invalid("archived", "archived must be true or false.");
-        };
+    QueryParameters parameters = request.parameters("archived", "unread", Consistency.PARAMETER);
+    boolean archived = parameters.flag("archived", false);
+    boolean counts = parameters.flag("unread", true);
     await(consistency.await(request, parameters));
     OptionalLong account = Caller.idOf(reader);
     return Json.response(
         new RoomList(
-            archived || account.isEmpty()
+            archived || !counts || account.isEmpty()
                 ? withoutUnread(account, archived)
                 : withUnread(account)));
   }
@@ -106,22 +107,34 @@ public final class RoomEndpoints extends Endpoint {
     return rooms.stream()
         .map(
             one ->
-                new ListedRoom(chat.withSettings(one.room(), reader), OptionalInt.of(one.unread())))
+                new ListedRoom(
+                    chat.withSettings(one.room(), reader),
+                    OptionalInt.of(one.unread()),
+                    Optional.of(one.attention().joined())))
         .toList();
   }
 
   private List<ListedRoom> withoutUnread(OptionalLong reader, boolean archived) {
+    Function<Room, ListedRoom> listing = listing(reader);
     return services.chat().get().rooms().values().stream()
         .filter(room -> room.isVisibleTo(reader) && room.isArchived() == archived)
         .sorted(Comparator.comparingLong(Room::createdIndex))
-        .map(room -> new ListedRoom(room, OptionalInt.empty()))
+        .map(listing)
         .toList();
+  }
+
+  private Function<Room, ListedRoom> listing(OptionalLong reader) {
+    Optional<Set<Long>> joined =
+        reader.stream().mapToObj(account -> query(() -> activity.joinedRooms(account))).findAny();
+    return room ->
+        new ListedRoom(
+            room, OptionalInt.empty(), joined.map(ids -> ids.contains(room.createdIndex())));
   }
 
   private HttpResponse show(Request request, Optional<Caller> reader, String name) {
     await(consistency.await(request, request.parameters(Consistency.PARAMETER)));
-    return Json.response(
-        new ListedRoom(await(lookups.room(name, Caller.idOf(reader))), OptionalInt.empty()));
+    Room room = await(lookups.room(name, Caller.idOf(reader)));
+    return Json.response(listing(Caller.idOf(reader)).apply(room));
   }
 
   private HttpResponse create(Request request, Caller member, String name) {

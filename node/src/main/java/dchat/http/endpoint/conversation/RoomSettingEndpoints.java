@@ -9,7 +9,9 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dchat.chat.account.Account;
+import dchat.chat.command.AttentionCommand;
 import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
@@ -33,6 +35,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -83,7 +86,12 @@ public final class RoomSettingEndpoints extends Endpoint {
   HttpResponse change(Request request, Authority by, String name) {
     String room = Valid.name("room", name);
     JsonFields fields =
-        await(request.fields("private", "slowMode", "retention", "owner", "name", "archived"));
+        await(
+            request.fields(
+                "private", "slowMode", "retention", "owner", "name", "archived", "default"));
+    if (fields.has("default")) {
+      return setDefault(request, by, room, fields);
+    }
     if (fields.has("private") && (fields.has("name") || fields.has("archived"))) {
       throw JsonFields.wrongType("private", "sent in another request than name and archived");
     }
@@ -100,6 +108,26 @@ public final class RoomSettingEndpoints extends Endpoint {
     return await(
         proposals.submit(
             request, command, Responses::ok, reason -> rejection(reason, command).response()));
+  }
+
+  private HttpResponse setDefault(Request request, Authority by, String room, JsonFields fields) {
+    if (Stream.of("private", "slowMode", "retention", "owner", "name", "archived")
+        .anyMatch(fields::has)) {
+      throw JsonFields.wrongType("default", "sent in a request of its own");
+    }
+    Problem fixed =
+        Problem.ofField(
+            ProblemType.ROOM_PROTECTED,
+            "default",
+            "Everybody is in general, and only its members are in a private room.");
+    return await(
+        proposals.submit(
+            request,
+            new AttentionCommand.SetDefaultRoom(by.origin(), room, fields.requiredFlag("default")),
+            Responses::ok,
+            reason ->
+                (reason == Reason.ROOM_PROTECTED ? fixed : Rejections.of(reason, room))
+                    .response()));
   }
 
   private static Problem rejection(Reason reason, RoomCommand.ChangeRoom command) {
@@ -172,8 +200,8 @@ public final class RoomSettingEndpoints extends Endpoint {
   }
 
   /**
-   * Finds the account whose membership in a room has to change. Public rooms have no members, so
-   * the change would do nothing there.
+   * Finds the account whose membership in a room has to change. People join public rooms by
+   * themselves.
    */
   private long memberOf(String name, String account) {
     String room = Valid.name("room", name);
@@ -186,6 +214,9 @@ public final class RoomSettingEndpoints extends Endpoint {
   }
 
   private HttpResponse add(Request request, Authority by, String room, String name) {
+    if (isSender(by, name)) {
+      return join(request, by, room, true);
+    }
     var command = new RoomCommand.AddToRoom(by.origin(), room, memberOf(room, name));
     Problem banned = Problem.of(ProblemType.BANNED, name + " is banned. Lift the ban first.");
     return await(
@@ -197,8 +228,39 @@ public final class RoomSettingEndpoints extends Endpoint {
   }
 
   private HttpResponse remove(Request request, Authority by, String room, String name) {
-    var command = new RoomCommand.RemoveFromRoom(by.origin(), room, memberOf(room, name));
+    boolean leaves = isSender(by, name);
+    if (leaves && !await(lookups.room(room, by.account())).isPrivate()) {
+      return join(request, by, room, false);
+    }
+    var command =
+        new RoomCommand.RemoveFromRoom(by.origin(), room, leaves ? by.id() : memberOf(room, name));
     return await(proposals.submit(request, command, room, Responses::ok));
+  }
+
+  /** An account of an older chat may have the name {@code me}, but not in this path. */
+  private static boolean isSender(Authority by, String name) {
+    return name.equals("me") && by.member().isPresent();
+  }
+
+  private HttpResponse join(Request request, Authority by, String room, boolean joined) {
+    var command =
+        new AttentionCommand.Join(
+            by.member().orElseThrow().session(),
+            new Conversation.InRoom(Valid.name("room", room)),
+            joined);
+    Problem fixed =
+        Problem.ofField(
+            ProblemType.ROOM_PROTECTED, "room", "Everybody is in general. You can mute it.");
+    return await(
+        proposals.submit(
+            request,
+            command,
+            Responses::ok,
+            reason ->
+                (reason == Reason.ROOM_PROTECTED && room.equals(Room.GENERAL)
+                        ? fixed
+                        : Rejections.of(reason, room))
+                    .response()));
   }
 
   private HttpResponse deleted(Request request, Authority by) {

@@ -1,0 +1,230 @@
+package dchat.chat.attention;
+
+import dchat.chat.Page;
+import dchat.chat.ReadOnlyJdbi;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.Mentions;
+import dchat.chat.conversation.Conversations;
+import dchat.chat.conversation.Visibility;
+import dchat.chat.event.ChatEvent;
+import dchat.chat.event.EventRows;
+import dchat.chat.event.PublicHistory;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
+
+/**
+ * Reads an account's activity, saved messages and joined rooms, and whom a text would reach. Each
+ * result is consistent. All methods block on the disk and may be called from any thread.
+ */
+public final class ActivityHistory {
+  /** The items {@code y} of {@code :me} that are about something that the account may read. */
+  private static final String ITEMS =
+      "chat_activity y JOIN chat_conversation c ON c.id = y.conversation WHERE y.account = :me AND "
+          + Visibility.readable("y.message");
+
+  /** An archived room is in no list, so it can't have a badge. */
+  private static final String IS_UNREAD = "y.is_read = 0 AND c.state = 'active'";
+
+  /** Selects {@code conversation}, {@code mentions} and {@code first_message} for {@code :me}. */
+  public static final String UNREAD_BY_CONVERSATION =
+      "SELECT y.conversation, count(*) AS mentions, min(y.message) AS first_message FROM "
+          + ITEMS
+          + " AND "
+          + IS_UNREAD
+          + " GROUP BY y.conversation";
+
+  private static final String MESSAGES =
+      EventRows.MESSAGES
+          + " WHERE log_index IN (<indexes>) AND type = 'chat' AND text IS NOT NULL AND "
+          + Visibility.READABLE;
+
+  private final ReadOnlyJdbi reading;
+
+  public ActivityHistory(PublicHistory history) {
+    reading = history.reading();
+  }
+
+  /**
+   * Something that was meant for an account.
+   *
+   * @param index of the entry that caused it: the message, or an edit of it
+   * @param message for {@link Cause#ADDED}, the event that made the room appear
+   */
+  public record Item(long index, String cause, boolean read, ChatEvent message) {}
+
+  /**
+   * A page of items, newest first.
+   *
+   * @param unread on all pages
+   */
+  public record Activity(List<Item> items, boolean more, int unread) {}
+
+  private record Row(long index, Cause cause, boolean isUnread, long message, String room) {}
+
+  public Activity activity(long account, long before, int limit, boolean onlyUnread) {
+    return reading.inTransaction(
+        handle -> {
+          Page<Row> page =
+              PublicHistory.readPage(
+                  handle
+                      .createQuery(
+                          "SELECT y.log_index, y.cause, "
+                              + IS_UNREAD
+                              + ", y.message, c.name FROM "
+                              + ITEMS
+                              + (onlyUnread ? " AND " + IS_UNREAD : "")
+                              + " AND y.log_index < :before ORDER BY y.log_index DESC LIMIT :max")
+                      .bind("me", account)
+                      .bind("before", before),
+                  limit,
+                  row ->
+                      new Row(
+                          row.getLong(1),
+                          Cause.ofCode(row.getString(2)),
+                          row.getBoolean(3),
+                          row.getLong(4),
+                          row.getString(5)),
+                  row -> 0);
+          return new Activity(
+              items(handle, account, page.items()), page.more(), countUnread(handle, account));
+        });
+  }
+
+  private static List<Item> items(Handle handle, long account, List<Row> rows) {
+    Map<Long, ChatEvent> messages =
+        messages(handle, account, rows.stream().map(Row::message).toList());
+    return rows.stream()
+        .map(
+            row ->
+                new Item(
+                    row.index(),
+                    row.cause().code(),
+                    !row.isUnread(),
+                    row.cause() == Cause.ADDED ? notice(handle, row) : messages.get(row.message())))
+        .toList();
+  }
+
+  private static int countUnread(Handle handle, long account) {
+    return handle
+        .createQuery("SELECT count(*) FROM " + ITEMS + " AND " + IS_UNREAD)
+        .bind("me", account)
+        .mapTo(Integer.class)
+        .one();
+  }
+
+  private static ChatEvent notice(Handle handle, Row item) {
+    return handle
+        .select("SELECT author, at FROM chat_room_notice WHERE log_index = ?", item.index())
+        .map(
+            (row, context) ->
+                new ChatEvent(
+                    item.index(),
+                    ChatEvent.Type.ROOM_ADD,
+                    "room " + item.index(),
+                    row.getString(1),
+                    item.room(),
+                    Optional.empty(),
+                    row.getLong(2)))
+        .first();
+  }
+
+  private static Map<Long, ChatEvent> messages(Handle handle, long account, List<Long> indexes) {
+    return indexes.isEmpty()
+        ? Map.of()
+        : handle
+            .createQuery(MESSAGES)
+            .bind("me", account)
+            .bindList("indexes", indexes)
+            .map((row, context) -> EventRows.read(row))
+            .collect(Collectors.toMap(ChatEvent::index, event -> event));
+  }
+
+  /**
+   * Finds the message at a log index, unless it is deleted or the reader may not read it.
+   *
+   * @param reader empty for a guest
+   */
+  public Optional<ChatEvent> message(OptionalLong reader, long index) {
+    return reading.withHandle(
+        handle -> messages(handle, reader.orElse(0), List.of(index)).values().stream().findAny());
+  }
+
+  /** A message, and the index of the entry that saved it. */
+  public record Saved(long index, ChatEvent message) {}
+
+  /** Returns the messages that were saved before an index, the last saved first. */
+  public Page<Saved> saved(long account, long before, int limit) {
+    return reading.inTransaction(
+        handle -> {
+          Page<Map.Entry<Long, Long>> page =
+              PublicHistory.readPage(
+                  handle
+                      .createQuery(
+                          "SELECT s.log_index, s.message FROM chat_saved s JOIN chat_event ON"
+                              + " chat_event.log_index = s.message WHERE s.account = :me AND"
+                              + " s.log_index < :before AND "
+                              + Visibility.READABLE
+                              + " ORDER BY s.log_index DESC LIMIT :max")
+                      .bind("me", account)
+                      .bind("before", before),
+                  limit,
+                  row -> Map.entry(row.getLong(1), row.getLong(2)),
+                  row -> 0);
+          Map<Long, ChatEvent> messages =
+              messages(handle, account, page.items().stream().map(Map.Entry::getValue).toList());
+          return new Page<>(
+              page.items().stream()
+                  .map(row -> new Saved(row.getKey(), messages.get(row.getValue())))
+                  .toList(),
+              page.more());
+        });
+  }
+
+  /** Returns the ids of the rooms that an account has joined. */
+  public Set<Long> joinedRooms(long account) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery(
+                    "SELECT id FROM chat_conversation c WHERE "
+                        + Conversations.IS_ROOM
+                        + " AND "
+                        + Subscriptions.joined(":me"))
+                .bind("me", account)
+                .mapTo(Long.class)
+                .set());
+  }
+
+  /**
+   * Returns the accounts that a new message would reach, whether or not they may read it.
+   *
+   * @param where a group that hasn't begun has no listeners yet
+   */
+  public Map<Long, Cause> audience(long sender, Conversation where, Mentions mentions) {
+    return reading.inTransaction(
+        handle -> {
+          List<Long> members =
+              mentions.groups().stream()
+                  .flatMap(
+                      group ->
+                          handle
+                              .select(Audience.GROUP_MEMBERS, group)
+                              .mapTo(Long.class)
+                              .list()
+                              .stream())
+                  .toList();
+          List<Long> listeners =
+              Visibility.find(handle, where, sender)
+                  .filter(id -> Audience.needsListeners(mentions))
+                  .map(id -> handle.select(Audience.LISTENERS, id).mapTo(Long.class).list())
+                  .orElse(List.of());
+          return new Audience(mentions, OptionalLong.empty(), members, listeners)
+              .causes(account -> account != sender);
+        });
+  }
+}

@@ -1,0 +1,166 @@
+package dchat.http.endpoint.conversation;
+
+import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.post;
+import static org.apache.pekko.http.javadsl.server.Directives.put;
+
+import dchat.chat.account.Account;
+import dchat.chat.attention.ActivityHistory;
+import dchat.chat.attention.Cause;
+import dchat.chat.command.AttentionCommand;
+import dchat.chat.command.AttentionCommand.SetLevel;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.Mentions;
+import dchat.chat.command.SessionRef;
+import dchat.chat.conversation.Room;
+import dchat.http.api.Context;
+import dchat.http.api.Rejections;
+import dchat.http.api.Request;
+import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
+import dchat.http.message.Problem;
+import dchat.http.message.ProblemType;
+import dchat.http.message.Responses;
+import dchat.http.message.Valid;
+import dchat.service.Caller;
+import dchat.service.MentionResolver;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.server.Route;
+
+/** What a person wants from one conversation, and whom a text would notify there. */
+public final class SubscriptionEndpoints extends ConversationResource {
+  /** Clients ask the sender before a message notifies more people. */
+  private static final int MAX_UNASKED = 20;
+
+  /**
+   * Whom a text would reach.
+   *
+   * @param unreachable the names of people in it who can't read the conversation
+   */
+  private record Preview(long notified, List<String> unreachable, boolean confirm) {}
+
+  /** Makes a command from the sender's session and the conversation in the path. */
+  private interface Change extends BiFunction<SessionRef, Conversation, AttentionCommand> {}
+
+  private final ActivityHistory activity;
+  private final MentionResolver mentions;
+
+  public SubscriptionEndpoints(Context context) {
+    super(context);
+    activity = new ActivityHistory(services.history());
+    mentions = new MentionResolver(services.chat(), services.accounts(), services.presence());
+  }
+
+  @Override
+  Route routes(Kind kind) {
+    return concat(
+        api.resource(
+            kind.path + "/star",
+            name ->
+                concat(
+                    put(() -> change(kind, name, request -> star(true))),
+                    delete(() -> change(kind, name, request -> star(false))))),
+        api.resource(
+            kind.path + "/notifications",
+            name -> put(() -> change(kind, name, SubscriptionEndpoints::setLevel))),
+        api.resource(
+            kind.path + "/unread",
+            name -> put(() -> change(kind, name, SubscriptionEndpoints::markUnread))),
+        api.resource(
+            kind.path + "/messages/{id}/saved",
+            (name, id) ->
+                concat(
+                    put(() -> change(kind, name, request -> save(id, true))),
+                    delete(() -> change(kind, name, request -> save(id, false))))),
+        api.resource(
+            kind.path + "/audience",
+            name ->
+                post(() -> asMember((request, member) -> preview(request, member, kind, name)))));
+  }
+
+  /**
+   * @param read checks the rest of the request
+   */
+  private Route change(Kind kind, String name, Function<Request, Change> read) {
+    return asMember(
+        (request, member) -> {
+          Supplier<Conversation> conversation = named(kind, name, Optional.of(member));
+          AttentionCommand command =
+              read.apply(request).apply(member.session(), conversation.get());
+          return await(
+              proposals.submit(
+                  request,
+                  command,
+                  Responses::ok,
+                  reason -> refusal(reason, command, name).response()));
+        });
+  }
+
+  private static Problem refusal(Reason reason, AttentionCommand command, String name) {
+    return reason == Reason.UNKNOWN_MESSAGE
+            && (command instanceof SetLevel || command instanceof AttentionCommand.Star)
+        ? Problem.ofField(
+            ProblemType.UNKNOWN_MESSAGE, "user", "This group has no messages yet. Write one first.")
+        : Rejections.of(reason, name);
+  }
+
+  private static Change star(boolean starred) {
+    return (session, where) -> new AttentionCommand.Star(session, where, starred);
+  }
+
+  private static Change setLevel(Request request) {
+    String level = await(request.fields("level")).required("level");
+    if (!SetLevel.LEVELS.contains(level)) {
+      throw JsonFields.wrongType("level", "one of " + String.join(", ", SetLevel.LEVELS));
+    }
+    return (session, where) -> new SetLevel(session, where, level);
+  }
+
+  private static Change markUnread(Request request) {
+    long index = await(request.fields("index")).number("index");
+    return (session, where) -> new AttentionCommand.MarkUnread(session, where, index);
+  }
+
+  private static Change save(String id, boolean saved) {
+    String message = Valid.id("id", id);
+    return (session, where) -> new AttentionCommand.Save(session, where, message, saved);
+  }
+
+  private HttpResponse preview(Request request, Caller member, Kind kind, String name) {
+    Supplier<Conversation> conversation = named(kind, name, Optional.of(member));
+    request.parameters();
+    Mentions found =
+        mentions.in(await(request.fields("text")).text("text", settings.maxTextLength()), false);
+    Conversation where = conversation.get();
+    Predicate<Long> mayRead = readers(where, member);
+    Map<Long, Cause> reached = query(() -> activity.audience(member.id(), where, found));
+    long notified = reached.keySet().stream().filter(mayRead).count();
+    List<String> unreachable =
+        reached.keySet().stream()
+            .filter(mayRead.negate())
+            .flatMap(account -> services.accounts().withId(account).stream())
+            .map(Account::name)
+            .sorted(String.CASE_INSENSITIVE_ORDER)
+            .toList();
+    return Json.response(
+        new Preview(notified, unreachable, notified > MAX_UNASKED || !unreachable.isEmpty()));
+  }
+
+  private Predicate<Long> readers(Conversation where, Caller member) {
+    if (where instanceof Conversation.InRoom(String name)) {
+      Room room = await(lookups.room(name, OptionalLong.of(member.id())));
+      return account -> room.isVisibleTo(OptionalLong.of(account));
+    }
+    return account -> where.partners().stream().anyMatch(with -> with.partner() == account);
+  }
+}

@@ -1,0 +1,78 @@
+package dchat.service;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Finds the places in a text that look like mentions. Clients show what this class decides. */
+final class MentionSyntax {
+  /**
+   * Code, links and e-mail addresses contain no mentions, so they are skipped as a whole. An
+   * underscore before a mention begins italics.
+   */
+  private static final Pattern PARTS =
+      Pattern.compile(
+          "```.+?```|`[^`\n]+`|https?://[^\\s<>\"`]+|(?<![\\w@.-])_{0,3}@([\\w.-]{1,38})",
+          Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+
+  /** For example {@code ann: look at this}. */
+  private static final Pattern ADDRESS = Pattern.compile("([\\w.-]{1,32})[:,]");
+
+  private static final Pattern COLUMNS = Pattern.compile("\\S(?: {2,}|\t)\\S");
+
+  private MentionSyntax() {}
+
+  /** Returns the name with which a text begins, in lower case. It may belong to nobody. */
+  static Optional<String> addressed(String text) {
+    Matcher address = ADDRESS.matcher(text);
+    return address.lookingAt()
+        ? Optional.of(address.group(1).toLowerCase(Locale.ROOT))
+        : Optional.empty();
+  }
+
+  /**
+   * Returns the names after each {@code @}, in lower case.
+   *
+   * @param exists decides whether a full stop, dash or underscore at the end belongs to the name
+   */
+  static List<String> marked(String text, Predicate<String> exists) {
+    if (text.indexOf('@') < 0) {
+      return List.of();
+    }
+    return PARTS
+        .matcher(withoutTable(text))
+        .results()
+        .filter(part -> part.group(1) != null)
+        .flatMap(part -> longest(part.group(1).toLowerCase(Locale.ROOT), exists).stream())
+        .distinct()
+        .toList();
+  }
+
+  private static Optional<String> longest(String word, Predicate<String> exists) {
+    for (String name = word; !name.isEmpty(); name = name.substring(0, name.length() - 1)) {
+      if (exists.test(name)) {
+        return Optional.of(name);
+      }
+      if (".-_".indexOf(name.charAt(name.length() - 1)) < 0) {
+        break;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Leaves out pasted output with columns, such as that of {@code df -h}, but not the prose. */
+  private static String withoutTable(String text) {
+    if (text.contains("```") || text.lines().filter(MentionSyntax::isRow).limit(3).count() < 3) {
+      return text;
+    }
+    return text.lines().filter(line -> !isRow(line)).collect(Collectors.joining("\n"));
+  }
+
+  private static boolean isRow(String line) {
+    return !line.startsWith("@") && COLUMNS.matcher(line).find();
+  }
+}

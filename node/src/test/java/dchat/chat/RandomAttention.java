@@ -1,0 +1,83 @@
+package dchat.chat;
+
+import dchat.chat.command.AsMember;
+import dchat.chat.command.AttentionCommand.Join;
+import dchat.chat.command.AttentionCommand.MarkUnread;
+import dchat.chat.command.AttentionCommand.ReadActivity;
+import dchat.chat.command.AttentionCommand.Save;
+import dchat.chat.command.AttentionCommand.SetDefaultRoom;
+import dchat.chat.command.AttentionCommand.SetLevel;
+import dchat.chat.command.AttentionCommand.Star;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.Mentioning;
+import dchat.chat.command.Mentions;
+import dchat.chat.command.MessageCommand;
+import dchat.chat.command.Role;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Random commands about mentions, and about what accounts follow. */
+record RandomAttention(RandomCommands all, RandomChoices a) {
+  void addAll() {
+    all.add(10, Mentioning.class, () -> new Mentioning(mentions(), message().encoded()));
+    all.add(
+        2,
+        Join.class,
+        a::room,
+        room -> new Join(a.session(), new Conversation.InRoom(room.name()), a.below(3) == 0));
+    all.add(1, Star.class, () -> new Star(a.session(), a.conversation(), a.flag()));
+    all.add(
+        2,
+        SetLevel.class,
+        () -> new SetLevel(a.session(), a.conversation(), a.any(SetLevel.LEVELS.stream())));
+    all.add(
+        2, Save.class, a::message, m -> new Save(m.reader(), m.where(), m.id(), a.below(3) > 0));
+    all.add(
+        1,
+        SetDefaultRoom.class,
+        a::room,
+        room -> new SetDefaultRoom(a.by(Role.OWNER), room.name(), !room.isDefault()));
+    all.add(
+        3,
+        ReadActivity.class,
+        this::lastMentioning,
+        last -> new ReadActivity(a.session(), last.index()));
+    all.add(
+        3,
+        MarkUnread.class,
+        this::lastMentioning,
+        last -> new MarkUnread(a.session(), last.where(), last.index()));
+  }
+
+  private RandomChoices.Written lastMentioning() {
+    return a.recent(a.mentioning);
+  }
+
+  private LogCommand message() {
+    return all.example(
+            a.oneOf(
+                AsMember.class,
+                AsMember.class,
+                MessageCommand.EditMessage.class,
+                MessageCommand.SendDirect.class,
+                MessageCommand.SendToGroup.class))
+        .get();
+  }
+
+  private Mentions mentions() {
+    List<String> groups =
+        a.view().moderation().groups().stream().sorted().filter(group -> a.flag()).toList();
+    boolean here = a.flag();
+    boolean channel = a.flag();
+    List<String> names = new ArrayList<>(groups);
+    names.add(here ? Mentions.HERE : "ann");
+    names.add(channel ? "all" : "bob");
+    return new Mentions(
+        names,
+        List.of(a.accountId()),
+        groups,
+        here ? List.of(a.accountId(), a.accountId()) : List.of(),
+        channel);
+  }
+}

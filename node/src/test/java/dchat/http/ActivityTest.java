@@ -1,0 +1,213 @@
+package dchat.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.http.HttpFixture.Reply;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Mentions, activity, joined rooms and saved messages over HTTP. Ann owns the chat. */
+class ActivityTest extends HttpTest {
+  private static final String OPS = "/v1/rooms/ops";
+  private static final String OWN = "/v1/unread?scope=joined";
+
+  private PopulatedChat chat;
+  private Person ann;
+  private Person bob;
+  private Person carl;
+
+  @BeforeEach
+  void open() throws Exception {
+    chat = new PopulatedChat(start());
+    ann = chat.person("ann");
+    bob = chat.person("bob");
+    carl = chat.person("carl");
+    chat.createRoom("ann", "ops");
+  }
+
+  private static long done(Reply reply) {
+    assertThat(reply.status()).as(reply.body()).isBetween(200, 201);
+    return reply.json().path("index").asLong();
+  }
+
+  private long say(Person author, String text) {
+    return done(author.write(OPS, chat.id(), text));
+  }
+
+  private static List<String> causes(Person reader) {
+    return reader
+        .get("/v1/activity")
+        .json()
+        .path("items")
+        .valueStream()
+        .map(item -> item.path("cause").asText())
+        .toList();
+  }
+
+  private static JsonNode ops(Person reader) {
+    return reader
+        .get(OWN)
+        .json()
+        .path("rooms")
+        .valueStream()
+        .filter(room -> room.path("room").asText().equals("ops"))
+        .findAny()
+        .orElseThrow();
+  }
+
+  private static String index(long index) {
+    return "{\"index\":" + index + "}";
+  }
+
+  @Test
+  void a_mention_keeps_its_badge_however_many_messages_follow() {
+    long mention = say(ann, "@Bob, look");
+    for (int i = 0; i < 250; i++) {
+      chat.post("carl", "ops", "noise");
+    }
+    assertThat(ops(bob).path("mentions").asInt()).isOne();
+    assertThat(ops(bob).path("firstMention").asLong()).isEqualTo(mention);
+    assertThat(ops(bob).path("marker").asLong()).isEqualTo(mention - 1);
+    assertThat(bob.get("/v1/activity").json().at("/items/0/message/mentions"))
+        .hasToString("[\"bob\"]");
+
+    done(bob.put(OPS + "/read-marker", index(mention)));
+    assertThat(ops(bob).path("mentions").asInt()).isZero();
+    assertThat(ops(bob).path("unread").asInt()).isOne();
+    assertThat(bob.values("/v1/activity", "read")).containsExactly("true");
+  }
+
+  @Test
+  void only_the_reader_whom_a_message_reaches_gets_its_cause() {
+    String link = "/v1/messages/" + say(ann, "@bob");
+    assertThat(bob.values(link, "cause")).containsExactly("mention");
+    assertThat(carl.values(link, "cause")).isEmpty();
+    assertThat(node.get(link).json().path("text").asText()).isEqualTo("@bob");
+  }
+
+  @Test
+  void here_reaches_those_who_are_connected_and_guests_reach_only_single_people() {
+    node.presence.enter(chat.account("bob"));
+    say(ann, "@here lunch");
+    done(
+        chat.ask(
+            "guest",
+            "POST",
+            "/chat",
+            "{\"type\":\"chat\",\"user\":\"eve\",\"room\":\"ops\",\"text\":\"@channel @carl\"}"));
+    assertThat(causes(bob)).containsExactly("here");
+    assertThat(causes(carl)).containsExactly("mention");
+  }
+
+  @Test
+  void groups_webhooks_and_lists_of_commands_mention_too() {
+    done(ann.put("/v1/groups/oncall", "{\"members\":[\"bob\"]}"));
+    String url =
+        ann.ask("POST", "/v1/hooks", "{\"name\":\"alerts\",\"room\":\"ops\"}")
+            .json()
+            .path("url")
+            .asText();
+    Reply posted =
+        chat.ask(
+            "guest", "POST", url.substring(url.indexOf("/v1/")), "{\"text\":\"@oncall disk\"}");
+    assertThat(posted.status()).isEqualTo(200);
+    done(
+        ann.ask(
+            "POST",
+            "/chat",
+            "[{\"type\":\"chat\",\"id\":\"b\",\"user\":\"ann\",\"room\":\"ops\",\"text\":\"bob:"
+                + " hi\"}]"));
+    assertThat(causes(bob)).containsExactly("mention", "group");
+  }
+
+  @Test
+  void an_edit_that_adds_a_name_is_unread_although_the_message_was_read() {
+    done(bob.put(OPS + "/read-marker", index(done(ann.write(OPS, "m", "who knows?")))));
+    long edit = done(ann.patch(OPS + "/messages/m", "{\"text\":\"who knows? @bob\"}"));
+    assertThat(ops(bob).path("mentions").asInt()).isOne();
+    done(bob.put("/v1/activity/" + edit + "/read", ""));
+    assertThat(ops(bob).path("mentions").asInt()).isZero();
+  }
+
+  @Test
+  void a_room_that_is_public_again_forgets_whom_its_private_edits_mentioned() {
+    say(bob, "in");
+    String link = "/v1/messages/" + done(ann.write(OPS, "m", "harmless"));
+    done(ann.patch(OPS, "{\"private\":true}"));
+    done(ann.patch(OPS + "/messages/m", "{\"text\":\"@bob fire @carl\"}"));
+    assertProblem(carl.get(link), 404, "unknown-message");
+    done(ann.patch(OPS, "{\"private\":false}"));
+    assertThat(carl.get(link).body()).contains("harmless").doesNotContain("carl");
+    assertThat(causes(bob)).isEmpty();
+  }
+
+  @Test
+  void the_sender_learns_whom_a_text_would_notify() {
+    for (int i = 0; i < 18; i++) {
+      chat.join("p" + i);
+    }
+    String everybody = "{\"text\":\"@all\"}";
+    assertThat(ann.ask("POST", OPS + "/audience", everybody).body())
+        .isEqualTo("{\"notified\":20,\"unreachable\":[],\"confirm\":false}");
+    chat.join("last");
+    assertThat(ann.ask("POST", OPS + "/audience", everybody).json().path("confirm").asBoolean())
+        .isTrue();
+    assertThat(ann.ask("POST", "/v1/dms/bob/audience", "{\"text\":\"@bob @carl\"}").body())
+        .isEqualTo("{\"notified\":1,\"unreachable\":[\"carl\"],\"confirm\":true}");
+  }
+
+  @Test
+  void with_a_directory_people_start_only_in_default_rooms() {
+    done(ann.patch("/v1/policy", "{\"new-rooms\":\"directory\"}"));
+    chat.createRoom("bob", "chess");
+    chat.post("bob", "chess", "e4");
+    assertThat(bob.values(OWN, "room")).containsExactly("general", "ops", "chess");
+    assertThat(carl.values("/v1/rooms?unread=false", "joined"))
+        .containsExactly("true", "true", "false");
+
+    done(carl.put("/v1/rooms/chess/members/me", ""));
+    assertThat(carl.values(OWN, "unread")).containsExactly("0", "0", "0");
+    done(ann.patch(OPS, "{\"default\":false}"));
+    assertThat(chat.person("dora").values(OWN, "room")).containsExactly("general");
+    assertThat(carl.values(OWN, "room")).contains("ops");
+    assertProblem(carl.delete("/v1/rooms/general/members/me"), 409, "room-protected");
+  }
+
+  @Test
+  void other_devices_learn_of_preferences_and_of_a_marker_that_went_back() throws IOException {
+    long first = say(ann, "@bob one");
+    done(bob.put("/v1/read-markers", index(done(ann.write("/v1/dms/bob", "d", "two")))));
+    assertThat(bob.values(OWN, "unread")).containsOnly("0");
+
+    long starred = done(bob.put(OPS + "/star", ""));
+    done(bob.put(OPS + "/unread", index(first)));
+    List<JsonNode> events = bob.eventsAfter(starred - 1);
+    assertThat(events)
+        .map(event -> event.path("type").asText())
+        .containsExactly("preferences", "read");
+    assertThat(events.getLast().path("back").asBoolean()).isTrue();
+    assertThat(ops(bob).toString()).contains("\"unread\":1", "\"mentions\":1", "\"starred\":true");
+  }
+
+  @Test
+  void saved_messages_are_private_and_go_with_the_right_to_read() {
+    chat.createPrivateRoom("ann", "board");
+    done(ann.put("/v1/rooms/board/members/bob", ""));
+    assertThat(bob.get("/v1/activity").json().at("/items/0").toString())
+        .contains("added", "\"user\":\"ann\"", "board");
+    done(ann.write("/v1/rooms/board", "s", "secret"));
+    done(ann.write(OPS, "p", "public"));
+    done(bob.put(OPS + "/messages/p/saved", ""));
+    done(bob.put("/v1/rooms/board/messages/s/saved", ""));
+    assertProblem(carl.put("/v1/rooms/board/messages/s/saved", ""), 404, "unknown-room");
+    assertThat(bob.values("/v1/saved", "text")).containsExactly("secret", "public");
+    assertThat(ann.values("/v1/saved", "text")).isEmpty();
+
+    done(bob.delete("/v1/rooms/board/members/me"));
+    assertThat(bob.values("/v1/saved", "text")).containsExactly("public");
+    assertThat(causes(bob)).isEmpty();
+  }
+}

@@ -1,0 +1,66 @@
+package dchat.service;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MentionSyntaxTest {
+  private static final String TABLE =
+      "Filesystem  Size  Used\n/dev/sda1   20G   19G\ntmpfs       @bob  0";
+
+  private static List<String> in(String text) {
+    return MentionSyntax.marked(text, Set.of("ann", "bob", "ann.b", "j.r.")::contains);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "@ann",
+        "hi @ANN.",
+        "(@ann)",
+        "@ann- look",
+        "_@ann_",
+        "*@ann*",
+        "__@ann__",
+        "@ann's",
+        "@ann @ann",
+        "@ann look:\n" + TABLE,
+        TABLE + "\nwhat now, @ann?"
+      })
+  void a_name_is_found_in_prose(String text) {
+    assertThat(in(text)).containsExactly("ann");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ann",
+        "x@ann",
+        "a_@ann",
+        "@anna",
+        "`@ann`",
+        "```\n@ann\n```",
+        "https://example.org/@ann",
+        "@@ann",
+        TABLE
+      })
+  void code_links_addresses_and_tables_mention_nobody(String text) {
+    assertThat(in(text)).isEmpty();
+  }
+
+  @Test
+  void the_longest_name_that_exists_is_meant() {
+    assertThat(in("@ann.b. and @j.r.")).containsExactly("ann.b", "j.r.");
+  }
+
+  @Test
+  void a_text_can_begin_with_a_name() {
+    assertThat(MentionSyntax.addressed("Ann: look")).contains("ann");
+    assertThat(MentionSyntax.addressed("look, Ann: here")).contains("look");
+    assertThat(MentionSyntax.addressed("ask Ann: now")).isEmpty();
+  }
+}
