@@ -122,7 +122,8 @@ class OpenApiTest extends HttpTest {
             .replace("{name}", "bob")
             .replace("{code}", "abc")
             .replace("{token}", "abc")
-            .replace("{index}", "1").replace("{id}", "m1")
+            .replace("{index}", "1")
+            .replace("{id}", "m1")
             .replace("{emoji}", "%F0%9F%91%8D");
     return node.send(
         node.request(concrete).method(method, HttpRequest.BodyPublishers.noBody()).build());
