@@ -12,6 +12,7 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
 import dchat.client.demo.DemoNode;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -78,6 +79,52 @@ class BrowserTextsIT {
     button(hana, "Show all 60 lines").click();
     assertThat(hana.locator(".folded")).hasCount(0);
     assertThat(lines(hana).last()).containsText("the end");
+  }
+
+  @Test
+  void a_mention_that_reaches_nobody_is_asked_about_and_later_messages_wait() {
+    demo.member("otto").close();
+    Page nora = demo.member("nora");
+    say(nora, "/create secrets");
+    nora.getByLabel("Who can see it?").selectOption("private");
+    button(nora, "Create room").click();
+    assertThat(button(nora, "Add people")).isVisible();
+
+    say(nora, "_@otto_ @nobody look");
+    say(nora, "later");
+    assertThat(nora.locator(".question")).containsText("@otto can’t read this conversation");
+    assertThat(nora.locator(".outgoing")).hasCount(2);
+    input(nora).press("Enter");
+    assertThat(lines(nora)).hasText(new String[] {"_@otto_ @nobody look", "later"});
+    assertThat(nora.locator("[data-id] .mention")).hasText("@otto");
+
+    say(nora, "/invite otto");
+    assertThat(nora.locator(".troubles")).containsText("otto is in #secrets now.");
+  }
+
+  @Test
+  void a_message_is_saved_and_linked_and_a_status_shows_where_people_write() {
+    Page paul = demo.member("paul");
+    paul.context().grantPermissions(List.of("clipboard-read", "clipboard-write"));
+    say(paul, "/status on holiday");
+    button(paul, "Save").click();
+    assertThat(paul.locator("dialog")).hasCount(0);
+    say(paul, "the plan");
+    assertThat(lines(paul).last()).hasText("the plan");
+    paul.locator("[data-id]").last().hover();
+    button(paul, "Save for later").click();
+    button(paul, "Copy link").click();
+    assertThat(paul.locator(".troubles")).containsText("Link copied");
+    String link = (String) paul.evaluate("navigator.clipboard.readText()");
+    say(paul, "/saved");
+    assertThat(paul.locator("aside .what")).hasText("the plan");
+
+    Page rita = demo.member("rita");
+    say(rita, "/dm paul is [this](" + link + ") final?");
+    assertThat(rita.locator(".composer .their-status")).hasText("paul: on holiday");
+    rita.locator("[data-id] a").click();
+    assertThat(rita.locator(".line.found .what")).hasText("the plan");
+    assertThat(rita.locator("h1")).hasText("#general");
   }
 
   /** On a slow device, several keys arrive between two frames. Here, no frame comes at all. */
