@@ -89,7 +89,7 @@ export const ACCOUNT_DIALOGS = {
             h('button', { onClick: () => actions.dialog({ kind: 'sign-in', name: model.me?.name }) }, 'Sign in')),
         ],
     h('p', { class: 'buttons more' },
-      h('button', { onClick: () => actions.dialog({ kind: 'help' }) }, 'Keys and commands'),
+      h('button', { onClick: () => actions.dialog({ kind: 'help' }) }, 'Help'),
       model.me?.token && h('button', { onClick: () => actions.dialog({ kind: 'password' }) }, 'Change password'),
       h('button', { onClick: actions.signOut }, model.me?.token ? 'Sign out' : 'Use another name')),
   ],

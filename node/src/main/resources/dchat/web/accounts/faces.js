@@ -17,11 +17,11 @@ export const nameTag = (model, name, member = true) =>
     ? h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: member ? name : `${name}, a guest or a webhook` }, h('bdi', null, shownName(model, name, member)))
     : h('b', { class: 'name', style: { '--hue': hueOf(name) }, title: `${name}, a webhook` }, name, ' ', h('small', { class: 'bot' }, 'bot'));
 
-/** "On holiday (until tomorrow, 09:00)". Midnight is the end of the day before. @param {import('./directory.js').Status} status @param {number} now */
+/** "On holiday (expires tomorrow, 09:00)". Midnight is the end of the day before. @param {import('./directory.js').Status} status @param {number} now */
 export function statusWords({ text, until }, now) {
   if (!until) return clean(text);
   const end = Date.parse(until);
-  return `${clean(text)} (${dayOf(end) === end ? `through ${dayIn(end - 1, now)}` : `until ${dayIn(end, now)}, ${timeOf(end)}`})`;
+  return `${clean(text)} (expires ${dayOf(end) === end ? `at the end of ${dayIn(end - 1, now)}` : `${dayIn(end, now)}, ${timeOf(end)}`})`;
 }
 
 /** A person's status, to stand beside the name. @param {Model} model @param {string} name */

@@ -179,7 +179,7 @@ export class Composer extends Component {
       if (event.altKey || event.ctrlKey) {
         input.setRangeText('\n', input.selectionStart, input.selectionEnd, 'end');
         this.typed(input);
-      } else if (asking && !input.value && !event.repeat) {
+      } else if (asking && !input.value && !event.repeat && !this.props.actions.attached(this.props.chat.key).length) {
         this.props.actions.dispatch({ type: 'confirm', id: asking.id });
       } else {
         this.send();

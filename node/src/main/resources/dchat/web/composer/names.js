@@ -1,7 +1,7 @@
 // @ts-check
 /** The names that are suggested after "@". */
 
-import { accountsLike, isCalled } from '../accounts/directory.js';
+import { accountsLike, guestsWrite, isCalled } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { conversationOf } from '../state/conversation.js';
 import { MAIN } from '../state/panes.js';
@@ -25,8 +25,10 @@ export function namesFor(model, begun, registered = [], chat = model.panes[MAIN]
   // A full stop may end the sentence, or go on with the name.
   const name = begun.replace(/[.-]+$/, '');
   const isComplete = (/** @type {string} */ one) => one.toLowerCase() === name.toLowerCase();
-  const lines = model.chats[chat]?.lines ?? [];
-  const all = [...lines.map((line) => line.user).reverse(), ...model.people.connected, ...model.people.spoke.map(({ user }) => user), ...accountsLike(model, name), ...registered];
+  // A webhook reads nothing.
+  const reads = (/** @type {{member?: boolean}} */ { member }) => member || guestsWrite(model);
+  const lines = (model.chats[chat]?.lines ?? []).filter(reads);
+  const all = [...lines.map((line) => line.user).reverse(), ...model.people.connected, ...model.people.spoke.filter(reads).map(({ user }) => user), ...accountsLike(model, name), ...registered];
   const inRoom = model.me?.token && conversationOf(chat).kind === 'room';
   const several = [...(inRoom ? EVERYBODY.filter((one, index) => index < 2 || isComplete(one)) : []), ...groupsOf(model).map((group) => group.name)];
   if (name !== begun && [...all, ...several].some(isComplete)) return [];

@@ -3,7 +3,7 @@
 
 import { h } from '../preact.js';
 import { Pages, choice, form, readFrom, submitTo } from '../page/forms.js';
-import { momentOf } from '../messages/text.js';
+import { dayIn, timeOf } from '../messages/text.js';
 import { api } from '../api/calls.js';
 
 /** The address under which the chat invites people. @param {{code: string, link?: string}} invitation */
@@ -26,7 +26,7 @@ export const Invitations = ({ model, actions }) => {
       next: ({ prev }) => prev && api.invitations({ limit: 20, before: prev }),
       show: ({ invitations }) => invitations.length
         ? h('ul', { class: 'rows' }, invitations.map((/** @type {Invitation} */ one) => h('li', { key: one.code },
-            h('span', null, h('code', null, one.code), h('small', null, ` by ${one.by}, ${one.uses} left, until ${momentOf(one.expiresAt)}`)),
+            h('span', null, h('code', null, one.code), h('small', null, ` by ${one.by}, ${one.uses} left, until ${dayIn(one.expiresAt, model.now)}, ${timeOf(one.expiresAt)}`)),
             h('button', { onClick: () => actions.dialog({ kind: 'invited', link: linkOf(one) }) }, 'Link'),
             h('button', { onClick: () => actions.change(api.revokeInvitation(one.code), ...readFrom(model, FIRST)) }, 'Revoke'))))
         : h('p', { class: 'faint' }, 'None.') }),
