@@ -213,6 +213,7 @@ function dispatch(message) {
     keeper.follow(before, model);
     push.follow(before, model);
     connection.widen();
+    if (model.preferencesAt > before.preferencesAt) load(api.saved());
     if (isTimeToOffer(before, model)) model = { ...model, offersNotifications: true };
     // On a slow device, the next key comes before the next frame, and it already belongs to the new dialog or conversation.
     if (takesKeysElsewhere(before, model)) queueMicrotask(paint);

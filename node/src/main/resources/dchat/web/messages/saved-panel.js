@@ -16,8 +16,8 @@ import { dayWords, momentOf, oneLine, timeOf } from './text.js';
 /** @param {Props} props */
 export function SavedPanel({ model, actions }) {
   if (!model.me?.token) return h('div', { class: 'faint' }, 'Sign in to save messages for later.');
-  // A saved message may be edited or deleted, and other devices save messages, too.
-  const revision = Object.values(model.chats).reduce((sum, chat) => sum + (chat.revision ?? 0), model.preferencesAt);
+  // A saved message may be edited or deleted.
+  const revision = Object.values(model.chats).reduce((sum, chat) => sum + (chat.revision ?? 0), 0);
   const show = (/** @type {{messages: any[]}} */ { messages }) =>
     messages.length
       ? h(

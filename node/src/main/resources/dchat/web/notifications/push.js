@@ -80,7 +80,7 @@ export function pushes({ nodes, model, dispatch }) {
       if ((await Notification.requestPermission()) === 'granted') {
         keep('push', me?.token ? { who: me.name } : null);
         const problem = await renew().catch(() => 'This browser can only notify you while the chat is open.');
-        if (problem) dispatch({ type: 'set', change: { notice: problem } });
+        if (problem) dispatch({ type: 'set', change: { problem } });
       }
       dispatch({ type: 'dialog', dialog: {} });
     },

@@ -141,7 +141,7 @@ function entry({ model, actions }, chat, online, isTabStop) {
   const current = chat.key === actions.current();
   const { text, files } = model.drafts[chat.key] ?? {};
   const draft = Boolean(text || files?.length) && !current;
-  const refused = model.outbox.some((line) => line.chat === chat.key && line.state === 'rejected');
+  const refused = model.outbox.some((line) => line.chat === chat.key && /rejected|asking/.test(line.state));
   const number = numberOf(model, chat);
   const bold = isBold(model, chat);
   const looks = [muted && 'muted', chat.gone && 'gone', bold && 'unread', chat.joined === false && 'visited'];
