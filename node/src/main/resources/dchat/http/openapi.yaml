@@ -2804,6 +2804,7 @@ components:
       required: [cursor, rooms, dms]
       properties:
         cursor: {type: integer, format: int64}
+        pausedUntil: {type: string, format: date-time, description: only while notifications are paused}
         rooms:
           type: array
           items:

@@ -112,7 +112,6 @@ class DatabasesAgreeTest {
       String name = node.chat.accounts().withId(account).orElseThrow().name();
       answers.add(chat.password(account));
       answers.add(profiles.groupsOf(account));
-      answers.add(profiles.pausedUntil(account, ChatFixture.T0));
       answers.add(personal.unread(account));
       answers.add(push.devicesOf(account));
       LongStream.range(300, 320).forEach(index -> answers.add(push.unread(account, index)));

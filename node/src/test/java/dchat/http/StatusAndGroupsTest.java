@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.http.HttpFixture.Reply;
 import dchat.http.message.Json;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -92,6 +94,27 @@ class StatusAndGroupsTest extends HttpTest {
 
     assertThat(get("ann", "/v1/people").path("people")).isEmpty();
     assertThat(get("ann", "/v1/audit").toString()).contains("remove-status").doesNotContain("rude");
+  }
+
+  @Test
+  void the_unread_counts_and_the_snapshot_have_the_own_pause_while_it_lasts() throws Exception {
+    String until = in(Duration.ofMinutes(5));
+    done("bob", "PUT", PAUSE, "{'until':'" + until + "'}");
+
+    assertThat(pauseOf("bob")).containsOnly(until);
+    assertThat(pauseOf("ann")).containsOnly("");
+    node.nowMillis += Duration.ofMinutes(5).toMillis();
+    assertThat(pauseOf("bob")).containsOnly("");
+  }
+
+  private Stream<String> pauseOf(String who) throws IOException {
+    try (EventReader stream = node.events("/v1/events", "Authorization", "Bearer token-" + who)) {
+      return Stream.of(
+              get(who, "/v1/unread"),
+              get(who, "/v1/unread?scope=joined"),
+              stream.nextChange().data().path("unread"))
+          .map(unread -> unread.path("pausedUntil").asText());
+    }
   }
 
   @Test

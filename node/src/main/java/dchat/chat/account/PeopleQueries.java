@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import org.jdbi.v3.core.Handle;
 
 /** Reads statuses, pauses and groups. All methods block on the disk. */
 public final class PeopleQueries {
@@ -47,17 +48,17 @@ public final class PeopleQueries {
     return new Status(text, row.wasNull() ? OptionalLong.empty() : OptionalLong.of(until));
   }
 
-  /** Returns when an account's pause ends, if it lasts at this time. */
-  public Optional<Long> pausedUntil(long account, long atMillis) {
-    return reading.withHandle(
-        handle ->
-            handle
-                .createQuery(
-                    "SELECT until_at FROM chat_pause WHERE account = :account AND until_at > :at")
-                .bind("account", account)
-                .bind("at", atMillis)
-                .map((row, context) -> row.getLong(1))
-                .findFirst());
+  /** Returns the end of an account's pause, which may be in the past. */
+  public Optional<Long> pausedUntil(long account) {
+    return reading.withHandle(handle -> pausedUntil(handle, account));
+  }
+
+  /** The same within a transaction. */
+  public static Optional<Long> pausedUntil(Handle handle, long account) {
+    return handle
+        .select("SELECT until_at FROM chat_pause WHERE account = ?", account)
+        .mapTo(Long.class)
+        .findOne();
   }
 
   /** Returns the names of each group's members. Groups and members are sorted by name. */

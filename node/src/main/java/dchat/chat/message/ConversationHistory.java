@@ -61,7 +61,16 @@ public final class ConversationHistory {
   /**
    * All conversations of an account, except archived rooms, with their numbers of unread messages.
    */
-  public record Unread(long cursor, List<RoomUnread> rooms, List<DirectUnread> directs) {}
+  public record Unread(
+      long cursor,
+      List<RoomUnread> rooms,
+      List<DirectUnread> directs,
+      Optional<Long> pausedUntilMillis) {
+    /** Leaves out a pause of notifications that has ended at this time. */
+    public Unread at(long millis) {
+      return new Unread(cursor, rooms, directs, pausedUntilMillis.filter(until -> until > millis));
+    }
+  }
 
   public Unread unread(long account) {
     return reading.inTransaction(handle -> UnreadCounts.of(handle, account));

@@ -1,5 +1,6 @@
 package dchat.chat.message;
 
+import dchat.chat.account.PeopleQueries;
 import dchat.chat.attention.ActivityHistory;
 import dchat.chat.attention.Attention;
 import dchat.chat.attention.Subscriptions;
@@ -127,7 +128,7 @@ public final class UnreadCounts {
             (row, context) ->
                 row.getLong(1) >= 0 ? rooms.add(room(row)) : directs.add(direct(row, account)))
         .list();
-    return new Unread(cursor, rooms, directs);
+    return new Unread(cursor, rooms, directs, PeopleQueries.pausedUntil(handle, account));
   }
 
   private static RoomUnread room(ResultSet row) throws SQLException {

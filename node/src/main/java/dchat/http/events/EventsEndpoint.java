@@ -250,7 +250,10 @@ public final class EventsEndpoint {
     int lines = settings.snapshotLines();
     ConversationHistory.Arrival arrival =
         conversations.arrival(services.history(), scope, lines, settings.snapshotLinesPerRoom());
-    return frame(arrival.snapshot(), scope.account(), Optional.of(arrival.unread()));
+    return frame(
+        arrival.snapshot(),
+        scope.account(),
+        Optional.of(arrival.unread().at(services.clock().millis())));
   }
 
   private EventStream.SnapshotFrame frame(

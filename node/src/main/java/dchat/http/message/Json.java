@@ -345,6 +345,9 @@ public final class Json {
   public static void writeUnread(JsonGenerator json, Unread unread) throws IOException {
     json.writeStartObject();
     json.writeNumberField("cursor", unread.cursor());
+    if (unread.pausedUntilMillis().isPresent()) {
+      json.writeStringField("pausedUntil", time(unread.pausedUntilMillis().get()));
+    }
     json.writeArrayFieldStart("rooms");
     for (ConversationHistory.RoomUnread room : unread.rooms()) {
       json.writeStartObject();

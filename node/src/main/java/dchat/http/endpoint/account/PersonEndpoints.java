@@ -233,7 +233,7 @@ public final class PersonEndpoints extends Endpoint {
     Optional.ofNullable(people.statuses(complete ? 0 : services.clock().millis()).get(account))
         .ifPresent(status -> json.set("status", StatusEndpoints.json(status)));
     if (complete) {
-      people.pausedUntil(account, 0).ifPresent(at -> json.put("pausedUntil", Json.time(at)));
+      people.pausedUntil(account).ifPresent(at -> json.put("pausedUntil", Json.time(at)));
     }
     people.groupsOf(account).forEach(json.putArray("groups")::add);
     return json;

@@ -59,8 +59,11 @@ public final class UnreadEndpoints extends Endpoint {
     }
     await(consistency.await(request, parameters));
     return query(
-        () ->
-            scope.isPresent() ? history.unreadInJoined(member.id()) : history.unread(member.id()));
+            () ->
+                scope.isPresent()
+                    ? history.unreadInJoined(member.id())
+                    : history.unread(member.id()))
+        .at(services.clock().millis());
   }
 
   private List<ConversationHistory.DirectUnread> directs(Request request, Caller member) {
