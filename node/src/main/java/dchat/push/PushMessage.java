@@ -1,47 +1,45 @@
 package dchat.push;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dchat.chat.command.SharedFile;
-import dchat.chat.event.ChatEvent;
-import dchat.chat.message.MessageDetails;
+import dchat.chat.attention.Cause;
+import dchat.chat.push.News;
 import dchat.http.message.Json;
+import java.util.Optional;
 
 /**
  * A message as its notification shows it.
  *
  * @param chat the conversation as the reader knows it: {@code #ops}, {@code @bob} or
  *     {@code @bob,carl}
- * @param text its beginning
+ * @param cause why it reaches the reader
  */
-record PushMessage(long index, String id, String chat, String user, String text) {
+record PushMessage(News.Message message, String chat, Optional<Cause> cause) {
   /** Phones show less. */
   private static final int MAX_CHARACTERS = 200;
 
-  static PushMessage of(ChatEvent posted, String chat) {
-    return new PushMessage(
-        posted.index(),
-        posted.id(),
-        chat,
-        posted.user(),
-        beginning(posted.text().orElse(""), posted.details()));
-  }
-
-  private static String beginning(String text, MessageDetails details) {
-    String shown =
-        text.isBlank()
-            ? details.files().stream().findFirst().map(SharedFile::name).orElse("")
-            : text.strip();
-    return shown.codePointCount(0, shown.length()) <= MAX_CHARACTERS
-        ? shown
-        : shown.substring(0, shown.offsetByCodePoints(0, MAX_CHARACTERS)) + "…";
-  }
-
   /**
-   * @param withText whether to add the text, which is on the screen of a locked phone
+   * @param withText whether to add the message's text, which is on the screen of a locked phone
    */
   byte[] json(boolean withText) {
     ObjectNode json =
-        Json.object().put("id", id).put("index", index).put("chat", chat).put("user", user);
-    return Json.bytes(withText ? json.put("text", text) : json);
+        Json.object()
+            .put("id", message.id())
+            .put("index", message.index())
+            .put("chat", chat)
+            .put("user", message.user());
+    cause.ifPresent(why -> json.put("cause", why.code()));
+    if (cause.equals(Optional.of(Cause.ADDED))) {
+      json.put("text", "added you to " + chat);
+    } else if (withText) {
+      json.put("text", beginning());
+    }
+    return Json.bytes(json);
+  }
+
+  private String beginning() {
+    String shown = message.text().isBlank() ? message.firstFile() : message.text().strip();
+    return shown.codePointCount(0, shown.length()) <= MAX_CHARACTERS
+        ? shown
+        : shown.substring(0, shown.offsetByCodePoints(0, MAX_CHARACTERS)) + "…";
   }
 }

@@ -1,17 +1,17 @@
 package dchat.push;
 
 import dchat.chat.ChatView;
-import dchat.chat.account.Account;
-import dchat.chat.command.Conversation;
 import dchat.chat.command.PushCommand.RecordPush;
 import dchat.chat.command.SessionRef;
+import dchat.chat.push.News;
+import dchat.chat.push.NewsQueries;
 import dchat.chat.push.PushHistory;
 import dchat.chat.push.PushHistory.Device;
-import dchat.chat.push.PushHistory.Posted;
 import dchat.http.api.HttpSettings;
 import dchat.push.Notices.Notice;
 import dchat.push.Notices.Place;
 import dchat.push.PushClient.Result;
+import dchat.push.Recipients.Recipient;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.RaftStatus;
 import dchat.service.Outcome;
@@ -23,23 +23,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notifies people of direct messages and mentions while the chat is closed. Only the leader does
- * this. It reads what was posted after the fact, so it never delays a message, and commits now and
- * then how far it has come. The next leader continues there and repeats a few notifications, which
- * browsers recognise by the message's id.
+ * Notifies people of what is meant for them while the chat is closed. Only the leader does this. It
+ * reads what was posted after the fact, so it never delays a message, and commits now and then how
+ * far it has come. The next leader continues there and repeats a few notifications, which browsers
+ * recognise by the message's id.
  */
 public final class PushSender {
   private static final Logger LOG = LoggerFactory.getLogger(PushSender.class);
@@ -65,6 +65,8 @@ public final class PushSender {
 
   private final Services services;
   private final PushHistory history;
+  private final NewsQueries queries;
+  private final Recipients recipients;
   private final PushClient client;
   private final Executor blocking;
   private final Notices notices = new Notices();
@@ -82,7 +84,7 @@ public final class PushSender {
   private volatile long term;
 
   private volatile long position;
-  private volatile boolean hasSent;
+  private volatile boolean mustRecord;
   private volatile long recordedAtNanos = System.nanoTime();
 
   private PushSender(
@@ -90,6 +92,8 @@ public final class PushSender {
     this.services = services;
     this.blocking = blocking;
     history = new PushHistory(services.history());
+    queries = new NewsQueries(services.history());
+    recipients = new Recipients(services, queries);
     client = new PushClient(system, settings.pushServices());
     contact = new SenderContact(settings);
   }
@@ -141,7 +145,7 @@ public final class PushSender {
   /** Returns whether nothing was posted, waits or must be recorded. */
   private boolean isIdle() {
     return services.chat().get().appliedIndex() <= position
-        && !hasSent
+        && !mustRecord
         && notices.sentUpTo(position) == position;
   }
 
@@ -149,7 +153,7 @@ public final class PushSender {
   private void begin(long newTerm) {
     notices.clear();
     ended.clear();
-    hasSent = false;
+    mustRecord = false;
     long sent = history.sender().map(PushHistory.Sender::sentIndex).orElse(0L);
     position = history.before(sent, services.clock().millis() - TOO_OLD.toMillis());
     term = newTerm;
@@ -176,7 +180,7 @@ public final class PushSender {
         notices.failed(notice, now + FIRST_RETRY.toMillis());
       }
     }
-    if (hasSent && System.nanoTime() - recordedAtNanos >= RECORD_EVERY.toNanos()) {
+    if (mustRecord && System.nanoTime() - recordedAtNanos >= RECORD_EVERY.toNanos()) {
       record();
     }
   }
@@ -186,7 +190,7 @@ public final class PushSender {
   private void read(long upTo) {
     while (position < upTo && !notices.areTooMany()) {
       long next = Math.min(upTo, position + PART);
-      history.posted(position, next).forEach(this::note);
+      queries.between(position, next).forEach(this::note);
       position = next;
     }
     dropped.forEach(
@@ -195,58 +199,50 @@ public final class PushSender {
     dropped.clear();
   }
 
-  private void note(Posted message) {
-    if (services.clock().millis() - message.atMillis() > TOO_OLD.toMillis()) {
+  private void note(News news) {
+    if (services.clock().millis() - news.atMillis() > TOO_OLD.toMillis()) {
       return;
     }
-    recipients(message)
-        .filter(account -> account.id() != message.author())
-        .forEach(account -> note(message, account));
-  }
-
-  private Stream<Account> recipients(Posted message) {
-    return message.room().isEmpty()
-        ? message.participants().stream()
-            .flatMap(one -> services.accounts().withId(one.partner()).stream())
-        : Mentions.in(message.text()).stream()
-            .flatMap(name -> services.accounts().named(name).stream());
-  }
-
-  private void note(Posted message, Account account) {
-    String chat =
-        message.room().isEmpty()
-            ? "@" + Conversation.among(message.participants(), account.id()).name()
-            : "#" + message.room();
-    boolean connected = services.presence().connected().contains(account.id());
+    List<Device> devices =
+        recipients.of(news).stream()
+            .filter(one -> !skipsForPause(one))
+            .map(Recipient::device)
+            .toList();
+    if (devices.isEmpty()) {
+      return;
+    }
+    Set<Long> connected = services.presence().connected();
     // The clock of another leader may have been ahead.
-    long now = Math.min(services.clock().millis(), message.atMillis());
-    long due = connected ? now + TO_READ.toMillis() : now;
-    for (Device device : history.devicesOf(account.id())) {
-      if (device.since() < message.index() && !isMuted(device, chat, message.room())) {
-        var place = new Place(PushClient.serviceOf(device), device.session(), chat);
-        var notice =
-            new Notice(
-                place,
-                account.id(),
-                message.index(),
-                List.of(),
-                message.index(),
-                message.atMillis(),
-                due,
-                0);
-        if (!notices.add(notice)) {
-          dropped.merge(place.service(), 1, Integer::sum);
-        }
-      }
+    long now = Math.min(services.clock().millis(), news.atMillis());
+    for (Device device : devices) {
+      note(news, device, connected.contains(device.account()) ? now + TO_READ.toMillis() : now);
     }
   }
 
-  /** A device that is closed doesn't know that a room was renamed. */
-  private boolean isMuted(Device device, String chat, String room) {
-    return device.muted().contains(chat)
-        || services.room(room).stream()
-            .flatMap(found -> found.formerNames().stream())
-            .anyMatch(name -> device.muted().contains("#" + name));
+  private void note(News news, Device device, long dueMillis) {
+    String chat = news.where().nameFor(device.account());
+    var place = new Place(PushClient.serviceOf(device), device.session(), chat);
+    var notice =
+        new Notice(
+            place,
+            device.account(),
+            news.index(),
+            List.of(),
+            news.index(),
+            news.atMillis(),
+            dueMillis,
+            0);
+    if (!notices.add(notice)) {
+      dropped.merge(place.service(), 1, Integer::sum);
+    }
+  }
+
+  /** Records the progress, or the next leader would catch up on a pause that was ended early. */
+  private boolean skipsForPause(Recipient recipient) {
+    if (recipient.isPaused()) {
+      mustRecord = true;
+    }
+    return recipient.isPaused();
   }
 
   // --- sending
@@ -255,8 +251,13 @@ public final class PushSender {
     long now = services.clock().millis();
     Optional<SenderKeys> keys =
         history.sender().map(found -> new SenderKeys(found.publicKey(), found.privateKey()));
-    Optional<Device> device = device(notice, now);
-    Optional<PushMessage> message = device.isEmpty() ? Optional.empty() : unread(notice);
+    Optional<Recipient> recipient = hasSession(notice, now) ? latest(notice) : Optional.empty();
+    Optional<Device> device = recipient.map(Recipient::device);
+    Optional<PushMessage> message =
+        recipient.map(
+            found ->
+                new PushMessage(
+                    found.news().message(), notice.place().conversation(), found.cause()));
     boolean isTooOld = now - notice.atMillis() > TOO_OLD.toMillis();
     if (message.isPresent() && isTooOld) {
       LOG.warn("dropped a notification for {}: its message is too old by now", host(device.get()));
@@ -278,37 +279,33 @@ public final class PushSender {
         .thenRun(this::sendNext);
   }
 
-  /** Returns the device if its session still lasts. */
-  private Optional<Device> device(Notice notice, long nowMillis) {
+  private boolean hasSession(Notice notice, long nowMillis) {
     var session = new SessionRef(notice.account(), notice.place().session());
     return services
         .accounts()
         .withId(notice.account())
         .filter(account -> account.isSession(session, nowMillis))
-        .flatMap(
-            account ->
-                history.devicesOf(account.id()).stream()
-                    .filter(device -> device.session() == session.session())
-                    .findFirst());
+        .isPresent();
   }
 
-  /** Reads the messages again: they may have been edited, deleted, hidden or read meanwhile. */
-  private Optional<PushMessage> unread(Notice notice) {
+  /** Returns the last of a notification's messages that the device still has to know of. */
+  private Optional<Recipient> latest(Notice notice) {
     return notice
         .messages()
-        .flatMap(index -> history.unread(notice.account(), index).stream())
-        .findFirst()
-        .map(message -> PushMessage.of(message, notice.place().conversation()));
+        .flatMap(
+            index -> recipients.again(index, notice.account(), notice.place().session()).stream())
+        .filter(recipient -> !skipsForPause(recipient))
+        .findFirst();
   }
 
   private void finish(Notice notice, Device device, Result result) {
     long now = services.clock().millis();
     notices.setFailing(notice.place().service(), result instanceof Result.Later);
     switch (result) {
-      case Result.Taken taken -> hasSent = true;
+      case Result.Taken taken -> mustRecord = true;
       case Result.Ended gone -> {
         ended.add(device.address());
-        hasSent = true;
+        mustRecord = true;
       }
       case Result.Refused(String why) ->
           LOG.warn("{} refuses a notification: {}", host(device), why);
@@ -344,7 +341,7 @@ public final class PushSender {
       characters += gone.getLast().length();
     }
     // The rest follows in the next command.
-    hasSent = !ended.isEmpty();
+    mustRecord = !ended.isEmpty();
     services
         .consensus()
         .submit(new RecordPush(notices.sentUpTo(position), gone), false)
@@ -352,7 +349,7 @@ public final class PushSender {
             outcome -> {
               if (!(outcome instanceof Outcome.Applied)) {
                 ended.addAll(gone);
-                hasSent = true;
+                mustRecord = true;
               }
             });
   }

@@ -15,6 +15,7 @@ import dchat.chat.event.ChatEvent;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
+import dchat.chat.push.NewsQueries;
 import dchat.chat.push.PushHistory;
 import dchat.chat.search.SearchIndex;
 import dchat.chat.search.SearchQuery;
@@ -90,7 +91,9 @@ class DatabasesAgreeTest {
     answers.add(profiles.statuses(ChatFixture.T0));
     var push = new PushHistory(chat);
     answers.add(push.sender());
-    answers.add(push.posted(0, 400));
+    var news = new NewsQueries(chat);
+    answers.add(news.between(0, 400));
+    news.between(300, 400).forEach(one -> answers.add(Set.copyOf(news.audienceOf(one))));
     answers.add(push.before(10, ChatFixture.T0 + 300_000));
     for (String room : List.of("general", "room1", "nowhere")) {
       answers.add(
@@ -114,7 +117,7 @@ class DatabasesAgreeTest {
       answers.add(profiles.groupsOf(account));
       answers.add(personal.unread(account));
       answers.add(push.devicesOf(account));
-      LongStream.range(300, 320).forEach(index -> answers.add(push.unread(account, index)));
+      news.between(300, 320).forEach(one -> answers.add(Set.copyOf(news.readersOf(one, account))));
       answers.add(personal.arrival(chat, account, 20, 5));
       answers.add(personal.partner(account, name.toUpperCase(Locale.ROOT)));
       for (OptionalLong reader :

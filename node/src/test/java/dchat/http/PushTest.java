@@ -127,7 +127,8 @@ class PushTest extends HttpTest {
             Optional.empty(),
             Optional.of("sre"),
             Optional.empty()));
-    chat.post("ann", "sre", "@bob muted");
+    chat.ask("bob", "PUT", "/v1/rooms/sre/notifications", "{\"level\":\"all\"}");
+    chat.post("ann", "sre", "muted");
     chat.ask("ann", "PUT", "/v1/dms/bob,olga/messages/d1", "{\"text\":\"lunch?\"}");
 
     assertThat(textsUpTo("phone", "lunch?")).containsExactly("lunch?");
@@ -141,7 +142,7 @@ class PushTest extends HttpTest {
     chat.createRoom("olga", "lobby");
     chat.createPrivateRoom("olga", "staff");
     node.status.set(following(1, Optional.of(NODE1)));
-    chat.post("ann", "ops", "@bob muted");
+    chat.ask("ann", "PUT", "/v1/rooms/ops/messages/c1", "{\"text\":\"@channel muted\"}");
     write("olga", "bob", "muted, too");
     chat.post("olga", "staff", "@bob is slow");
     String mistake = chat.post("ann", "lobby", "@bob wrong window");

@@ -86,7 +86,7 @@ class SenderTest {
     "http://127.0.0.1:81/1, 127.0.0.1:81"
   })
   void the_hosts_of_one_domain_are_one_service(String address, String service) {
-    assertThat(PushClient.serviceOf(new Device(1, 1, address, "", "", Set.of(), 0)))
+    assertThat(PushClient.serviceOf(new Device(1, 1, address, "", "", Set.of())))
         .isEqualTo(service);
   }
 }

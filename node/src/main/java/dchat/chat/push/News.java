@@ -1,0 +1,50 @@
+package dchat.chat.push;
+
+import dchat.chat.command.Conversation;
+import java.util.List;
+
+/**
+ * A log entry that may notify somebody: a message, an edit, or the admission to a private room.
+ *
+ * @param index the entry's
+ * @param atMillis the entry's time
+ * @param message as it is now
+ * @param hasAudience whether the tables name anybody whom it may notify
+ * @param isResolved whether a node has found names in the text that mean somebody
+ */
+public record News(
+    long index,
+    long atMillis,
+    Where where,
+    Message message,
+    boolean hasAudience,
+    boolean isResolved) {
+
+  /**
+   * A conversation.
+   *
+   * @param room its present name; empty if the conversation is direct
+   * @param participants of a direct conversation; none in a room
+   */
+  public record Where(long id, String room, List<Conversation.With> participants) {
+
+    /** Returns the name by which an account knows it: {@code #ops} or {@code @bob,carl}. */
+    public String nameFor(long account) {
+      return room.isEmpty() ? "@" + Conversation.among(participants, account).name() : "#" + room;
+    }
+  }
+
+  /**
+   * A message, or the event of an admission, which has no text.
+   *
+   * @param account the author's; 0 for a guest
+   * @param firstFile its name; empty if there is none
+   */
+  public record Message(
+      long index, String id, String user, long account, String text, String firstFile) {}
+
+  /** Returns whether the entry has changed an earlier message. */
+  public boolean isEdit() {
+    return index != message.index();
+  }
+}

@@ -1,0 +1,166 @@
+package dchat.chat.push;
+
+import dchat.chat.ReadOnlyJdbi;
+import dchat.chat.attention.Cause;
+import dchat.chat.attention.Subscriptions;
+import dchat.chat.conversation.Conversations;
+import dchat.chat.conversation.Visibility;
+import dchat.chat.event.EventRows;
+import dchat.chat.event.PublicHistory;
+import dchat.chat.push.PushHistory.Device;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Reads what has happened, and on which devices it is news. All methods block on the disk. */
+public final class NewsQueries {
+
+  private static final String MESSAGES =
+      """
+      SELECT chat_event.log_index AS entry, chat_event.at, c.id AS conversation,
+        CASE WHEN c.id < 0 THEN '' ELSE c.name END AS room, %s AS participants,
+        m.log_index AS message, m.id, m.author, m.account, m.text,
+        (SELECT f.name FROM chat_file f WHERE f.message = m.log_index ORDER BY f.place LIMIT 1)
+          AS first_file,
+        c.id < 0 OR EXISTS (SELECT 1 FROM chat_activity a WHERE a.message = m.log_index)
+          OR c.id IN (SELECT conversation FROM chat_subscription WHERE level = 'all'
+            AND conversation IN (SELECT conversation FROM chat_event e
+              WHERE e.log_index > :after AND e.log_index <= :upTo)) AS has_audience,
+        EXISTS (SELECT 1 FROM chat_mention n WHERE n.message = m.log_index) AS is_resolved
+      FROM chat_event
+      JOIN chat_event m ON m.log_index = CASE chat_event.type WHEN 'chat' THEN chat_event.log_index
+        ELSE (SELECT r.message FROM chat_reference r WHERE r.log_index = chat_event.log_index) END
+      JOIN chat_conversation c ON c.id = m.conversation
+      WHERE chat_event.log_index > :after AND chat_event.log_index <= :upTo
+        AND chat_event.type IN ('chat', 'message_edit') AND m.text IS NOT NULL AND NOT %s
+      """
+          .formatted(Conversations.participantsOf("c.id"), EventRows.IS_IMPORTED);
+
+  private static final String ADMISSIONS =
+      """
+      SELECT n.log_index, n.at, c.id, c.name, NULL, n.log_index, 'room ' || n.log_index, n.author,
+        0, '', NULL, TRUE, TRUE
+      FROM chat_room_notice n JOIN chat_conversation c ON c.id = n.room
+      WHERE n.log_index > :after AND n.log_index <= :upTo
+        AND EXISTS (SELECT 1 FROM chat_activity a WHERE a.message = n.log_index)
+      """;
+
+  /** An edit is news only for those whom it has added. */
+  private static final String READERS =
+      """
+      SELECT %s, CASE WHEN a.log_index = :entry THEN a.cause END AS cause, %s AS level,
+        %s AS has_joined,
+        EXISTS (SELECT 1 FROM chat_pause z WHERE z.account = p.account AND z.until_at > :at)
+          AS is_paused
+      FROM chat_push p
+      JOIN chat_conversation c ON c.id = :conversation
+      LEFT JOIN chat_activity a ON a.message = :message AND a.account = p.account
+      WHERE p.since < :entry AND p.account <> :author AND %s AND coalesce(a.is_read, 0) = 0
+        AND (a.log_index = :entry OR :entry = :message AND NOT EXISTS (SELECT 1 FROM chat_membership m
+          WHERE m.conversation = c.id AND m.account = p.account AND m.marker >= :message))
+      """
+          .formatted(
+              PushHistory.DEVICE,
+              Subscriptions.level("p.account"),
+              Subscriptions.joined("p.account"),
+              Visibility.readable(":message").replaceAll(":me\\b", "p.account"));
+
+  private static final String IN_AUDIENCE =
+      """
+      AND p.account IN (SELECT account FROM chat_activity WHERE message = :message
+        UNION SELECT account FROM chat_subscription
+          WHERE conversation = :conversation AND level = 'all'
+        UNION SELECT account FROM chat_membership
+          WHERE conversation = :conversation AND :conversation < 0)
+      """;
+
+  private final ReadOnlyJdbi reading;
+
+  public NewsQueries(PublicHistory history) {
+    reading = history.reading();
+  }
+
+  /**
+   * A device of somebody who may read the news, but hasn't done so.
+   *
+   * @param cause of the item that the entry has added to the account's activity
+   * @param level the account's notification level for the conversation
+   * @param isPaused whether the account has a pause that ends after the entry's time
+   */
+  public record Reader(
+      Device device, Optional<Cause> cause, String level, boolean hasJoined, boolean isPaused) {}
+
+  /** Returns the news in a part of the log, in order. Imported and deleted messages are none. */
+  public List<News> between(long after, long upTo) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery(MESSAGES + "UNION ALL " + ADMISSIONS + "ORDER BY 1")
+                .bind("after", after)
+                .bind("upTo", upTo)
+                .map((row, context) -> news(row))
+                .list());
+  }
+
+  /** Returns the entry at this index, if it still is news. */
+  public Optional<News> at(long index) {
+    return between(index - 1, index).stream().findFirst();
+  }
+
+  /** Returns the devices of those whom the news reaches, or who may want every message there. */
+  public List<Reader> audienceOf(News news) {
+    return news.hasAudience() ? readers(news, IN_AUDIENCE, Map.of()) : List.of();
+  }
+
+  /** Returns the devices of one account, whether it is in the audience or not. */
+  public List<Reader> readersOf(News news, long account) {
+    return readers(news, "AND p.account = :account", Map.of("account", account));
+  }
+
+  private List<Reader> readers(News news, String condition, Map<String, Long> values) {
+    return reading.withHandle(
+        handle ->
+            handle
+                .createQuery(READERS + condition)
+                .bind("entry", news.index())
+                .bind("at", news.atMillis())
+                .bind("conversation", news.where().id())
+                .bind("message", news.message().index())
+                .bind("author", news.message().account())
+                .bindMap(values)
+                .map((row, context) -> reader(row))
+                .list());
+  }
+
+  private static Reader reader(ResultSet row) throws SQLException {
+    return new Reader(
+        PushHistory.device(row),
+        Optional.ofNullable(row.getString("cause")).map(Cause::ofCode),
+        row.getString("level"),
+        row.getBoolean("has_joined"),
+        row.getBoolean("is_paused"));
+  }
+
+  private static News news(ResultSet row) throws SQLException {
+    return new News(
+        row.getLong("entry"),
+        row.getLong("at"),
+        new News.Where(
+            row.getLong("conversation"),
+            row.getString("room"),
+            Optional.ofNullable(row.getString("participants"))
+                .map(Conversations::participants)
+                .orElse(List.of())),
+        new News.Message(
+            row.getLong("message"),
+            row.getString("id"),
+            row.getString("author"),
+            row.getLong("account"),
+            row.getString("text"),
+            Optional.ofNullable(row.getString("first_file")).orElse("")),
+        row.getBoolean("has_audience"),
+        row.getBoolean("is_resolved"));
+  }
+}

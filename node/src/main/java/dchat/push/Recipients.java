@@ -1,0 +1,91 @@
+package dchat.push;
+
+import dchat.chat.attention.Cause;
+import dchat.chat.push.News;
+import dchat.chat.push.NewsQueries;
+import dchat.chat.push.NewsQueries.Reader;
+import dchat.chat.push.PushHistory.Device;
+import dchat.service.MentionResolver;
+import dchat.service.Services;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Decides which devices are notified of some news. All methods block on the disk. */
+final class Recipients {
+  private final Services services;
+  private final NewsQueries queries;
+  private final MentionResolver mentions;
+
+  Recipients(Services services, NewsQueries queries) {
+    this.services = services;
+    this.queries = queries;
+    mentions = new MentionResolver(services.chat(), services.accounts(), services.presence());
+  }
+
+  /**
+   * A device that is notified, unless its account has paused notifications.
+   *
+   * @param cause empty if it is notified of every message of the conversation
+   */
+  record Recipient(Device device, News news, Optional<Cause> cause, boolean isPaused) {}
+
+  List<Recipient> of(News news) {
+    Set<Long> named = namedWithoutActivity(news);
+    return Stream.concat(
+            queries.audienceOf(news).stream(),
+            named.stream().flatMap(account -> queries.readersOf(news, account).stream()))
+        .distinct()
+        .flatMap(reader -> recipient(reader, news, named).stream())
+        .toList();
+  }
+
+  /** Decides again for one device: messages, rights and levels may have changed meanwhile. */
+  Optional<Recipient> again(long index, long account, long session) {
+    return queries
+        .at(index)
+        .flatMap(
+            news ->
+                queries.readersOf(news, account).stream()
+                    .filter(reader -> reader.device().session() == session)
+                    .findFirst()
+                    .flatMap(reader -> recipient(reader, news, namedWithoutActivity(news))));
+  }
+
+  /**
+   * Until every node is upgraded from 0.3.0, messages are stored without their mentions. Single
+   * people are notified anyway, as if a guest had written.
+   */
+  private Set<Long> namedWithoutActivity(News news) {
+    if (news.isResolved() || news.isEdit()) {
+      return Set.of();
+    }
+    return Set.copyOf(mentions.in(news.message().text(), true).accounts());
+  }
+
+  private Optional<Recipient> recipient(Reader reader, News news, Set<Long> named) {
+    Device device = reader.device();
+    Optional<Cause> cause =
+        named.contains(device.account()) ? Optional.of(Cause.MENTION) : reader.cause();
+    boolean isPersonal = cause.filter(why -> why != Cause.HERE && why != Cause.CHANNEL).isPresent();
+    boolean isWanted =
+        switch (reader.level()) {
+          case "all" -> cause.isPresent() || reader.hasJoined();
+          case "mentions" -> cause.isPresent();
+          case "muted" -> isPersonal;
+          default -> false;
+        };
+    return isWanted && (isPersonal || !isMuted(device, news.where()))
+        ? Optional.of(new Recipient(device, news, cause, reader.isPaused()))
+        : Optional.empty();
+  }
+
+  /** A device that is closed doesn't know that a room was renamed. */
+  private boolean isMuted(Device device, News.Where where) {
+    return device.muted().contains(where.nameFor(device.account()))
+        || services.room(where.room()).stream()
+            .flatMap(found -> found.formerNames().stream())
+            .anyMatch(name -> device.muted().contains("#" + name));
+  }
+}

@@ -1,0 +1,78 @@
+package dchat.chat.push;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.chat.ChatFixture;
+import dchat.chat.People;
+import dchat.chat.attention.Cause;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.Mentioning;
+import dchat.chat.command.Mentions;
+import dchat.chat.command.MessageCommand.EditMessage;
+import dchat.chat.command.MessageCommand.SendDirect;
+import dchat.chat.command.PushCommand.SetPush;
+import dchat.chat.command.RoomCommand.AddPrivateRoom;
+import dchat.chat.command.RoomCommand.AddToRoom;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the sender of push notifications finds in the tables. */
+class NewsQueriesTest {
+  ChatFixture fixture(Path folder) {
+    return new ChatFixture(folder);
+  }
+
+  @Test
+  void messages_edits_and_admissions_are_found_with_their_readers(@TempDir Path folder) {
+    try (ChatFixture node = fixture(folder)) {
+      var people = new People(node);
+      people.join("ann");
+      long bob = people.join("bob").account();
+      people.accepted(new SetPush(people.session("bob"), List.of(), "phone", "key", "secret"));
+      long start = people.accepted(new AddPrivateRoom(people.by("ann"), "staff"));
+      people.accepted(new AddToRoom(people.by("ann"), "staff", bob));
+      people.accepted(new SendDirect("d1", people.session("ann"), bob, "lunch?"));
+      people.accepted(people.as("ann", ChatFixture.say("m1", "general", "look")));
+      var general = new Conversation.InRoom("general");
+      var edit = new EditMessage(people.session("ann"), general, "m1", "look, @bob");
+      long end = people.accepted(naming(bob, edit));
+      var queries = new NewsQueries(node.queries);
+
+      assertThat(queries.between(start, end))
+          .extracting(news -> describe(news, bob) + describe(queries.audienceOf(news)))
+          .containsExactly(
+              "#staff ann '' [added mentions true false]",
+              "@ann ann 'lunch?' [- all true false]",
+              "#general ann 'look, @bob' [- mentions true false]",
+              "#general ann 'look, @bob' [mention mentions true false]");
+      assertThat(queries.readersOf(queries.at(end).orElseThrow(), bob)).hasSize(1);
+      assertThat(new PushHistory(node.queries).before(start, 0)).isEqualTo(start);
+    }
+  }
+
+  private static LogCommand naming(long bob, LogCommand message) {
+    return new Mentioning(
+        new Mentions(List.of("bob"), List.of(bob), List.of(), List.of(), false), message.encoded());
+  }
+
+  private static String describe(News news, long reader) {
+    return "%s %s '%s' "
+        .formatted(news.where().nameFor(reader), news.message().user(), news.message().text());
+  }
+
+  private static List<String> describe(List<NewsQueries.Reader> readers) {
+    return readers.stream()
+        .map(
+            one ->
+                "%s %s %s %s"
+                    .formatted(
+                        one.cause().map(Cause::code).orElse("-"),
+                        one.level(),
+                        one.hasJoined(),
+                        one.isPaused()))
+        .toList();
+  }
+}
