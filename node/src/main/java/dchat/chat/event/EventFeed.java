@@ -285,7 +285,7 @@ public final class EventFeed<F> implements ChatListener {
       if (!slice.isEmpty()) {
         return Optional.of(() -> serveFromRing(waiter, slice));
       }
-      // The remaining events aren't for this reader, which so stays within the ring.
+      // Skip the events that aren't for this reader, so that it doesn't fall out of the ring.
       waiter.after = ring.last();
     }
     return waiter.waits

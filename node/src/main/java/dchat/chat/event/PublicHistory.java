@@ -168,16 +168,17 @@ public final class PublicHistory {
 
   /**
    * Merges both lists in log order. If a list was cut off at its limit, ends there, because the
-   * following events are unknown.
+   * following events are unknown. Keeps the events of one index together.
    */
   private static List<Event> merged(
       Page<ChatEvent> stored, Page<Event> own, long upTo, int maxEvents) {
     long end = Math.min(end(stored), upTo);
-    return Stream.concat(stored.items().stream(), own.items().stream())
+    List<Event> all = Stream.concat(stored.items().stream(), own.items().stream())
         .filter(event -> event.index() <= end)
         .sorted(Comparator.comparingLong(Event::index))
-        .limit(maxEvents)
         .toList();
+    long last = all.size() > maxEvents ? all.get(maxEvents - 1).index() : end;
+    return all.stream().takeWhile(event -> event.index() <= last).toList();
   }
 
   private static long end(Page<? extends Event> page) {
@@ -199,14 +200,8 @@ public final class PublicHistory {
    * {@code maxLines} overall, and one page.
    */
   public Snapshot snapshot(int maxLines, int maxPerRoom) {
-    return reading.inTransaction(handle -> snapshot(handle, 0, maxLines, maxPerRoom));
-  }
-
-  /**
-   * @param account the reader's; 0 for a guest
-   */
-  public Snapshot snapshot(Handle handle, long account, int maxLines, int maxPerRoom) {
-    return snapshot(handle, StreamScope.all(OptionalLong.of(account)), maxLines, maxPerRoom);
+    return reading.inTransaction(
+        handle -> snapshot(handle, StreamScope.all(OptionalLong.empty()), maxLines, maxPerRoom));
   }
 
   /** Reads a stream's snapshot. It has all rooms, but messages only of those in the scope. */

@@ -69,9 +69,8 @@ public final class StreamScope {
 
   /** Reads the followed rooms in the caller's transaction, and uses them from now on. */
   FollowedRooms readRooms(Handle handle) {
-    FollowedRooms followed = FollowedRooms.read(handle, account.orElseThrow(), also);
-    rooms = Optional.of(followed);
-    return followed;
+    rooms = Optional.of(FollowedRooms.read(handle, account.orElseThrow(), also));
+    return rooms.get();
   }
 
   /** Returns the followed rooms, or empty if the stream has all rooms. */

@@ -95,7 +95,9 @@ public final class ConversationHistory {
         handle ->
             new Arrival(
                 queries.snapshot(handle, scope, maxLines, maxPerRoom),
-                UnreadCounts.of(handle, account)));
+                scope.isJoinedOnly()
+                    ? UnreadCounts.ofJoined(handle, account)
+                    : UnreadCounts.of(handle, account)));
   }
 
   /**

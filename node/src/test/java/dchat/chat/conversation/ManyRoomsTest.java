@@ -4,21 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
+import dchat.chat.command.AttentionCommand;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand.ChangePolicy;
 import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.event.EventFeed;
+import dchat.chat.event.StreamScope;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,6 +40,7 @@ class ManyRoomsTest {
   private static final int ROOMS = Integer.getInteger("dchat.many.rooms", 20);
   private static final int MESSAGES = Integer.getInteger("dchat.many.messages", 2_000);
   private static final int MEMBERS = 100;
+  private static final int JOINED_ROOMS = 15;
   private static final int BATCH = 1_000;
   private static final int ROUNDS = 50;
 
@@ -93,6 +99,8 @@ class ManyRoomsTest {
       assertThat(history.page(OptionalLong.of(other), new Conversation.InRoom("room0"), newest))
           .isEqualTo(Optional.empty());
 
+      timeStreamsOfJoinedRooms(node, people, seen);
+
       people.accepted(new ChangePolicy(People.ADMINISTRATOR, Map.of("retention", "30d")));
       // A new period begins a day later, and only after the clock has been right for a while.
       for (int hour = 0; hour < 48; hour++) {
@@ -101,6 +109,39 @@ class ManyRoomsTest {
       }
       time("clean-up with nothing to erase", () -> erases(people) ? 1 : 0, 0);
     }
+  }
+
+  private static void timeStreamsOfJoinedRooms(ChatFixture node, People people, int seen) {
+    var history = new ConversationHistory(node.queries);
+    long account = people.account("member2");
+    IntSupplier snapshot =
+        () ->
+            history
+                .arrival(node.queries, StreamScope.joined(account, List.of()), 200, 100)
+                .snapshot()
+                .rooms()
+                .size();
+    time("snapshot of joined rooms, all joined", snapshot, seen);
+    long lastMessage = node.chat.lastAppliedIndex();
+    leave(node, people, JOINED_ROOMS);
+    time("snapshot of joined rooms, a few joined", snapshot, seen);
+
+    leave(node, people, 0);
+    var feed = new EventFeed<>(node.queries, ChatFixture.AT_ONCE, EventFeed.Limits.DEFAULT, e -> e);
+    long after = lastMessage - MESSAGES / 10;
+    // All that it gets is the event that its preferences have changed.
+    time(
+        "resuming after a tenth of the messages, all in other rooms",
+        () -> feed.poll(after, 64, StreamScope.joined(account, List.of())).join().frames().size(),
+        1);
+  }
+
+  private static void leave(ChatFixture node, People people, int firstRoom) {
+    node.commit(
+        IntStream.range(firstRoom, ROOMS)
+            .mapToObj(room -> new Conversation.InRoom("room" + room))
+            .map(room -> new AttentionCommand.Join(people.session("member2"), room, false))
+            .toArray(LogCommand[]::new));
   }
 
   private static boolean erases(People people) {

@@ -91,6 +91,7 @@ public final class FakeNode implements AutoCloseable {
   private volatile Behavior behavior = new Behavior.Electing();
   private volatile String lastAuthorization = "";
   private volatile boolean silent;
+  private volatile String heartbeatId = "";
   private volatile boolean cutsFiles;
   private volatile boolean damagesFiles;
   private volatile Optional<String> requiredToken = Optional.empty();
@@ -672,7 +673,12 @@ public final class FakeNode implements AutoCloseable {
     root.put("commitIndex", cluster.lastIndex()).put("appliedIndex", cluster.lastIndex());
     ArrayNode nodes = root.putArray("nodes");
     cluster.nodes().forEach(node -> nodes.add(node.url().toString()));
-    send(out, "cluster", "", root.toString());
+    send(out, "cluster", heartbeatId, root.toString());
+  }
+
+  /** Lets heartbeats report that the stream has skipped all messages up to an index. */
+  public void skipTo(long index) {
+    heartbeatId = Long.toString(index);
   }
 
   private static void send(OutputStream out, String event, String eventId, String data)

@@ -284,6 +284,8 @@ public final class EventStream implements AutoCloseable {
         if (!nodes.isEmpty()) {
           addresses.learn(nodes);
         }
+        // Has an id if the node has skipped messages of other rooms.
+        onUnknown(frame.id());
         listener.accept(Json.heartbeat(data));
       }
       case "session-ended" ->

@@ -179,6 +179,16 @@ class EventStreamTest {
   }
 
   @Test
+  void it_resumes_after_the_messages_that_the_node_has_skipped() throws Exception {
+    cluster.node(0).skipTo(40);
+    open(OptionalLong.of(1));
+    await(StreamEvent.Heartbeat.class::isInstance);
+    cluster.node(0).stop();
+    await(liveOn(cluster.node(1)));
+    assertThat(cluster.node(1).resumedAfter()).first().isEqualTo("40");
+  }
+
+  @Test
   void it_starts_after_the_index_it_is_given() throws Exception {
     cluster.say("ann", "known");
     cluster.say("ann", "new");
