@@ -7,6 +7,7 @@ import dchat.client.api.cluster.StateRequest;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.events.EventStream;
 import dchat.client.api.events.Records;
+import dchat.client.api.events.Scope;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.files.Downloads;
 import dchat.client.api.files.FileUpload;
@@ -377,7 +378,13 @@ public final class ClusterClient implements AutoCloseable {
    */
   public EventStream events(OptionalLong after, Records records, Consumer<StreamEvent> listener) {
     return new EventStream(
-        this, addresses, EventStream.Settings.standard(), after, records, listener);
+        this,
+        addresses,
+        EventStream.Settings.standard(),
+        after,
+        new Scope.All(),
+        records,
+        listener);
   }
 
   /** Returns what a record means, or empty if this client doesn't know its type. */

@@ -7,6 +7,7 @@ import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
 import dchat.client.api.events.EventStream;
+import dchat.client.api.events.Scope;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Part;
 import dchat.client.api.moderation.Restriction;
@@ -18,7 +19,6 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
-import dchat.client.tui.model.Settings;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.update.Update;
 import java.io.IOException;
@@ -26,7 +26,6 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,7 +38,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Runs the model's commands, each on its own thread, and posts their results. Has no access to the
@@ -64,6 +62,7 @@ final class Effects implements AutoCloseable {
   private final PeopleEffects people;
   private final MessageEffects messages;
   private final FileEffects files;
+  private final SettingsEffects settings;
   private final Unsent unsent;
   private final EventStream stream;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -78,8 +77,9 @@ final class Effects implements AutoCloseable {
     this.people = new PeopleEffects(client, post);
     this.messages = new MessageEffects(client, people, post);
     this.files = new FileEffects(client, post);
+    this.settings = new SettingsEffects(session.settings(), post);
     this.unsent = new Unsent(client, session.outbox());
-    this.stream = client.events(OptionalLong.empty(), this::streamed);
+    this.stream = client.library().ownEvents(this::streamed);
   }
 
   /** Leaves unfinished messages in the store, for a client that can show them in the input. */
@@ -142,17 +142,19 @@ final class Effects implements AutoCloseable {
           threads.execute(() -> markRead(conversation, index));
       case Cmd.ReportTyping(String user, ConversationId conversation) ->
           threads.execute(() -> client.library().typing(user, conversation));
-      case Cmd.KeepSetting(String name, String value) -> keep(name, value);
-      case Cmd.KeepName change -> keep(change);
+      case Cmd.KeepSetting(String name, String value) -> settings.keep(name, value);
+      case Cmd.KeepName change -> settings.keep(change);
       case Cmd.Reconnect(Optional<URI> node) ->
           node.ifPresentOrElse(stream::reconnect, stream::reconnect);
+      case Cmd.Visit(Set<ConversationId> rooms) -> stream.changeScope(new Scope.Joined(rooms));
+      case Cmd.Query<?> query -> ask(() -> people.query(query));
       case Cmd.StartOver s -> stream.startOver();
       case Cmd.Recall r -> {}
       case Cmd.Remember(String name) -> threads.execute(() -> session.names().write(name));
       case Cmd.Extra extra -> threads.execute(() -> session.host().run(extra));
       case Cmd.Bell b -> {}
       case Cmd.Notify(String title, String text, Optional<String> own) ->
-          own.ifPresent(shell -> threads.execute(() -> notify(shell, title, text)));
+          own.ifPresent(shell -> threads.execute(() -> settings.notify(shell, title, text)));
       case Cmd.Open(String url) -> threads.execute(() -> messages.open(url));
       case Cmd.OfMessage about -> untilEnded(() -> messages.run(about));
       case Cmd.CheckAudience(String id, ConversationId to, String text) ->
@@ -348,30 +350,6 @@ final class Effects implements AutoCloseable {
   private void markRead(ConversationId conversation, long index) {
     Outcome<Reply> outcome = client.markRead(conversation, index);
     post.accept(new Msg.Marked(conversation, index, outcome instanceof Outcome.Done));
-  }
-
-  private void keep(String setting, String value) {
-    try {
-      session.settings().write(setting, value);
-    } catch (IOException e) {
-      complain("the settings can't be kept: " + PrivateFile.describe(e));
-    }
-  }
-
-  /** Another window may have changed the list since this one has read it. */
-  private void keep(Cmd.KeepName change) {
-    Settings kept = session.settings().read().settings();
-    Set<ConversationId> names = change.list().equals("muted") ? kept.muted() : kept.closed();
-    Set<ConversationId> changed = Settings.with(names, change.conversation(), change.isIn());
-    keep(
-        change.list(),
-        changed.stream().map(ConversationId::key).sorted().collect(Collectors.joining(" ")));
-  }
-
-  private void notify(String command, String title, String text) {
-    if (!Programs.notify(command, title, text)) {
-      complain("notify-command fails: " + command);
-    }
   }
 
   private void complain(String text) {

@@ -39,6 +39,11 @@ final class PeopleEffects {
     this.post = post;
   }
 
+  <T> Msg query(Cmd.Query<T> query) {
+    Call<T> call = query.call();
+    return query.replied("GET".equals(call.method()) ? client.library().read(call) : send(call));
+  }
+
   <T> void ask(ApiAction<T> action) {
     answer(action.call()).map(action.text()).ifPresent(this::tell);
   }

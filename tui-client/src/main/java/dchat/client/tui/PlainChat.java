@@ -3,18 +3,13 @@ package dchat.client.tui;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
-import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Audience;
-import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
-import dchat.client.api.messages.MessagePage;
-import dchat.client.api.messages.Part;
 import dchat.client.api.messages.SearchResults;
 import dchat.client.api.messages.TimeOrderedIds;
 import dchat.client.local.NameFile;
 import dchat.client.local.Shell;
 import dchat.client.text.PipedText;
-import dchat.client.text.PlainFormat;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Slash;
@@ -28,16 +23,16 @@ import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.terminal.Echo;
-import dchat.client.tui.text.Row;
 import dchat.client.tui.update.Outgoing;
 import dchat.client.tui.update.Update;
+import dchat.client.tui.view.ActivityPage;
 import dchat.client.tui.view.ClusterPage;
+import dchat.client.tui.view.DirectoryPage;
 import dchat.client.tui.view.Help;
 import dchat.client.tui.view.InputLine;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.SavedPage;
 import dchat.client.tui.view.SearchPage;
-import dchat.client.tui.view.StatusLine;
 import dchat.client.tui.view.View;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -49,15 +44,10 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
-import java.util.Collections;
 import java.util.Deque;
-import java.util.IdentityHashMap;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 
 /**
  * The chat line by line: reads lines and prints events. It uses the same model as the full screen,
@@ -67,7 +57,7 @@ import java.util.stream.Collectors;
  * more is sent, because it might end up in the wrong room.
  */
 public final class PlainChat {
-  private static final int RECENT_LINES = 20;
+
   private static final int PLAIN_COLUMNS = 80;
 
   /** Much longer than a message can be. */
@@ -84,14 +74,15 @@ public final class PlainChat {
 
   private final LinkedBlockingQueue<Object> inputs = new LinkedBlockingQueue<>();
   private final Deque<String> typed = new ArrayDeque<>();
-  private final Set<Line> printed = Collections.newSetFromMap(new IdentityHashMap<>());
+
   private final View view = new View(ZoneId.systemDefault());
   private final Update update;
   private final PrintWriter out;
+  private final PlainOutput output;
   private final Echo echo;
   private Model model;
   private Mode asked = new Mode.Typing();
-  private Link.Health health = Link.Health.CONNECTING;
+
   private boolean inCommand;
   private int questions;
   private Optional<ConversationId> deletedRoom = Optional.empty();
@@ -106,6 +97,7 @@ public final class PlainChat {
 
   private PlainChat(ChatSession session, PrintWriter out, Echo echo) {
     this.out = out;
+    this.output = new PlainOutput(out, view.timeline());
     this.echo = echo;
     this.update =
         new Update(view, new TimeOrderedIds(InstantSource.system())::next, echo.isPossible());
@@ -244,14 +236,15 @@ public final class PlainChat {
         default -> throw new IllegalStateException("unexpected " + input);
       }
     }
-    printNotes();
-    printHealth();
+    output.printUnread(model);
+    failed |= output.printNotes(model) && isPipe();
+    output.printHealth(model);
     printQuestion(effects);
     out.flush();
   }
 
   private void receive(Msg msg, Effects effects) {
-    print(msg);
+    output.print(model, msg);
     switch (msg) {
       case Msg.Searched(String words, Outcome<SearchResults> outcome) -> {
         questions--;
@@ -259,6 +252,7 @@ public final class PlainChat {
       }
       case Msg.Uploading u -> lastProgress = System.nanoTime();
       case Msg.Ended e -> questions--;
+      case Msg.Replied r -> questions--;
       case Msg.NamesFound n -> questions--;
       case Msg.PartCame p -> questions--;
       case Msg.RoomFound r -> questions--;
@@ -277,18 +271,26 @@ public final class PlainChat {
     int rejected = model.outbox().rejected();
     apply(msg, effects);
     if (msg instanceof Msg.Polled && model.pane().mode() instanceof Mode.ClusterView) {
-      ClusterPage.rows(model).forEach(this::printRow);
+      ClusterPage.rows(model).forEach(output::printRow);
       model = model.mode(new Mode.Typing());
     }
     if (model.pane().mode() instanceof Mode.Search search && search.outcome().isPresent()) {
-      SearchPage.rows(view.timeline(), search, PLAIN_COLUMNS).forEach(this::printRow);
+      SearchPage.rows(view.timeline(), search, PLAIN_COLUMNS).forEach(output::printRow);
       model = model.mode(new Mode.Typing());
     }
     if (model.pane().mode() instanceof Mode.Saved saved && saved.outcome().isPresent()) {
       SavedPage.rows(view.timeline(), model, saved, PLAIN_COLUMNS, Integer.MAX_VALUE)
-          .forEach(this::printRow);
-      failed |= isPipe() && saved.outcome().get() instanceof Outcome.Failed;
-      model = model.mode(new Mode.Typing());
+          .forEach(output::printRow);
+      closePage(saved.outcome().get());
+    }
+    if (model.pane().mode() instanceof Mode.ActivityList list && list.outcome().isPresent()) {
+      ActivityPage.rows(view.timeline(), model, list, PLAIN_COLUMNS, Integer.MAX_VALUE)
+          .forEach(output::printRow);
+      closePage(list.outcome().get());
+    }
+    if (model.pane().mode() instanceof Mode.Directory page && page.outcome().isPresent()) {
+      DirectoryPage.rows(model, page, PLAIN_COLUMNS, Integer.MAX_VALUE).forEach(output::printRow);
+      closePage(page.outcome().get());
     }
     over |= isPipe() && inCommand && model.outbox().rejected() > rejected;
     // Stop, because the room was deleted, and the following lines weren't meant for another one.
@@ -296,6 +298,11 @@ public final class PlainChat {
         model.chat().number(model.chat().current()) != room
             || model.chat().currentRoom().gone().isPresent();
     failed |= isPipe() && !inCommand && gone;
+  }
+
+  private void closePage(Outcome<?> printed) {
+    failed |= isPipe() && printed instanceof Outcome.Failed;
+    model = model.mode(new Mode.Typing());
   }
 
   /** Prints a new question, which the next line answers. */
@@ -343,7 +350,7 @@ public final class PlainChat {
     model = model.pane(model.pane().mode(new Mode.Typing()).draft(Draft.of(Editor.of(text))));
     apply(new Msg.Pressed(Key.of(Key.Name.ENTER)), effects);
     if (model.pane().mode() instanceof Mode.Help help) {
-      Help.rows(help.commands(), 80).forEach(this::printRow);
+      Help.rows(help.commands(), 80).forEach(output::printRow);
     }
   }
 
@@ -365,6 +372,7 @@ public final class PlainChat {
         // Scripts are never asked.
         case Cmd.CheckAudience check when isPipe() ->
             inputs.add(new Msg.AudienceCame(check.id(), Optional.of(Audience.NOBODY)));
+        case Cmd.Query<?> q -> ask(q, effects);
         case Cmd.Lift l -> ask(l, effects);
         default -> effects.run(command);
       }
@@ -375,70 +383,5 @@ public final class PlainChat {
   private void ask(Cmd question, Effects effects) {
     questions++;
     effects.run(question);
-  }
-
-  private void print(Msg msg) {
-    switch (msg) {
-      case Msg.Streamed(StreamEvent.Snapshot snapshot) -> {
-        int skip = Math.max(0, snapshot.lines().size() - RECENT_LINES);
-        snapshot.lines().stream()
-            .filter(e -> e.index() > model.chat().lastIndex())
-            .skip(skip)
-            .forEach(e -> out.println(PlainFormat.line(e)));
-        snapshot.unread().ifPresent(this::printUnread);
-      }
-      case Msg.PartCame(ConversationId conversation, Part part, Outcome.Done(MessagePage page))
-          when isUnlisted(conversation)
-              && (part instanceof Part.Newest || part instanceof Part.Before) ->
-          page.lines().stream()
-              .skip(Math.max(0, page.lines().size() - RECENT_LINES))
-              .forEach(message -> out.println(PlainFormat.line(message)));
-      case Msg.Streamed(StreamEvent.Happened(ChatEvent event)) ->
-          out.println(PlainFormat.line(event));
-      case Msg.MessageFound(Outcome.Done(ChatEvent message)) ->
-          out.println(PlainFormat.line(message));
-      case Msg.Answered(String id, Outcome.Rejected(String code, String detail)) ->
-          out.println("!! rejected: " + detail);
-      default -> {}
-    }
-  }
-
-  /** Returns whether the snapshot leaves out the messages of a conversation. */
-  private boolean isUnlisted(ConversationId id) {
-    return id.isDirect() || model.chat().has(id) && model.chat().room(id).isArchived();
-  }
-
-  private void printUnread(Map<ConversationId, Integer> unread) {
-    String all =
-        unread.entrySet().stream()
-            .filter(count -> count.getValue() > 0)
-            .map(count -> count.getKey().label() + " " + count.getValue())
-            .collect(Collectors.joining(", "));
-    if (!all.isEmpty()) {
-      out.println("-- unread: " + all);
-    }
-  }
-
-  private void printNotes() {
-    for (Line line : model.chat().currentRoom().lines()) {
-      if (line.isLocal() && printed.add(line)) {
-        out.println("-- " + line.text());
-        failed |= isPipe() && line.kind() == Line.Kind.ERROR;
-      }
-    }
-  }
-
-  private void printHealth() {
-    if (model.link().health() != health) {
-      health = model.link().health();
-      String words = StatusLine.cluster(model.link(), model.now(), false);
-      out.println("-- [" + model.chat().current().label() + "] " + words);
-    }
-  }
-
-  private void printRow(Row row) {
-    StringBuilder text = new StringBuilder();
-    row.spans().forEach(span -> text.append(span.text()));
-    out.println(text.toString().stripTrailing());
   }
 }

@@ -151,7 +151,7 @@ class RealTerminalTest {
     // No calendar has this time, so drawing the message fails.
     cluster.setClock(() -> Instant.MIN.plus(Duration.ofDays(9)));
     cluster.commit("m1", ChatEvent.Type.CHAT, "bob", "ops", "hi");
-    terminal.awaitText("act: 2:1").type("half a sentence").awaitText("ann> half a sentence");
+    terminal.awaitText("act: #").type("half a sentence").awaitText("ann> half a sentence");
     terminal.press("M-2").awaitText("exit 1");
     assertThat(terminal.isOnAlternateScreen()).isFalse();
     assertThat(state.resolve("dchat/outbox/ann.1.json")).content().contains("half a sentence");

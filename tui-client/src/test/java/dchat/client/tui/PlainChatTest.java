@@ -278,7 +278,7 @@ class PlainChatTest {
     cluster.holdElection();
     CompletableFuture<Integer> code = chatInBackground(lines("one"));
     eventually(
-        Duration.ofSeconds(20), () -> assertThat(out.toString()).contains("node0>? t3 ELECTING"));
+        Duration.ofSeconds(20), () -> assertThat(out.toString()).contains("node0>? ELECTING"));
     cluster.lead(1);
     assertThat(code.get(20, TimeUnit.SECONDS)).isZero();
     assertThat(cluster.log()).hasSize(1);

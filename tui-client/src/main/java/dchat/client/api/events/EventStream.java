@@ -76,6 +76,8 @@ public final class EventStream implements AutoCloseable {
   private final AtomicReference<Optional<URI>> wanted = new AtomicReference<>(Optional.empty());
   private volatile boolean closed;
   private volatile boolean startsOver;
+  private volatile Scope scope;
+  private volatile boolean changesScope;
   private Optional<String> otherChat = Optional.empty();
   private Optional<Session> reader = Optional.empty();
   private long lastSeen;
@@ -88,12 +90,14 @@ public final class EventStream implements AutoCloseable {
       Addresses addresses,
       Settings settings,
       OptionalLong after,
+      Scope scope,
       Records records,
       Consumer<StreamEvent> listener) {
     this.cluster = cluster;
     this.addresses = addresses;
     this.settings = settings;
     this.lastSeen = after.orElse(NOTHING);
+    this.scope = scope;
     this.records = records;
     this.listener = listener;
     this.backoff =
@@ -111,6 +115,13 @@ public final class EventStream implements AutoCloseable {
   public void reconnect(URI node) {
     wanted.set(Optional.of(Addresses.origin(node)));
     reconnect();
+  }
+
+  /** Continues with other rooms, on the same node. The listener notices no interruption. */
+  public void changeScope(Scope next) {
+    scope = next;
+    changesScope = true;
+    open.get().ifPresent(StreamBody::close);
   }
 
   /** Starts again with a snapshot and the current session. */
@@ -146,6 +157,9 @@ public final class EventStream implements AutoCloseable {
         String reason;
         try {
           reason = follow(node);
+          while (changesScope && liveSince.isPresent() && wakeUps.availablePermits() == 0) {
+            reason = follow(node);
+          }
         } catch (SessionOverException e) {
           listener.accept(new StreamEvent.SessionOver(reader, e.code, e.detail));
           wakeUps.acquire();
@@ -198,9 +212,12 @@ public final class EventStream implements AutoCloseable {
         startsOver = false;
         see(NOTHING);
       }
+      changesScope = false;
       connect(node).subscribe(body);
-      liveSince = OptionalLong.of(System.nanoTime());
-      listener.accept(new StreamEvent.Live(node));
+      if (liveSince.isEmpty()) {
+        liveSince = OptionalLong.of(System.nanoTime());
+        listener.accept(new StreamEvent.Live(node));
+      }
       SseParser parser = new SseParser(this::onFrame);
       while (true) {
         for (ByteBuffer bytes : body.next(settings.longestSilence())) {
@@ -224,20 +241,30 @@ public final class EventStream implements AutoCloseable {
   private Flow.Publisher<List<ByteBuffer>> connect(URI node)
       throws IOException, InterruptedException {
     identify(node);
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(node.resolve("/v1/events")).header("Accept", "text/event-stream");
     reader = cluster.session();
-    reader.ifPresent(s -> request.header("Authorization", s.authorization()));
-    if (lastSeen != NOTHING) {
-      request.header("Last-Event-ID", Long.toString(lastSeen));
+    String query = reader.isPresent() ? scope.query() : "";
+    HttpResponse<Opening> response = request(node, query);
+    if (response.statusCode() == 400 && !query.isEmpty()) {
+      // Version 0.3.0 refuses parameters that it doesn't know.
+      response = request(node, "");
     }
-    HttpResponse<Opening> response =
-        LongAnswer.begin(
-            cluster.http(), request.build(), EventStream::opening, settings.patience());
     return switch (response.body()) {
       case Opening.Stream(Flow.Publisher<List<ByteBuffer>> body) -> body;
       case Opening.Refusal(String body) -> throw refused(response.statusCode(), body);
     };
+  }
+
+  private HttpResponse<Opening> request(URI node, String query)
+      throws IOException, InterruptedException {
+    HttpRequest.Builder request =
+        HttpRequest.newBuilder(node.resolve("/v1/events" + query))
+            .header("Accept", "text/event-stream");
+    reader.ifPresent(s -> request.header("Authorization", s.authorization()));
+    if (lastSeen != NOTHING) {
+      request.header("Last-Event-ID", Long.toString(lastSeen));
+    }
+    return LongAnswer.begin(
+        cluster.http(), request.build(), EventStream::opening, settings.patience());
   }
 
   /**
@@ -291,7 +318,8 @@ public final class EventStream implements AutoCloseable {
       case "session-ended" ->
           throw new SessionOverException(Json.text(data, "code"), Json.text(data, "detail"));
       case "typing" -> listener.accept(Json.typing(data, reader.map(Session::name).orElse("")));
-      case "read" -> onEvent(data, Json.read(data));
+      case "read" -> onPersonal(data, Json.read(data));
+      case "preferences" -> onPersonal(data, new StreamEvent.PreferencesChanged());
       case "people" -> onEvent(data, new StreamEvent.PeopleChanged());
       case "role" -> onEvent(data, new StreamEvent.RoleChanged(Json.text(data, "role")));
       default -> {
@@ -302,7 +330,7 @@ public final class EventStream implements AutoCloseable {
         Json.event(data, reader.map(Session::name).orElse(""))
             .ifPresentOrElse(
                 event -> onEvent(data, new StreamEvent.Happened(event)),
-                () -> onUnknown(frame.id()));
+                () -> onOther(frame, data));
       }
     }
   }
@@ -323,6 +351,25 @@ public final class EventStream implements AutoCloseable {
       see(index);
       listener.accept(event);
     }
+  }
+
+  /**
+   * One entry can cause several of these events, such as one for each conversation that it marks.
+   */
+  private void onPersonal(JsonNode data, StreamEvent event) {
+    long index = data.path("index").asLong(NOTHING);
+    if (index >= lastSeen) {
+      see(index);
+      listener.accept(event);
+    }
+  }
+
+  /** A changed setting of a room isn't shown, but it can change who has joined. */
+  private void onOther(SseParser.Frame frame, JsonNode data) {
+    if (scope instanceof Scope.Joined && "room_change".equals(frame.event())) {
+      onEvent(data, new StreamEvent.PreferencesChanged());
+    }
+    onUnknown(frame.id());
   }
 
   /** Skips an event of a later version, so that it isn't requested again. */

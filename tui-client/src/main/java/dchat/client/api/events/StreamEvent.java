@@ -4,10 +4,10 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
+import dchat.client.api.rooms.Unread;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** An event of the chat, or a change of the {@link EventStream} itself. */
@@ -15,14 +15,9 @@ public sealed interface StreamEvent {
   /**
    * The state of the chat up to {@code cursor}, with the latest messages.
    *
-   * @param unread the number of unread messages by conversation, at the same moment; only for
-   *     signed-in users
+   * @param unread what is unread, at the same moment; only for signed-in users
    */
-  record Snapshot(
-      long cursor,
-      List<Room> rooms,
-      List<ChatEvent> lines,
-      Optional<Map<ConversationId, Integer>> unread)
+  record Snapshot(long cursor, List<Room> rooms, List<ChatEvent> lines, Optional<Unread> unread)
       implements StreamEvent {
     public Snapshot {
       rooms = List.copyOf(rooms);
@@ -41,8 +36,15 @@ public sealed interface StreamEvent {
   /** Someone is typing in a conversation. May get lost. */
   record Typing(String user, ConversationId conversation) implements StreamEvent {}
 
-  /** The signed-in user has read that conversation up to {@code marker}, on any device. */
-  record Read(ConversationId conversation, long marker) implements StreamEvent {}
+  /**
+   * The signed-in user has read that conversation up to {@code marker}, on any device.
+   *
+   * @param back whether messages were marked as unread
+   */
+  record Read(ConversationId conversation, long marker, boolean back) implements StreamEvent {}
+
+  /** The signed-in user's rooms, stars, levels, pause, saved messages or Activity have changed. */
+  record PreferencesChanged() implements StreamEvent {}
 
   /** An owner has given the signed-in user another role, such as {@code moderator}. */
   record RoleChanged(String role) implements StreamEvent {}

@@ -123,7 +123,7 @@ public record ChatEvent(
   public String deed() {
     return switch (type) {
       case CHAT -> "wrote: " + text;
-      case ROOM_ADD -> "created the room";
+      case ROOM_ADD -> cause().isPresent() ? "added you to the room" : "created the room";
       case ROOM_DELETE -> "deleted the room";
       case ROOM_TOPIC -> text.isEmpty() ? "removed the topic" : "set the topic: " + text;
       case ROOM_CHANGE ->

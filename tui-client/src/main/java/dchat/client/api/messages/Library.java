@@ -1,6 +1,7 @@
 package dchat.client.api.messages;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
@@ -10,6 +11,10 @@ import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.accounts.GroupCalls;
 import dchat.client.api.accounts.ProfileCalls;
 import dchat.client.api.accounts.Profiles;
+import dchat.client.api.events.EventStream;
+import dchat.client.api.events.Records;
+import dchat.client.api.events.Scope;
+import dchat.client.api.events.StreamEvent;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.transport.Binding;
 import dchat.client.api.transport.Json;
@@ -20,6 +25,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -139,6 +147,23 @@ public final class Library {
   public Outcome<Room> room(ConversationId room) {
     return ask(room.path(), body -> body.has("name"), cluster.session())
         .map(reply -> Json.room(reply.body()));
+  }
+
+  /** Sends a call that only reads. */
+  public <T> Outcome<T> read(Call<T> call) {
+    return ask(call.path(), body -> true, cluster.session()).flatMap(call::read);
+  }
+
+  /** Streams the events of the rooms that the user has joined, beginning with a snapshot. */
+  public EventStream ownEvents(Consumer<StreamEvent> listener) {
+    return new EventStream(
+        cluster,
+        cluster.addresses(),
+        EventStream.Settings.standard(),
+        OptionalLong.empty(),
+        new Scope.Joined(Set.of()),
+        Records.NONE,
+        listener);
   }
 
   /** Reads a part of a conversation. */

@@ -5,10 +5,34 @@ import static dchat.client.api.transport.Json.object;
 import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Reply;
+import java.util.OptionalLong;
 
 /** Calls about what the signed-in user follows and has read. */
 public final class AttentionCalls {
+  /** How many items of Activity one call reads. */
+  public static final int PAGE = 50;
+
   private AttentionCalls() {}
+
+  /** See {@link Unread#of}. */
+  public static Call<Reply> unread() {
+    return Call.of("GET", "/v1/unread?scope=joined");
+  }
+
+  /**
+   * See {@link Activity#of}.
+   *
+   * @param before the index of the last item of the previous page
+   */
+  public static Call<Reply> activity(boolean onlyUnread, OptionalLong before) {
+    String older = before.isPresent() ? "&before=" + before.getAsLong() : "";
+    return Call.of(
+        "GET", "/v1/activity?limit=" + PAGE + (onlyUnread ? "&unread=true" : "") + older);
+  }
+
+  public static Call<Reply> markItemRead(long index) {
+    return Call.of("PUT", "/v1/activity/" + index + "/read");
+  }
 
   public static Call<Reply> setJoined(ConversationId room, boolean joined) {
     return Call.of(joined ? "PUT" : "DELETE", room.path() + "/members/me");

@@ -18,13 +18,15 @@ public final class RoomCalls {
    * A room as nodes list it.
    *
    * @param formerNames those that still lead to it
+   * @param isDefault false for a public room that people don't start in
    */
   public record RoomInfo(
       String name,
       String topic,
       @JsonProperty("private") boolean isPrivate,
       boolean archived,
-      List<String> formerNames) {}
+      List<String> formerNames,
+      @JsonProperty("default") Optional<Boolean> isDefault) {}
 
   public record RoomList(List<RoomInfo> rooms) {}
 
@@ -57,6 +59,20 @@ public final class RoomCalls {
 
   public static Call<RoomList> list() {
     return Call.get("/v1/rooms", RoomList.class);
+  }
+
+  /** Lists the rooms without counting unread messages, which is faster. */
+  public static Call<RoomList> directory() {
+    return Call.get("/v1/rooms?unread=false", RoomList.class);
+  }
+
+  public static Call<RoomInfo> get(String room) {
+    return Call.get(path(room), RoomInfo.class);
+  }
+
+  /** Decides whether people start in a public room. */
+  public static Call<Reply> setDefault(String room, boolean isDefault) {
+    return Call.of("PATCH", path(room), object().put("default", isDefault));
   }
 
   public static Call<RoomList> listArchived() {

@@ -19,6 +19,7 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Mentions;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.rooms.Room;
+import dchat.client.api.rooms.Unread;
 import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
 import java.io.InputStream;
@@ -180,7 +181,8 @@ public final class Json {
 
   /** Parses a moved read marker. */
   public static StreamEvent read(JsonNode node) {
-    return new StreamEvent.Read(conversation(node), node.path("marker").asLong());
+    return new StreamEvent.Read(
+        conversation(node), node.path("marker").asLong(), node.path("back").asBoolean());
   }
 
   /** Returns the room, or the direct conversation with the user if there is none. */
@@ -188,25 +190,6 @@ public final class Json {
     return optional(node, "room")
         .<ConversationId>map(ConversationId::room)
         .orElseGet(() -> ConversationId.direct(text(node, "user")));
-  }
-
-  /** Returns the number of unread messages by conversation. */
-  private static Map<ConversationId, Integer> unread(JsonNode node) {
-    Map<ConversationId, Integer> unread = new LinkedHashMap<>();
-    node.path("rooms").forEach(room -> unread.put(conversation(room), count(room)));
-    for (JsonNode direct : node.path("dms")) {
-      // Someone else may have the name of a deleted account now.
-      if (direct.path("gone").asBoolean()) {
-        unread.putIfAbsent(conversation(direct), count(direct));
-      } else {
-        unread.put(conversation(direct), count(direct));
-      }
-    }
-    return unread;
-  }
-
-  private static int count(JsonNode node) {
-    return Math.max(0, node.path("unread").asInt());
   }
 
   public static ActivePeople people(JsonNode node) {
@@ -238,7 +221,7 @@ public final class Json {
         node.path("cursor").asLong(),
         rooms,
         events(node.path("lines"), ""),
-        Optional.of(node.path("unread")).filter(JsonNode::isObject).map(Json::unread));
+        Optional.of(node.path("unread")).filter(JsonNode::isObject).map(Unread::of));
   }
 
   public static StreamEvent.Heartbeat heartbeat(JsonNode node) {
@@ -359,7 +342,7 @@ public final class Json {
         .filter(text -> !text.isEmpty());
   }
 
-  private static OptionalLong number(JsonNode node, String field) {
+  public static OptionalLong number(JsonNode node, String field) {
     JsonNode value = node.path(field);
     return value.isIntegralNumber() ? OptionalLong.of(value.asLong()) : OptionalLong.empty();
   }

@@ -125,6 +125,7 @@ public final class SettingsFile {
               Optional.of(settings.notifyCommand(Optional.of(word).filter(c -> !c.isBlank())));
           case "download-folder" ->
               Optional.of(settings.downloadFolder(Optional.of(word).filter(f -> !f.isBlank())));
+          case "notify-offered" -> Optional.of(settings.offered(value.asBoolean()));
           case "muted" -> Optional.of(settings.muted(names(value)));
           case "closed" -> Optional.of(settings.closed(names(value)));
           default -> Optional.empty();

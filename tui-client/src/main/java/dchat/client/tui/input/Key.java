@@ -27,6 +27,7 @@ public record Key(Name name, String text, boolean control, boolean alt) {
     WHEEL_UP,
     WHEEL_DOWN,
     F1,
+    F3,
     F4,
     F7,
     F8

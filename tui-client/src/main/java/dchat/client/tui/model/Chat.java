@@ -1,19 +1,17 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
-import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
+import dchat.client.api.rooms.Unread;
 import dchat.client.tui.text.Mentions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -23,14 +21,17 @@ import java.util.stream.Stream;
  *     those of the panes
  * @param lastIndex the last log index that was read
  */
-public record Chat(Conversations conversations, Panes panes, Presence presence, long lastIndex) {
+public record Chat(
+    Conversations conversations,
+    Panes panes,
+    Presence presence,
+    Attention attention,
+    long lastIndex) {
   /** The ids of events by which the cluster itself adds a reader to a room or removes them. */
   private static final String OF_CLUSTER = "room ";
 
   /** Ends the name of a conversation that is gone while another one has its name. */
   private static final String CLOSED = " (closed)";
-
-  private static final String MISSING = "was deleted or archived, or you were removed from it";
 
   private static final String REPLACED = "was deleted; another room has its name now";
 
@@ -39,6 +40,7 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
           Conversations.NONE.with(Conversation.empty(ConversationId.GENERAL)),
           Panes.of(Pane.of(ConversationId.GENERAL)),
           Presence.NOBODY,
+          Attention.NONE,
           Line.LOCAL);
 
   /** Returns the conversations by their numbers, rooms before people. */
@@ -82,7 +84,7 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
   }
 
   Chat panes(Panes next) {
-    return new Chat(conversations, next, presence, lastIndex);
+    return new Chat(conversations, next, presence, attention, lastIndex);
   }
 
   /** Returns the conversation of the pane that has the keyboard. */
@@ -94,7 +96,7 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
     return room(current());
   }
 
-  private boolean isOpen(ConversationId id) {
+  public boolean isOpen(ConversationId id) {
     return panes.showing(id).isPresent();
   }
 
@@ -107,76 +109,14 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
     return presence.active(now);
   }
 
-  /**
-   * Applies a snapshot. Its messages replace those that are known, which may have been edited or
-   * deleted since, and between which others may be missing.
-   *
-   * @param seesAll whether a missing room is gone; otherwise it may only be hidden until the reader
-   *     signs in again
-   */
-  public Chat with(StreamEvent.Snapshot snapshot, Optional<String> me, boolean seesAll) {
-    Chat chat = this;
-    for (Room room : snapshot.rooms()) {
-      chat = chat.exists(room.id(), Optional.of(room.createdAt()));
-    }
-    Map<ConversationId, List<ChatEvent>> lines =
-        snapshot.lines().stream().collect(Collectors.groupingBy(ChatEvent::conversation));
-    Map<ConversationId, Conversation> all = new LinkedHashMap<>();
-    for (Room room : snapshot.rooms()) {
-      ConversationId name = room.id();
-      Conversation known = chat.conversations.get(name).orElseGet(() -> Conversation.empty(name));
-      all.put(
-          name,
-          known
-              .existed(room.createdAt())
-              .topic(room.topic())
-              .archived(false)
-              .latest(lines.getOrDefault(name, List.of())));
-    }
-    Optional<Map<ConversationId, Integer>> unread = snapshot.unread();
-    for (Conversation conversation : chat.conversations.all()) {
-      ConversationId name = conversation.id();
-      boolean stays = !seesAll || name.isDirect() || name.equals(ConversationId.GENERAL);
-      if (stays || conversation.gone().isPresent()) {
-        boolean reads = name.isDirect() && unread.isPresent() && conversation.gone().isEmpty();
-        all.putIfAbsent(name, reads ? conversation.latest(List.of()) : conversation);
-      } else if (chat.isNeeded(conversation)) {
-        all.putIfAbsent(
-            name,
-            conversation.isArchived()
-                ? conversation.latest(List.of())
-                : conversation.gone(MISSING));
-      }
-    }
-    unread.ifPresent(told -> told(all, told, snapshot.cursor(), me));
-    boolean counts = unread.isEmpty() && lastIndex != Line.LOCAL;
-    Presence after = presence;
-    for (ChatEvent event : snapshot.lines()) {
-      after = after.spoke(event);
-      if (counts && event.index() > lastIndex) {
-        all.computeIfPresent(
-            event.conversation(), (name, conversation) -> withUnread(conversation, event, me));
-      }
-    }
-    // A node that lags behind sends the following events again.
-    long upTo = unread.isPresent() ? snapshot.cursor() : Math.max(lastIndex, snapshot.cursor());
-    Chat next = new Chat(chat.conversations.only(all.values()), chat.panes, after, upTo);
-    return unread.isPresent() ? next.update(next.currentRoom().entered()) : next;
+  public Chat attention(Attention next) {
+    return next.equals(attention)
+        ? this
+        : new Chat(conversations, panes, presence, next, lastIndex);
   }
 
-  /** Applies the number of unread messages, also of people who have just begun to write. */
-  private static void told(
-      Map<ConversationId, Conversation> all,
-      Map<ConversationId, Integer> unread,
-      long cursor,
-      Optional<String> me) {
-    unread.forEach(
-        (name, count) -> {
-          if (name.isDirect()) {
-            all.putIfAbsent(name, Conversation.empty(name));
-          }
-          all.computeIfPresent(name, (same, conversation) -> conversation.told(count, cursor, me));
-        });
+  public int longestLabel() {
+    return conversations.longestLabel();
   }
 
   /**
@@ -184,31 +124,37 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
    *
    * @param isNew whether it has just happened, so that its time shows the cluster's clock
    */
-  public Chat with(ChatEvent event, Optional<String> me, Instant now, boolean isNew) {
+  public Chat with(ChatEvent event, Reader reader, Instant now, boolean isNew) {
     Chat chat = at(event.index(), event.at(), now, isNew);
     ConversationId conversation = event.conversation();
     return switch (event.type()) {
       case CHAT -> {
         Chat said = chat.withRoom(conversation).said(event);
         yield event.index() > lastIndex
-            ? said.change(conversation, t -> said.withUnread(t, event, me))
+            ? said.change(conversation, t -> t.counted(event, reader))
             : said;
       }
       case ROOM_ADD -> {
+        // The next counts say whether the reader is in somebody else's new room.
+        boolean joined =
+            !attention.kept() || has(conversation) || isReturn(event) || reader.is(event.user());
         yield chat.exists(
                 conversation, isReturn(event) ? Optional.empty() : Optional.of(event.at()))
             .withRoom(conversation)
             .change(conversation, room -> room.existed(event.at()))
+            .change(
+                conversation,
+                room -> joined ? room : room.subscription(Subscription.of(Unread.Entry.UNJOINED)))
             .said(event);
       }
-      case ROOM_DELETE -> chat.without(event, me);
+      case ROOM_DELETE -> chat.without(event, reader.name());
       case ROOM_CHANGE ->
           event.archived().map(is -> chat.archived(conversation, is)).orElse(chat).said(event);
       case ROOM_TOPIC ->
           chat.withRoom(conversation)
               .said(event)
               .change(conversation, room -> room.topic(event.text()));
-      case MESSAGE_DELETE -> chat.change(conversation, room -> room.takenBack(event.id(), me));
+      case MESSAGE_DELETE -> chat.change(conversation, room -> room.takenBack(event.id(), reader));
       case MESSAGE_CHANGE, MESSAGE_EDIT, REACTION_ADD, REACTION_DELETE ->
           chat.change(conversation, room -> room.changed(event));
     };
@@ -232,9 +178,10 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
         .presence(presence.spoke(line.user(), line.kind() == Line.Kind.CHAT_OF_GUEST, line.at()));
   }
 
-  /** Adds a line that has just arrived. */
+  /** Adds a line that has just arrived, unless the stream carries only a part of that room. */
   private Chat with(ConversationId conversation, Line line) {
-    return change(conversation, t -> t.with(line, isOpen(conversation)));
+    boolean open = isOpen(conversation);
+    return change(conversation, t -> open || t.isJoined() ? t.with(line, open) : t);
   }
 
   Chat withNote(ConversationId room, Line note) {
@@ -242,7 +189,7 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
   }
 
   public Chat presence(Presence next) {
-    return next == presence ? this : new Chat(conversations, panes, next, lastIndex);
+    return next == presence ? this : new Chat(conversations, panes, next, attention, lastIndex);
   }
 
   /** Opens a conversation in the focused pane, or goes to the pane that has it. Drafts stay. */
@@ -317,10 +264,10 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
 
   /** Removes a conversation that isn't open. */
   Chat removing(ConversationId name) {
-    return new Chat(conversations.without(name), panes, presence, lastIndex);
+    return new Chat(conversations.without(name), panes, presence, attention, lastIndex);
   }
 
-  private boolean isNeeded(Conversation conversation) {
+  boolean isNeeded(Conversation conversation) {
     return isOpen(conversation.id()) || !conversation.draft().isEmpty();
   }
 
@@ -330,7 +277,7 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
    *
    * @param created when it was created; empty if it is known to be the same
    */
-  private Chat exists(ConversationId name, Optional<Instant> created) {
+  Chat exists(ConversationId name, Optional<Instant> created) {
     Optional<Conversation> known = conversations.get(name);
     if (known.isEmpty()) {
       return this;
@@ -360,7 +307,11 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
     }
     UnaryOperator<ConversationId> rename = id -> renames.getOrDefault(id, id);
     return new Chat(
-        chat.conversations.renamed(rename), chat.panes.renamed(rename), presence, lastIndex);
+        chat.conversations.renamed(rename),
+        chat.panes.renamed(rename),
+        presence,
+        attention,
+        lastIndex);
   }
 
   /** Makes one conversation of a room and what is known under one of its former names. */
@@ -395,7 +346,7 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
       chat = chat.aside(name, "belongs to the previous chat");
     }
     chat =
-        new Chat(chat.conversations, chat.panes, Presence.NOBODY, Line.LOCAL)
+        new Chat(chat.conversations, chat.panes, Presence.NOBODY, Attention.NONE, Line.LOCAL)
             .withRoom(ConversationId.GENERAL);
     return pane().draft().isEmpty() ? chat.entering(ConversationId.GENERAL) : chat;
   }
@@ -446,22 +397,13 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
             : presence.spoke(event));
   }
 
-  /** Counts a message that the reader doesn't see at once. */
-  private Conversation withUnread(Conversation conversation, ChatEvent event, Optional<String> me) {
-    boolean ofOthers = event.type() == ChatEvent.Type.CHAT && !me.equals(Optional.of(event.user()));
-    boolean seen = conversation.id().equals(current()) && conversation.loaded().live();
-    return ofOthers && !event.isTakenBack() && !seen
-        ? conversation.withUnread(event, me)
-        : conversation;
-  }
-
   /** Returns whether {@code text} is addressed to {@code user}. */
   public static boolean mentions(String text, String user) {
     return Mentions.of(user, text);
   }
 
   private Chat seenUpTo(long index) {
-    return index <= lastIndex ? this : new Chat(conversations, panes, presence, index);
+    return index <= lastIndex ? this : new Chat(conversations, panes, presence, attention, index);
   }
 
   /** Changes a room, if it exists. */
@@ -474,7 +416,9 @@ public record Chat(Conversations conversations, Panes panes, Presence presence, 
 
   private Chat update(Conversation room) {
     Conversations changed = conversations.with(room);
-    return changed == conversations ? this : new Chat(changed, panes, presence, lastIndex);
+    return changed == conversations
+        ? this
+        : new Chat(changed, panes, presence, attention, lastIndex);
   }
 
   /** Returns all known people. */

@@ -1,6 +1,8 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
@@ -14,6 +16,8 @@ import dchat.client.tui.input.Secret;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * An effect that {@code Update} requests outside of the model. Results come back as {@link Msg}.
@@ -119,6 +123,29 @@ public sealed interface Cmd {
 
   /** Disconnects from the current node and connects to the given or the next one. */
   record Reconnect(Optional<URI> node) implements Cmd {}
+
+  /** Lets the stream carry these rooms besides those that the reader has joined. */
+  record Visit(Set<ConversationId> rooms) implements Cmd {}
+
+  /**
+   * Sends a call whose answer changes the model. Ends in exactly one {@link Msg.Replied}.
+   *
+   * @param then applies the outcome to the model of that moment
+   */
+  record Query<T>(Call<T> call, BiFunction<Model, Outcome<T>, Step> then) implements Cmd {
+    /** Returns a query whose answer is dropped if somebody else has taken the seat meanwhile. */
+    public static <T> Query<T> of(
+        Model asking, Call<T> call, BiFunction<Model, Outcome<T>, Step> then) {
+      Optional<String> me = asking.me();
+      return new Query<>(
+          call,
+          (model, outcome) -> model.me().equals(me) ? then.apply(model, outcome) : Step.of(model));
+    }
+
+    public Msg.Replied replied(Outcome<T> outcome) {
+      return new Msg.Replied(model -> then.apply(model, outcome));
+    }
+  }
 
   /** Reads the whole state of the chat again. */
   record StartOver() implements Cmd {}

@@ -5,6 +5,7 @@ import dchat.client.api.Outcome;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
+import dchat.client.api.rooms.Unread;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -14,12 +15,16 @@ import java.util.OptionalLong;
  * A conversation from the reader's view: a room, or the direct messages with some people.
  *
  * @param loaded the part that the reader can see
- * @param news what the reader hasn't seen
- * @param reading the reader's position
+ * @param reading what the reader has and hasn't seen
  * @param draft the unfinished input
  */
 public record Conversation(
-    ConversationId id, About about, Lines loaded, News news, Reading reading, Draft draft) {
+    ConversationId id,
+    About about,
+    Lines loaded,
+    Reading reading,
+    Subscription subscription,
+    Draft draft) {
 
   /**
    * What is known about the room itself.
@@ -33,38 +38,9 @@ public record Conversation(
     static final About NOTHING = new About("", Instant.EPOCH, Optional.empty(), false);
   }
 
-  /**
-   * What arrived while the reader was elsewhere.
-   *
-   * @param unread messages of others since the reader last looked
-   * @param mentions how many of them mention the reader, or are direct
-   * @param since index of the first line that was new on entering
-   */
-  record News(int unread, int mentions, OptionalLong since) {
-    static final News NONE = new News(0, 0, OptionalLong.empty());
-
-    /** Returns the same with other counts. */
-    News counted(int nowUnread, int nowMentions) {
-      return new News(nowUnread, Math.clamp(nowMentions, 0, nowUnread), since);
-    }
-  }
-
-  /**
-   * Log indexes.
-   *
-   * @param seen the last event that the reader has seen
-   * @param marked the reader's position as stored in the cluster
-   */
-  record Reading(long seen, long marked) {
-    static final Reading NONE = new Reading(0, 0);
-
-    Reading upTo(long index) {
-      return new Reading(Math.max(seen, index), Math.max(marked, index));
-    }
-  }
-
   static Conversation empty(ConversationId id) {
-    return new Conversation(id, About.NOTHING, Lines.UNKNOWN, News.NONE, Reading.NONE, Draft.EMPTY);
+    return new Conversation(
+        id, About.NOTHING, Lines.UNKNOWN, Reading.NONE, Subscription.USUAL, Draft.EMPTY);
   }
 
   /** Returns the lines to show. */
@@ -101,15 +77,15 @@ public record Conversation(
   }
 
   public int unread() {
-    return news.unread();
+    return reading.counts().unread();
   }
 
   public int mentions() {
-    return news.mentions();
+    return reading.counts().mentions();
   }
 
   public OptionalLong newSince() {
-    return news.since();
+    return reading.since();
   }
 
   /** Returns whether this message is loaded. */
@@ -159,22 +135,21 @@ public record Conversation(
     return loaded(loaded.answered(part, outcome));
   }
 
-  /** Deletes a message. In rooms a stub remains. It no longer counts as unread. */
-  Conversation takenBack(String message, Optional<String> me) {
-    Optional<Line> line =
-        loaded
-            .message(message)
-            .filter(l -> !l.isTakenBack() && !me.equals(Optional.of(l.user())))
-            .filter(l -> loaded.ofOthersAfter(l.index() - 1, me).size() <= news.unread());
-    Conversation without = loaded(loaded.takenBack(message, !id.isDirect()));
-    return line.map(l -> news.mentions() - (isCall(l.text(), me) ? 1 : 0))
-        .map(called -> without.news(news.counted(news.unread() - 1, called)))
-        .orElse(without);
+  /** Drops the messages, because the stream may have left out some, and loads the newest ones. */
+  public Conversation reloaded() {
+    return loaded(loaded.reloaded());
   }
 
-  /** Returns whether a message is meant for the reader in particular. */
-  private boolean isCall(String text, Optional<String> me) {
-    return id.isDirect() || me.filter(user -> Chat.mentions(text, user)).isPresent();
+  /** Deletes a message. In rooms a stub remains. It no longer counts as unread. */
+  Conversation takenBack(String message, Reader reader) {
+    Lines left = loaded.takenBack(message, !id.isDirect());
+    return loaded(left)
+        .reading(
+            loaded
+                .message(message)
+                .filter(line -> !line.isTakenBack())
+                .map(line -> reading.without(line, loaded, reader))
+                .orElse(reading));
   }
 
   /** Applies an edit or a reaction. */
@@ -182,35 +157,56 @@ public record Conversation(
     return loaded(loaded.changed(change));
   }
 
-  /** Applies the cluster's number of unread messages up to {@code cursor}. */
-  Conversation told(int unread, long cursor, Optional<String> me) {
-    if (unread == 0) {
-      return reading(reading.upTo(cursor)).news(news.counted(0, 0));
-    }
-    OptionalLong first = loaded.firstOf(unread, me);
-    List<Line> known =
-        loaded.ofOthersAfter(first.isPresent() ? first.getAsLong() - 1 : Line.LOCAL, me);
-    int mentions =
-        id.isDirect()
-            ? unread
-            : (int) known.stream().filter(line -> isCall(line.text(), me)).count();
-    return news(new News(unread, mentions, first));
+  public boolean isJoined() {
+    return subscription.joined();
+  }
+
+  /** Applies what a node reports; see {@link Reading#told}. */
+  Conversation told(Unread.Entry entry, long cursor, boolean afterGap, Reader reader) {
+    return subscription(Subscription.of(entry))
+        .reading(reading.told(entry, cursor, afterGap, loaded, reader));
+  }
+
+  /** Counts a message that has just arrived, if it is somebody else's. */
+  public Conversation counted(ChatEvent event, Reader reader) {
+    return event.type() == ChatEvent.Type.CHAT && !event.isTakenBack() && !reader.is(event.user())
+        ? reading(reading.counted(event.index(), reader.isCalledBy(Line.of(event)), isJoined()))
+        : this;
+  }
+
+  /** Returns the first message of others that the reader hasn't seen, among the loaded ones. */
+  public OptionalLong firstUnread(Reader reader) {
+    return loaded.ofOthersAfter(reading.seen(), reader.name()).stream()
+        .mapToLong(Line::index)
+        .min();
+  }
+
+  /** Returns whether there are unread messages before this index, or may be. */
+  public boolean hasUnreadBefore(long index, Reader reader) {
+    long next = reading.seen() + 1;
+    return unread() > 0
+        && next < index
+        && (!loaded.covers(next) || firstUnread(reader).orElse(index) < index);
+  }
+
+  /** Records that the reader has seen everything up to an index. */
+  public Conversation seen(long index, Reader reader) {
+    return reading(reading.upTo(index, loaded, reader));
+  }
+
+  /** Marks everything up to an index as read. */
+  public Conversation cleared(long index) {
+    return reading(reading.cleared(index));
   }
 
   /** Applies a read marker, which the reader may have moved on another device. */
-  public Conversation marked(long index, Optional<String> me) {
-    Conversation further = reading(reading.upTo(index));
-    if (loaded.older() && loaded.first().filter(line -> line.index() > index).isPresent()) {
-      // Not all messages after the marker are loaded, so they can't be counted.
-      return further;
-    }
-    int left = Math.min(news.unread(), loaded.ofOthersAfter(index, me).size());
-    return further.news(news.counted(left, news.mentions()));
+  public Conversation marked(long index, Reader reader) {
+    return reading(reading.marked(index, loaded, reader));
   }
 
-  /** Returns how many messages of others the reader hasn't seen, as far as they are loaded. */
-  int unseen(Optional<String> me) {
-    return loaded.ofOthersAfter(reading.seen(), me).size();
+  /** Makes the messages after {@code marker} unread again. */
+  public Conversation unreadAfter(long marker, Reader reader) {
+    return reading(reading.back(marker, loaded, reader));
   }
 
   /**
@@ -218,48 +214,35 @@ public record Conversation(
    * screen.
    */
   public Conversation missed(long index) {
-    boolean marked = news.since().isPresent() && news.since().getAsLong() > reading.seen();
-    return marked ? this : news(new News(news.unread(), news.mentions(), OptionalLong.of(index)));
-  }
-
-  /** Marks all loaded messages as seen. */
-  private Conversation seen() {
-    long end = loaded.last().map(Line::index).orElse(0L);
-    return end <= reading.seen() ? this : reading(new Reading(end, reading.marked()));
+    boolean marked = reading.since().orElse(0) > reading.seen();
+    return marked || unread() > 1 ? this : reading(reading.since(OptionalLong.of(index)));
   }
 
   /** Returns whether the reader has read this message on some device. */
   public boolean isMarked(long index) {
-    return index <= reading.marked();
+    return index <= reading.position().marked();
   }
 
   /** Returns whether the read marker should be moved. */
-  boolean isWorthMarking(Optional<String> me) {
-    return gone().isEmpty()
-        && reading.seen() > reading.marked()
-        && !loaded.ofOthersAfter(reading.marked(), me).isEmpty();
+  boolean isWorthMarking() {
+    return gone().isEmpty() && reading.position().due();
   }
 
-  /** Counts a message of somebody else. */
-  Conversation withUnread(ChatEvent message, Optional<String> me) {
-    return news(
-        new News(
-            news.unread() + 1,
-            news.mentions() + (isCall(message.text(), me) ? 1 : 0),
-            news.since().isPresent() ? news.since() : OptionalLong.of(message.index())));
+  public Conversation phase(Reading.Phase next) {
+    return reading(reading.phase(next));
   }
 
-  /**
-   * Returns the state after the reader has entered: nothing is unread, and a mark shows where the
-   * new messages begin.
-   */
-  Conversation entered() {
-    return news(news.counted(0, 0)).seen();
+  /** Returns the state in which the screen goes to the first unread message, if there is one. */
+  public Conversation entered() {
+    return phase(reading.hasNews() ? Reading.Phase.OPENING : Reading.Phase.READING);
   }
 
-  /** Returns the state after the reader has left: all following messages are new. */
+  /** Returns the state after the reader has left. */
   Conversation left(Draft typed) {
-    return news(News.NONE).draft(typed).loaded(loaded.atNow().trimmed(Lines.MOST_IN_BACKGROUND));
+    Lines kept = isJoined() ? loaded.atNow() : loaded.latest(List.of());
+    return reading(reading.since(OptionalLong.empty()))
+        .draft(typed)
+        .loaded(kept.trimmed(Lines.MOST_IN_BACKGROUND));
   }
 
   /**
@@ -290,7 +273,7 @@ public record Conversation(
 
   Conversation archived(boolean archived) {
     return about(new About(about.topic(), about.existed(), Optional.empty(), archived))
-        .news(archived ? news.counted(0, 0) : news);
+        .reading(archived ? Reading.NONE : reading);
   }
 
   Conversation topic(String topic) {
@@ -298,26 +281,30 @@ public record Conversation(
   }
 
   Conversation id(ConversationId next) {
-    return new Conversation(next, about, loaded.askingAgain(), news, reading, draft);
+    return new Conversation(next, about, loaded.askingAgain(), reading, subscription, draft);
   }
 
   private Conversation about(About next) {
-    return next.equals(about) ? this : new Conversation(id, next, loaded, news, reading, draft);
+    return next.equals(about)
+        ? this
+        : new Conversation(id, next, loaded, reading, subscription, draft);
   }
 
   Conversation loaded(Lines next) {
-    return next == loaded ? this : new Conversation(id, about, next, news, reading, draft);
+    return next == loaded ? this : new Conversation(id, about, next, reading, subscription, draft);
   }
 
-  private Conversation news(News next) {
-    return next.equals(news) ? this : new Conversation(id, about, loaded, next, reading, draft);
+  Conversation subscription(Subscription next) {
+    return next.equals(subscription)
+        ? this
+        : new Conversation(id, about, loaded, reading, next, draft);
   }
 
-  private Conversation reading(Reading next) {
-    return new Conversation(id, about, loaded, news, next, draft);
+  public Conversation reading(Reading next) {
+    return next == reading ? this : new Conversation(id, about, loaded, next, subscription, draft);
   }
 
   public Conversation draft(Draft next) {
-    return new Conversation(id, about, loaded, news, reading, next);
+    return new Conversation(id, about, loaded, reading, subscription, next);
   }
 }

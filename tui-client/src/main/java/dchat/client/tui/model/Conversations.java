@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -20,27 +21,36 @@ import java.util.stream.IntStream;
 final class Conversations {
   /** The order in which conversations without a number get one. */
   private static final Comparator<Conversation> AS_NUMBERED =
-      Comparator.comparing((Conversation c) -> c.id().isDirect())
+      Comparator.comparing((Conversation c) -> !c.isJoined())
+          .thenComparing((Conversation c) -> c.id().isDirect())
           .thenComparing((Conversation c) -> !c.id().equals(ConversationId.GENERAL))
+          .thenComparing((Conversation c) -> !c.subscription().starred())
           .thenComparing((Conversation c) -> c.about().existed())
           .thenComparing((Conversation c) -> c.id().name());
 
-  static final Conversations NONE = new Conversations(List.of(), Map.of(), List.of(), Map.of());
+  static final Conversations NONE = new Conversations(List.of(), Map.of(), List.of(), Map.of(), 0);
 
   private final List<ConversationId> ids;
   private final Map<ConversationId, Integer> places;
   private final List<Conversation> states;
   private final Map<ConversationId, Integer> numbers;
+  private final int longestLabel;
 
   private Conversations(
       List<ConversationId> ids,
       Map<ConversationId, Integer> places,
       List<Conversation> states,
-      Map<ConversationId, Integer> numbers) {
+      Map<ConversationId, Integer> numbers,
+      int longestLabel) {
     this.ids = ids;
     this.places = places;
     this.states = states;
     this.numbers = numbers;
+    this.longestLabel = longestLabel;
+  }
+
+  int longestLabel() {
+    return longestLabel;
   }
 
   /** Returns the ids by their numbers, rooms before people. */
@@ -73,7 +83,7 @@ final class Conversations {
     }
     List<Conversation> changed = new ArrayList<>(states);
     changed.set(place, conversation);
-    return new Conversations(ids, places, List.copyOf(changed), numbers);
+    return new Conversations(ids, places, List.copyOf(changed), numbers, longestLabel);
   }
 
   /** Gives conversations other ids, all at once. They keep their numbers. */
@@ -84,7 +94,7 @@ final class Conversations {
         states.stream()
             .map(c -> rename.apply(c.id()).equals(c.id()) ? c : c.id(rename.apply(c.id())))
             .toList();
-    return new Conversations(ids, places, states, moved).only(all);
+    return new Conversations(ids, places, states, moved, longestLabel).only(all);
   }
 
   Conversations without(ConversationId id) {
@@ -96,7 +106,8 @@ final class Conversations {
    */
   Conversations only(Collection<Conversation> conversations) {
     Map<ConversationId, Integer> kept = new HashMap<>(numbers);
-    kept.keySet().retainAll(conversations.stream().map(Conversation::id).toList());
+    kept.keySet()
+        .retainAll(conversations.stream().map(Conversation::id).collect(Collectors.toSet()));
     Set<Integer> taken = new HashSet<>(kept.values());
     int next = 1;
     for (Conversation conversation : conversations.stream().sorted(AS_NUMBERED).toList()) {
@@ -115,6 +126,8 @@ final class Conversations {
             .toList();
     Map<ConversationId, Integer> at = new HashMap<>();
     IntStream.range(0, inOrder.size()).forEach(i -> at.put(inOrder.get(i).id(), i));
-    return new Conversations(inOrder.stream().map(Conversation::id).toList(), at, inOrder, kept);
+    List<ConversationId> sorted = inOrder.stream().map(Conversation::id).toList();
+    int longest = sorted.stream().mapToInt(id -> id.label().length()).max().orElse(0);
+    return new Conversations(sorted, at, inOrder, kept, longest);
   }
 }

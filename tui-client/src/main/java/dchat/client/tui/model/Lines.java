@@ -102,7 +102,13 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
 
   /** Goes to the messages around an index, which have to be loaded. */
   Lines at(long index) {
-    return new Lines(List.of(), true, false, Optional.empty()).wanting(new Part.Around(index));
+    return new Lines(latest(List.of()).all, true, false, Optional.empty())
+        .wanting(new Part.Around(index));
+  }
+
+  /** Drops the messages and loads the newest ones, unless others are about to be loaded. */
+  Lines reloaded() {
+    return isJumping() ? this : latest(List.of()).wanting(new Part.Newest());
   }
 
   /** Returns whether the messages to which the reader has gone are still missing. */
@@ -112,7 +118,7 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
 
   /** Returns to the newest messages. */
   Lines atNow() {
-    return live ? this : UNKNOWN;
+    return live ? this : latest(List.of());
   }
 
   private Lines wanting(Part part) {
@@ -168,7 +174,7 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
           // After a failed search, the reader returns to the newest messages.
           !(failed instanceof Outcome.Rejected) && !(part instanceof Part.Around)
               ? wanted(Optional.of(new Wanted(part, State.LATER)))
-              : live ? new Lines(all, false, true, Optional.empty()) : UNKNOWN;
+              : live ? new Lines(all, false, true, Optional.empty()) : atNow();
     };
   }
 
@@ -227,7 +233,7 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
   }
 
   /** Returns the messages of others after {@code index}. */
-  List<Line> ofOthersAfter(long index, Optional<String> me) {
+  public List<Line> ofOthersAfter(long index, Optional<String> me) {
     List<Line> found = new ArrayList<>();
     for (int i = all.size() - 1; i >= 0; i--) {
       Line line = all.get(i);

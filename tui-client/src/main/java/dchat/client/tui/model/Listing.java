@@ -1,45 +1,89 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.rooms.Level;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** The list of conversations, as the reader has arranged it. */
 public record Listing(Chat chat, Settings settings) {
-
   /**
-   * Returns the conversations in their order. A closed one is missing until somebody calls the
-   * reader there.
+   * Returns the conversations in their order: starred ones, rooms, people. One that the reader has
+   * closed or hasn't joined is missing until somebody calls the reader there.
    */
   public List<ConversationId> ids() {
-    return chat.ids().stream().filter(this::isShown).toList();
+    return chat.ids().stream()
+        .filter(this::isShown)
+        .sorted(Comparator.comparing(id -> !isStarred(id)))
+        .toList();
   }
 
   private boolean isShown(ConversationId id) {
-    return !settings.closed().contains(id)
-        || id.equals(chat.current())
-        || chat.room(id).mentions() > 0;
+    Conversation room = chat.room(id);
+    boolean own =
+        (room.isJoined() || isStarred(id) || !room.draft().isEmpty())
+            && !settings.closed().contains(id);
+    return own || id.equals(chat.current()) || badge(id) > 0;
+  }
+
+  public boolean isStarred(ConversationId id) {
+    return chat.room(id).subscription().starred();
+  }
+
+  /** Returns which messages of a conversation notify. It may be unknown yet. */
+  public Level level(ConversationId id) {
+    return settings.muted().contains(id)
+        ? Level.MUTED
+        : chat.conversations()
+            .get(id)
+            .flatMap(room -> room.subscription().level())
+            .orElse(Level.usual(id));
   }
 
   public boolean isMuted(ConversationId id) {
-    return settings.muted().contains(id);
+    return level(id).isMuted();
   }
 
-  /** Returns the conversations that may draw attention and have unread messages. */
+  /** Returns a conversation's number of mentions, or of direct messages. */
+  public int badge(ConversationId id) {
+    Conversation room = chat.room(id);
+    return id.isDirect() && !isMuted(id)
+        ? Math.max(room.unread(), room.mentions())
+        : room.mentions();
+  }
+
+  /** Returns whether a conversation draws attention: it has a badge, or is bold. */
+  public boolean isUnread(ConversationId id) {
+    return badge(id) > 0 || chat.room(id).unread() > 0 && !isMuted(id);
+  }
+
+  /** Returns the conversations that draw attention, those with a badge first. */
   public List<ConversationId> unread() {
-    return ids().stream().filter(id -> !isMuted(id) && chat.room(id).unread() > 0).toList();
+    return ids().stream()
+        .filter(this::isUnread)
+        .sorted(Comparator.comparing(id -> badge(id) == 0))
+        .toList();
   }
 
-  /** Returns how many messages the reader hasn't seen, except in muted conversations. */
-  public int unseen(Optional<String> me) {
-    int here = isMuted(chat.current()) ? 0 : chat.currentRoom().unseen(me);
-    return here
-        + unread().stream()
-            .filter(id -> !id.equals(chat.current()))
-            .mapToInt(id -> chat.room(id).unread())
-            .sum();
+  /** Names the conversations that draw attention, with their badges. */
+  public String summary() {
+    return unread().stream()
+        .map(id -> id.label() + (badge(id) > 0 ? " " + badge(id) : ""))
+        .collect(Collectors.joining(", "));
+  }
+
+  /** Returns the sum of all badges. */
+  public int badges() {
+    return chat.ids().stream().mapToInt(this::badge).sum();
+  }
+
+  /** Returns the number of unread items of Activity. */
+  public int mentions() {
+    return chat.conversations().all().stream().mapToInt(Conversation::mentions).sum();
   }
 
   /** Returns the conversation before or after the current one, wrapping around. */
@@ -48,15 +92,17 @@ public record Listing(Chat chat, Settings settings) {
     return ids.get(Math.floorMod(ids.indexOf(chat.current()) + step, ids.size()));
   }
 
-  /** Returns the next conversation with unread messages. Those with mentions come first. */
+  /**
+   * Returns the next conversation that draws attention, which is the current one after all others.
+   * Those with a badge come first.
+   */
   public Optional<ConversationId> nextUnread() {
     List<ConversationId> fromHere = new ArrayList<>(ids());
     Collections.rotate(fromHere, -fromHere.indexOf(chat.current()) - 1);
-    fromHere.retainAll(unread());
     return fromHere.stream()
-        .filter(id -> chat.room(id).mentions() > 0)
+        .filter(id -> badge(id) > 0)
         .findFirst()
-        .or(() -> fromHere.stream().findFirst());
+        .or(() -> fromHere.stream().filter(this::isUnread).findFirst());
   }
 
   /** Returns the conversation with this number. */

@@ -3,7 +3,9 @@ package dchat.client.tui.model;
 import dchat.client.api.ConversationId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Moves the reader's markers, so that unread counts are the same on every device. Each move is a
@@ -13,9 +15,11 @@ import java.util.Optional;
  * @param underWay whether a marker is being moved
  * @param notBefore when the next one may be moved
  * @param since when the first message arrived that the reader has seen and no marker covers
+ * @param waiting changes of markers that must not overtake the move that is under way
  */
-public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since) {
-  public static final Marks START = new Marks(false, Instant.EPOCH, Optional.empty());
+public record Marks(
+    boolean underWay, Instant notBefore, Optional<Instant> since, List<Cmd> waiting) {
+  public static final Marks START = new Marks(false, Instant.EPOCH, Optional.empty(), List.of());
 
   /** The pause between two moves. */
   private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -32,44 +36,50 @@ public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since
   /** If no key was pressed for this long, the reader may be away, so new messages stay unread. */
   private static final Duration ATTENTION = Duration.ofMinutes(1);
 
-  /** Records what the reader sees now, and moves a marker if necessary. */
+  /** Moves a marker if necessary. */
   public static Step update(Model model) {
-    Model looked = look(model);
-    Marks marks = looked.marks();
+    Marks marks = model.marks();
+    if (!marks.underWay && !marks.waiting.isEmpty()) {
+      return new Step(
+          model.marks(new Marks(false, marks.notBefore, marks.since, List.of())), marks.waiting);
+    }
     boolean possible =
-        looked.identity() instanceof Identity.Member
-            && looked.link().isConnected()
+        model.identity() instanceof Identity.Member
+            && model.link().isConnected()
             && !marks.underWay
-            && !marks.notBefore.isAfter(looked.now());
-    if (!possible) {
-      return Step.of(looked);
-    }
-    Optional<Conversation> room = next(looked);
+            && !marks.notBefore.isAfter(model.now());
+    Optional<Conversation> room = possible ? next(model) : Optional.empty();
     if (room.isEmpty()) {
-      return Step.of(looked);
+      return Step.of(model);
     }
-    Instant since = marks.since.orElse(looked.now());
-    boolean open = room.get().id().equals(looked.chat().current());
-    if (open && since.plus(TOGETHER).isAfter(looked.now())) {
+    Instant since = marks.since.orElse(model.now());
+    boolean open = room.get().id().equals(model.chat().current());
+    if (open && since.plus(TOGETHER).isAfter(model.now())) {
       return Step.of(
           marks.since.isPresent()
-              ? looked
-              : looked.marks(new Marks(false, marks.notBefore, Optional.of(since))));
+              ? model
+              : model.marks(new Marks(false, marks.notBefore, Optional.of(since), List.of())));
     }
     return Step.of(
-        looked.marks(new Marks(true, looked.now().plus(PAUSE), Optional.empty())),
+        model.marks(
+            new Marks(
+                true, model.now().plus(PAUSE), open ? Optional.empty() : marks.since, List.of())),
         command(room.get()));
+  }
+
+  /** Runs a command as soon as no marker is being moved. */
+  public Marks then(Cmd command) {
+    return new Marks(
+        underWay, notBefore, since, Stream.concat(waiting.stream(), Stream.of(command)).toList());
   }
 
   /** Returns a conversation whose marker has to be moved. The open one comes last. */
   private static Optional<Conversation> next(Model model) {
     ConversationId current = model.chat().current();
     return model.chat().conversations().all().stream()
-        .filter(room -> !room.id().equals(current) && room.isWorthMarking(model.me()))
+        .filter(room -> !room.id().equals(current) && room.isWorthMarking())
         .findFirst()
-        .or(
-            () ->
-                Optional.of(model.chat().currentRoom()).filter(r -> r.isWorthMarking(model.me())));
+        .or(() -> Optional.of(model.chat().currentRoom()).filter(Conversation::isWorthMarking));
   }
 
   private static Cmd.MarkRead command(Conversation room) {
@@ -83,9 +93,9 @@ public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since
         : Optional.empty();
   }
 
-  /** Returns the state after the reader has opened a conversation with unread messages. */
+  /** Returns the state after the reader has read messages that were waiting. */
   public Marks hurried() {
-    return new Marks(underWay, notBefore, Optional.of(Instant.EPOCH));
+    return new Marks(underWay, notBefore, Optional.of(Instant.EPOCH), waiting);
   }
 
   /** Returns whether the reader is probably looking at the screen. */
@@ -101,21 +111,17 @@ public record Marks(boolean underWay, Instant notBefore, Optional<Instant> since
         && model.chat().currentRoom().loaded().live();
   }
 
-  private static Model look(Model model) {
-    ConversationId current = model.chat().current();
-    return isWatching(model, current) ? model.change(current, Conversation::entered) : model;
-  }
-
   public static Model onMarked(Model model, Msg.Marked marked) {
-    Optional<String> me = model.me();
+
     Model free =
         model.marks(
             new Marks(
                 false,
                 marked.done() ? model.marks().notBefore : model.now().plus(PAUSE_AFTER_FAILURE),
-                marked.done() ? model.marks().since : Optional.of(Instant.EPOCH)));
+                marked.done() ? model.marks().since : Optional.of(Instant.EPOCH),
+                model.marks().waiting));
     return marked.done()
-        ? free.change(marked.conversation(), room -> room.marked(marked.index(), me))
+        ? free.change(marked.conversation(), room -> room.marked(marked.index(), model.reader()))
         : free;
   }
 }

@@ -4,6 +4,8 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.SearchResults;
+import dchat.client.api.rooms.Activity;
+import dchat.client.api.rooms.RoomCalls;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Form;
 import dchat.client.tui.input.Secret;
@@ -92,6 +94,33 @@ public sealed interface Mode {
    */
   record Saved(Optional<Outcome<List<ChatEvent>>> outcome, int chosen) implements Mode {
     public List<ChatEvent> messages() {
+      return outcome.flatMap(Outcome::answer).orElse(List.of());
+    }
+  }
+
+  /**
+   * Reading the list of mentions and replies.
+   *
+   * @param outcome empty until a node has answered
+   * @param chosen the item that Enter opens, from 0
+   */
+  record ActivityList(boolean onlyUnread, Optional<Outcome<Activity>> outcome, int chosen)
+      implements Mode {
+    public Activity activity() {
+      return outcome.flatMap(Outcome::answer).orElse(Activity.EMPTY);
+    }
+  }
+
+  /**
+   * Reading the directory of rooms.
+   *
+   * @param filter what a room's name or topic has to contain
+   * @param outcome empty until a node has answered
+   * @param chosen the room that Enter opens, from 0
+   */
+  record Directory(String filter, Optional<Outcome<List<RoomCalls.RoomInfo>>> outcome, int chosen)
+      implements Mode {
+    public List<RoomCalls.RoomInfo> rooms() {
       return outcome.flatMap(Outcome::answer).orElse(List.of());
     }
   }

@@ -89,6 +89,24 @@ public record Model(
     return new Listing(chat, ui.settings());
   }
 
+  public Reader reader() {
+    return new Reader(me, chat.attention().kept());
+  }
+
+  public Model attention(UnaryOperator<Attention> change) {
+    return chat(chat.attention(change.apply(chat.attention())));
+  }
+
+  /** Returns whether the nodes keep the reader's rooms, levels and Activity, and can be asked. */
+  public boolean hasOwnRooms() {
+    return identity instanceof Identity.Member && chat.attention().kept();
+  }
+
+  /** Returns whether terms and log indexes are shown: to owners, and in the demo. */
+  public boolean showsFigures() {
+    return !extras.isEmpty() || identity instanceof Identity.Member && ui.isOwner();
+  }
+
   public Model me(String name) {
     return new Model(
         Optional.of(name), identity, chat, outbox, link, marks, ui, extras, loss, desks, now);

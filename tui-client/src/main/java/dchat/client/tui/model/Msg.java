@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Everything that can happen to the client. Text from the cluster has passed {@code Sanitizer};
@@ -165,6 +166,9 @@ public sealed interface Msg {
 
   /** A read marker was moved, or not. */
   record Marked(ConversationId conversation, long index, boolean done) implements Msg {}
+
+  /** A {@link Cmd.Query} has ended. */
+  record Replied(Function<Model, Step> next) implements Msg {}
 
   /** Who is online. */
   record PeopleCame(ActivePeople people) implements Msg {}

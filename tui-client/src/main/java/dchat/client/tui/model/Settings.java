@@ -15,8 +15,9 @@ import java.util.stream.Collectors;
  * @param ringing when the terminal rings
  * @param notifyCommand the shell command that is run then
  * @param downloadFolder where files are saved; empty for the usual folder
- * @param muted conversations that never ring and aren't counted
+ * @param muted conversations that are muted on this device, and not with the account
  * @param closed conversations that the reader has taken off the list
+ * @param offered whether the reader was told that notifications are off
  */
 public record Settings(
     Theme theme,
@@ -24,9 +25,10 @@ public record Settings(
     Optional<String> notifyCommand,
     Optional<String> downloadFolder,
     Set<ConversationId> muted,
-    Set<ConversationId> closed) {
+    Set<ConversationId> closed,
+    boolean offered) {
   public Settings(Theme theme, Ringing ringing) {
-    this(theme, ringing, Optional.empty(), Optional.empty(), Set.of(), Set.of());
+    this(theme, ringing, Optional.empty(), Optional.empty(), Set.of(), Set.of(), false);
   }
 
   public Settings {
@@ -36,35 +38,39 @@ public record Settings(
 
   /** When to ring. */
   public enum Ringing {
-    /** For every message of others. */
+    /** For every message of others, except in muted conversations. */
     ALL,
-    /** For messages that mention the reader, and direct ones. */
+    /** As the level of each conversation says. */
     MENTIONS,
     NONE
   }
 
   public Settings theme(Theme next) {
-    return new Settings(next, ringing, notifyCommand, downloadFolder, muted, closed);
+    return new Settings(next, ringing, notifyCommand, downloadFolder, muted, closed, offered);
   }
 
   public Settings ringing(Ringing next) {
-    return new Settings(theme, next, notifyCommand, downloadFolder, muted, closed);
+    return new Settings(theme, next, notifyCommand, downloadFolder, muted, closed, offered);
   }
 
   public Settings notifyCommand(Optional<String> next) {
-    return new Settings(theme, ringing, next, downloadFolder, muted, closed);
+    return new Settings(theme, ringing, next, downloadFolder, muted, closed, offered);
   }
 
   public Settings downloadFolder(Optional<String> next) {
-    return new Settings(theme, ringing, notifyCommand, next, muted, closed);
+    return new Settings(theme, ringing, notifyCommand, next, muted, closed, offered);
   }
 
   public Settings muted(Set<ConversationId> next) {
-    return new Settings(theme, ringing, notifyCommand, downloadFolder, next, closed);
+    return new Settings(theme, ringing, notifyCommand, downloadFolder, next, closed, offered);
   }
 
   public Settings closed(Set<ConversationId> next) {
-    return new Settings(theme, ringing, notifyCommand, downloadFolder, muted, next);
+    return new Settings(theme, ringing, notifyCommand, downloadFolder, muted, next, offered);
+  }
+
+  public Settings offered(boolean next) {
+    return new Settings(theme, ringing, notifyCommand, downloadFolder, muted, closed, next);
   }
 
   /** Returns {@code names} with this one, or without it. */

@@ -8,6 +8,7 @@ import java.time.Instant;
  * @param touched when a key was last pressed
  * @param quitAsked when the reader last tried to leave
  * @param rang when a message last rang
+ * @param isOwner whether the reader owns the chat
  */
 public record Ui(
     Size size,
@@ -15,7 +16,8 @@ public record Ui(
     Settings settings,
     Instant touched,
     Instant quitAsked,
-    Instant rang) {
+    Instant rang,
+    boolean isOwner) {
   /** The size of the screen in cells; at least 1 each. */
   public record Size(int columns, int rows) {
     public Size {
@@ -34,30 +36,35 @@ public record Ui(
         settings,
         now,
         Instant.EPOCH,
-        Instant.EPOCH);
+        Instant.EPOCH,
+        false);
   }
 
   public Ui size(int columns, int rows) {
-    return new Ui(new Size(columns, rows), sidebars, settings, touched, quitAsked, rang);
+    return new Ui(new Size(columns, rows), sidebars, settings, touched, quitAsked, rang, isOwner);
   }
 
   public Ui sidebars(Sidebars next) {
-    return new Ui(size, next, settings, touched, quitAsked, rang);
+    return new Ui(size, next, settings, touched, quitAsked, rang, isOwner);
   }
 
   public Ui quitAsked(Instant asked) {
-    return new Ui(size, sidebars, settings, touched, asked, rang);
+    return new Ui(size, sidebars, settings, touched, asked, rang, isOwner);
   }
 
   public Ui rang(Instant at) {
-    return new Ui(size, sidebars, settings, touched, quitAsked, at);
+    return new Ui(size, sidebars, settings, touched, quitAsked, at, isOwner);
   }
 
   public Ui touched(Instant at) {
-    return new Ui(size, sidebars, settings, at, quitAsked, rang);
+    return new Ui(size, sidebars, settings, at, quitAsked, rang, isOwner);
   }
 
   public Ui settings(Settings next) {
-    return new Ui(size, sidebars, next, touched, quitAsked, rang);
+    return new Ui(size, sidebars, next, touched, quitAsked, rang, isOwner);
+  }
+
+  public Ui owner(boolean is) {
+    return new Ui(size, sidebars, settings, touched, quitAsked, rang, is);
   }
 }

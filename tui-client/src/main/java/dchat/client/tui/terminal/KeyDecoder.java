@@ -198,6 +198,9 @@ final class KeyDecoder {
     int third = bytes[at + 2];
     if (third == 'M') {
       press(Key.Name.ENTER, false, false);
+    } else if (third == 'R') {
+      // Not in byLetter: after ESC [, this letter reports the position of the cursor.
+      press(Key.Name.F3, false, false);
     } else {
       byLetter(third).ifPresent(name -> press(name, false, false));
     }
@@ -233,6 +236,10 @@ final class KeyDecoder {
     if (parameters.equals("[")) {
       if (last == 'A') {
         press(Key.Name.F1, false, false);
+      } else if (last == 'C') {
+        press(Key.Name.F3, false, false);
+      } else if (last == 'D') {
+        press(Key.Name.F4, false, false);
       }
     } else if (parameters.isEmpty() && (last == 'I' || last == 'O')) {
       messages.add(new Msg.Focused(last == 'I'));
@@ -272,6 +279,7 @@ final class KeyDecoder {
       case 5 -> Optional.of(Key.Name.PAGE_UP);
       case 6 -> Optional.of(Key.Name.PAGE_DOWN);
       case 11 -> Optional.of(Key.Name.F1);
+      case 13 -> Optional.of(Key.Name.F3);
       case 14 -> Optional.of(Key.Name.F4);
       case 18 -> Optional.of(Key.Name.F7);
       case 19 -> Optional.of(Key.Name.F8);
@@ -288,6 +296,7 @@ final class KeyDecoder {
       case 'H' -> Optional.of(Key.Name.HOME);
       case 'F' -> Optional.of(Key.Name.END);
       case 'P' -> Optional.of(Key.Name.F1);
+
       case 'S' -> Optional.of(Key.Name.F4);
       case 'Z' -> Optional.of(Key.Name.BACK_TAB);
       default -> Optional.empty();

@@ -6,7 +6,6 @@ import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.messages.Command;
 import dchat.client.text.AccountText;
 import dchat.client.tui.model.ApiAction;
-import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
@@ -16,7 +15,6 @@ import dchat.client.tui.model.Step;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Direct messages, and commands about people. */
@@ -85,11 +83,11 @@ final class DirectMessages {
   }
 
   /** {@code /ignore NAME}: the direct messages of a person don't ring and aren't counted. */
-  static Model ignore(Model model, String argument) {
+  static Step ignore(Model model, String argument) {
     String person = known(model, bare(argument));
     return Names.isValid(person)
-        ? Preferences.mute(model, ConversationId.direct(person), true)
-        : model.error("add a name: /ignore NAME silences direct messages");
+        ? Notifications.mute(model, ConversationId.direct(person), true)
+        : Step.of(model.error("add a name: /ignore NAME silences direct messages"));
   }
 
   /** {@code /msg NAME text}. */
@@ -131,16 +129,6 @@ final class DirectMessages {
             new Cmd.Ask(
                 new ApiAction<>(AccountCalls.list("", "", ACCOUNTS_LISTED), AccountText::list)))
         : Step.of(model.error("add at least two characters: /users al"));
-  }
-
-  /** {@code /unread}. */
-  static String unread(Model model) {
-    Chat chat = model.chat();
-    String all =
-        model.listing().unread().stream()
-            .map(name -> name.label() + " " + chat.room(name).unread())
-            .collect(Collectors.joining(", "));
-    return all.isEmpty() ? "no unread messages" : "unread: " + all + "; F4 goes there";
   }
 
   /** {@code /del}: asks whether to delete the reader's last message here. */

@@ -14,6 +14,7 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Question;
+import dchat.client.tui.model.Reading;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Ui;
 import dchat.client.tui.text.Emoji;
@@ -70,7 +71,15 @@ public final class Keys {
     if (isWheel && !(isPage(model.pane().mode()))) {
       return Step.of(scroll(model, key.name() == Key.Name.WHEEL_UP ? WHEEL_ROWS : -WHEEL_ROWS));
     }
-    if (isPage(model.pane().mode()) && key.isPlainChar()) {
+    Mode mode = model.pane().mode();
+    boolean leadsOn =
+        key.name() == Key.Name.F4
+            || key.name() == Key.Name.F3 && !(mode instanceof Mode.ActivityList);
+    if (leadsOn
+        && (isPage(mode) || mode instanceof Mode.Picking || mode instanceof Mode.Browsing)) {
+      return typing(Prompts.back(model), key);
+    }
+    if (isPage(mode) && key.isPlainChar()) {
       // What is typed goes to the input.
       return typing(Prompts.back(model), key);
     }
@@ -86,15 +95,19 @@ public final class Keys {
       case Mode.Help help -> pages.help(model, help, key);
       case Mode.Search search -> pages.search(model, search, key);
       case Mode.Saved saved -> SavedMessages.press(model, saved, key, picker);
+      case Mode.ActivityList list -> ActivityKeys.press(model, list, key, picker);
+      case Mode.Directory page -> DirectoryKeys.press(model, page, key);
       case Mode.ClusterView c ->
           Prompts.isLeaving(key) ? Step.of(Prompts.back(model)) : Step.of(model);
     };
   }
 
-  private static boolean isPage(Mode mode) {
+  static boolean isPage(Mode mode) {
     return mode instanceof Mode.Help
         || mode instanceof Mode.Search
         || mode instanceof Mode.Saved
+        || mode instanceof Mode.ActivityList
+        || mode instanceof Mode.Directory
         || mode instanceof Mode.ClusterView;
   }
 
@@ -163,9 +176,10 @@ public final class Keys {
       case HOME ->
           Step.of(
               pane.editor().isEmpty() ? scroll(model, Integer.MAX_VALUE / 2) : edited(model, key));
-      case END -> Step.of(pane.editor().isEmpty() ? toNow(model) : edited(model, key));
+      case END -> Step.of(pane.editor().isEmpty() ? skipToNow(model) : edited(model, key));
       case F1 -> Step.of(commands.help(model));
-      case F4 -> Step.of(nextUnread(model));
+      case F3 -> ActivityKeys.open(model, false);
+      case F4 -> ReadCommands.next(model, picker);
       case F7 -> Step.of(toggle(model, true, false));
       case F8 -> Step.of(toggle(model, false, true));
       case ESCAPE -> Step.of(toNow(Prompts.withoutAbout(model)));
@@ -202,7 +216,8 @@ public final class Keys {
       return Step.of(edit(model, pane.editor().insert("\n")));
     }
     return switch (key.text()) {
-      case "a" -> Step.of(nextUnread(model));
+      case "a" -> ReadCommands.next(model, picker);
+      case "u" -> Step.of(ReadCommands.more(model));
       case "+", "=" -> Step.of(askForRoom(model));
       case "-" -> RoomCommands.askToDelete(model, model.chat().current().key());
       case "1", "2", "3", "4", "5", "6", "7", "8", "9" -> {
@@ -241,14 +256,18 @@ public final class Keys {
         .orElseGet(
             () ->
                 Outgoing.say(
-                    entered(model, text),
+                    skipToNow(taken(model, text)),
                     newId.get(),
                     model.chat().current(),
                     Emoji.written(Slash.message(text))));
   }
 
   private Step command(Model model, String text) {
-    Model cleared = entered(model, text);
+    // A command doesn't take the reader away from unread messages.
+    Model cleared =
+        model.chat().currentRoom().reading().hasNews()
+            ? taken(model, text)
+            : toNow(taken(model, text));
     return commands
         .run(cleared, text)
         .orElseGet(
@@ -261,9 +280,9 @@ public final class Keys {
   }
 
   /** Takes a line out of the input. The Up key brings it back. */
-  private static Model entered(Model model, String text) {
+  private static Model taken(Model model, String text) {
     Pane pane = model.pane().history(model.pane().history().add(text));
-    return toNow(model.pane(pane.editor(pane.editor().cleared())));
+    return model.pane(pane.editor(pane.editor().cleared()));
   }
 
   private Step tab(Model model, int step) {
@@ -329,10 +348,6 @@ public final class Keys {
     return model.pane(pane.draft(Draft.EMPTY).mode(new Mode.NewRoom(pane.draft())));
   }
 
-  private static Model nextUnread(Model model) {
-    return model.listing().nextUnread().map(room -> Rooms.enter(model, room)).orElse(model);
-  }
-
   static Model edit(Model model, Editor next) {
     return model.pane(model.pane().editor(next));
   }
@@ -356,6 +371,14 @@ public final class Keys {
     return model
         .pane(model.pane().scroll(0, 0))
         .change(model.chat().current(), Conversation::atNow);
+  }
+
+  /** Returns to the newest messages, and gives up the unread ones before them. */
+  private static Model skipToNow(Model model) {
+    return toNow(model)
+        .change(
+            model.chat().current(),
+            room -> room.unread() > 0 ? room.phase(Reading.Phase.SKIPPING) : room);
   }
 
   /**

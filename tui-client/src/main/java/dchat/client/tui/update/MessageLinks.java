@@ -56,7 +56,7 @@ final class MessageLinks {
   /** Opens one of the {@link #targets}. */
   static Step follow(Model model, String target) {
     if (target.startsWith("#")) {
-      return RoomCommands.join(model, target);
+      return RoomCommands.go(model, target);
     }
     return Step.of(
         model,

@@ -10,6 +10,7 @@ import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.SearchPage;
 import dchat.client.tui.view.Timeline;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 
 /** Handles keys on the pages with the help and with the results of a search. */
@@ -59,6 +60,21 @@ final class Pages {
     int lowest = Math.max(0, next - Layout.of(model).height());
     int scroll = chosen == 0 ? 0 : Math.clamp(search.scroll(), Math.min(lowest, first), first);
     return showing(model, new Mode.Search(search.words(), search.outcome(), scroll, chosen));
+  }
+
+  /** Returns the item of a list that a key chooses, or empty if the key doesn't move. */
+  static Optional<Integer> choice(Key key, int chosen, int items, int perScreen) {
+    Optional<Integer> step =
+        switch (key.name()) {
+          case UP, WHEEL_UP -> Optional.of(-1);
+          case DOWN, WHEEL_DOWN -> Optional.of(1);
+          case PAGE_UP -> Optional.of(-perScreen);
+          case PAGE_DOWN -> Optional.of(perScreen);
+          case HOME -> Optional.of(-items);
+          case END -> Optional.of(items);
+          default -> Optional.empty();
+        };
+    return step.map(by -> Math.clamp(chosen + by, 0, Math.max(0, items - 1)));
   }
 
   private static int pageWidth(Model model) {

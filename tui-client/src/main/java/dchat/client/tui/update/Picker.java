@@ -166,6 +166,7 @@ final class Picker {
       case "g" -> MessageLinks.openIn(Prompts.back(model), line);
       case "l" -> Step.of(Prompts.back(model), new Cmd.CopyLink(line.index()));
       case "b" -> SavedMessages.save(Prompts.back(model), line);
+      case "u" -> ReadCommands.markUnread(Prompts.back(model), line.index());
       case "+" -> Step.of(write(model, Mode.Act.REACTION, line));
       case "q" -> Step.of(Prompts.back(model));
       default -> {

@@ -15,7 +15,7 @@ import java.util.Set;
 final class Preferences {
   private Preferences() {}
 
-  /** {@code /notify}. */
+  /** {@code /set notify}. */
   static Step bell(Model model, String word) {
     Settings settings = model.ui().settings();
     Optional<Settings.Ringing> value = Settings.value(Settings.Ringing.class, word);
@@ -53,7 +53,7 @@ final class Preferences {
     };
   }
 
-  /** {@code /mute} without a name: a conversation doesn't ring and isn't counted. */
+  /** Mutes a conversation on this device, where the nodes can't keep that. */
   static Model mute(Model model, ConversationId name, boolean muted) {
     Settings settings = model.ui().settings();
     return model

@@ -69,23 +69,30 @@ final class RoomCommands {
     return Outgoing.add(model, Command.Change.deleteRoom(newId.get(), model.me().orElse(""), room));
   }
 
-  /** Goes to a room by its name or number. One that isn't listed may be archived or renamed. */
-  static Step join(Model model, String argument) {
+  /** Returns the known conversation with this name or number. */
+  static Optional<ConversationId> listed(Model model, String argument) {
     String room = bare(argument);
-    ConversationId meant = meant(model, argument);
-    if (model.chat().has(meant)) {
-      return Step.of(Rooms.enter(model, meant));
+    return Optional.of(meant(model, argument))
+        .filter(model.chat()::has)
+        .or(
+            () ->
+                room.matches("\\d{1,4}")
+                    ? model.listing().numbered(Integer.parseInt(room))
+                    : Optional.empty());
+  }
+
+  /** Goes to a room by its name or number. One that isn't listed may be archived or renamed. */
+  static Step go(Model model, String argument) {
+    String room = bare(argument);
+    Optional<ConversationId> listed = listed(model, argument);
+    if (listed.isPresent()) {
+      return Step.of(Rooms.enter(model, listed.get()));
     }
     if (room.matches("\\d{1,4}")) {
-      int number = Integer.parseInt(room);
-      Optional<ConversationId> numbered = model.listing().numbered(number);
-      return Step.of(
-          numbered
-              .map(id -> Rooms.enter(model, id))
-              .orElseGet(() -> model.error("there is no room number " + number)));
+      return Step.of(model.error("there is no room number " + Integer.parseInt(room)));
     }
     return Names.isValid(room)
-        ? RoomLookup.find(model, meant, new Cmd.Purpose.Join())
+        ? RoomLookup.find(model, meant(model, argument), new Cmd.Purpose.Join())
         : Step.of(model.error(room.isEmpty() ? "add a room; /rooms lists them" : noSuchRoom(room)));
   }
 

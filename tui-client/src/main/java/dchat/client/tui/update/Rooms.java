@@ -29,10 +29,9 @@ final class Rooms {
       return model;
     }
     Settings settings = model.ui().settings();
-    boolean news = chat.room(room).unread() > 0;
+
     return model
         .chat(model.pane(withoutEarlierLine(model.pane())).chat().entering(room))
-        .marks(news ? model.marks().hurried() : model.marks())
         .ui(model.ui().settings(settings.closed(Settings.with(settings.closed(), room, false))));
   }
 

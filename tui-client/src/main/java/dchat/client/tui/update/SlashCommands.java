@@ -39,8 +39,9 @@ final class SlashCommands {
   private final List<Usage> usages = new ArrayList<>();
   private final Map<String, Handler> handlers = new HashMap<>();
 
-  SlashCommands(Supplier<String> newId) {
+  SlashCommands(Supplier<String> newId, Picker picker) {
     this.newId = newId;
+    addAttention(picker);
     addConversations(new RoomCommands(newId), new DirectMessages(newId));
     addClient();
     addPeople(new Moderation(newId));
@@ -52,18 +53,38 @@ final class SlashCommands {
     handlers.put("/away", handlers.get("/status"));
   }
 
-  private void addConversations(RoomCommands rooms, DirectMessages directs) {
-    add("/join ROOM", "go to a room", RoomCommands::join);
-    add("/room ROOM", "the same; also by number: /room 2 or /2", RoomCommands::join);
+  private void addAttention(Picker picker) {
     add(
-        "/rooms",
-        "list the rooms",
-        note(m -> "rooms: #" + String.join(" #", m.chat().roomNames())));
-    add("/unread", "list unread messages", note(DirectMessages::unread));
-    add("/close", "take a room off the list (also /part)", (m, a) -> Step.of(Rooms.close(m)));
-    add("/leave", "leave a private room", inRoom((m, a) -> Moderation.leave(m)));
-    add("/mute", "silence this conversation", muteOr(true, restrict("mute")));
-    add("/unmute", "let it ring again", muteOr(false, lift("mute")));
+        "/activity [unread] [N]",
+        "list mentions and replies (F3); go to number N",
+        (m, a) -> ActivityKeys.command(m, a, picker));
+    add("/unread", "list the conversations with unread messages", note(ReadCommands::list));
+    add("/next", "go to the next of them (F4)", (m, a) -> ReadCommands.next(m, picker));
+    add(
+        "/more",
+        "go to the first unread message here (Alt-u)",
+        local((m, a) -> ReadCommands.more(m)));
+    add("/read [all]", "mark this conversation as read, or all", ReadCommands::read);
+    add("/rooms [TEXT]", "show the directory of rooms", DirectoryKeys::command);
+    add("/join [ROOM]", "join a room and go there", OwnRooms::join);
+    add("/room ROOM", "only go there; also by number: /room 2 or /2", RoomCommands::go);
+    add("/leave", "leave this room", inRoom((m, a) -> OwnRooms.leave(m)));
+    add(
+        "/close",
+        "take this conversation off the list",
+        (m, a) -> Step.of(Rooms.close(m)).then(OwnRooms::moveToAccount));
+    add(
+        "/star [ROOM]",
+        "put this conversation at the top of the list",
+        (m, a) -> OwnRooms.star(m, a, true));
+    add("/unstar [ROOM]", "undo that", (m, a) -> OwnRooms.star(m, a, false));
+    add("/notify [LEVEL]", "what rings here: all, mentions, muted, nothing", Notifications::level);
+    add("/mute", "show only mentions and replies from here", muteOr(true, restrict("mute")));
+    add("/unmute", "undo that", muteOr(false, lift("mute")));
+    add("/pause [END or off]", "pause notifications: /pause 2h, /pause 9:00", Notifications::pause);
+  }
+
+  private void addConversations(RoomCommands rooms, DirectMessages directs) {
     add("/create NEW", "create a public room", rooms::create);
     add("/rename NEW", "rename this room", inRoom(member(RoomCommands::rename)));
     add("/archive", "make this room read-only and hide it", inRoom(member(RoomCommands::archive)));
@@ -71,15 +92,12 @@ final class SlashCommands {
     add("/archived", "list the archived rooms", (m, a) -> RoomCommands.listArchived(m));
     add("/delete-room [ROOM]", "delete a room for everyone", RoomCommands::askToDelete);
     add("/topic [TEXT]", "set the room's topic", inRoom(rooms::topic));
-    add("/dm NAMES", "open direct messages: /dm bob,carl (also /query)", directs::openOrSay);
+    add("/dm NAMES", "open direct messages: /dm bob,carl", directs::openOrSay);
     add("/msg NAMES TEXT", "send one direct message", directs::say);
-    add("/ignore NAME", "silence someone's direct messages", local(DirectMessages::ignore));
+    add("/ignore NAME", "silence someone's direct messages", DirectMessages::ignore);
     add("/me TEXT", "describe an action", inRoom(this::act));
-    add(
-        "/who",
-        "who is online, or in this group (also /names)",
-        note(m -> Statuses.withAll(m, Rooms.who(m))));
-    add("/users PREFIX", "find registered names (also /whois)", DirectMessages::find);
+    add("/who", "who is online, or in this group", note(m -> Statuses.withAll(m, Rooms.who(m))));
+    add("/users PREFIX", "find registered names", DirectMessages::find);
     add("/search WORDS", "find messages; also from: in: has:file on:", Searches::begin);
     add("/upload FILE", "send files", inRoom((m, a) -> Attachments.upload(m, newId.get(), a)));
     add("/save [FILE]", "save the last file of this conversation", Attachments::save);
@@ -103,7 +121,7 @@ final class SlashCommands {
     add("/devices [ID]", "list your devices; sign one out", member(Moderation::devices));
     add("/passwd", "change your password", (m, a) -> SigningIn.changePassword(m));
     add("/delete-account", "delete your account", (m, a) -> SigningIn.deleteAccount(m));
-    add("/name NAME", "change the name that others see (also /nick)", SlashCommands::rename);
+    add("/name NAME", "change the name that others see", SlashCommands::rename);
     add(
         "/status [END] [TEXT]",
         "set your status: /status 3d on holiday",
@@ -117,7 +135,7 @@ final class SlashCommands {
         "/reconnect",
         "use the next node",
         (m, a) -> Step.of(m, new Cmd.Reconnect(Optional.empty())));
-    add("/notify [WHEN]", "when to ring", Preferences::bell);
+
     add("/theme [THEME]", "choose colours", Preferences::theme);
     add("/set [KEY VALUE]", "show or change settings", Preferences::set);
     add("/help", "show this page", (m, a) -> Step.of(help(m)));
@@ -132,6 +150,10 @@ final class SlashCommands {
         member(Moderation::invite));
     people(
         "/private", "make this room private", inRoom(member((m, a) -> Moderation.makePrivate(m))));
+    people(
+        "/default on|off",
+        "let people start in this room, or not",
+        inRoom(member(OwnRooms::setDefault)));
     people("/slow N", "allow one message in N seconds", inRoom(member(Moderation::slow)));
     people("/ban NAME", "ban someone: add [here] [1h] [REASON]", restrict("ban"));
     people("/kick NAME", "the same for a kick; /mute NAME for a mute", restrict("kick"));
@@ -183,7 +205,7 @@ final class SlashCommands {
     String name = parts[0].substring(1);
     String argument = parts.length > 1 ? parts[1].strip() : "";
     if (name.matches("\\d{1,4}")) {
-      return Optional.of(RoomCommands.join(model, name));
+      return Optional.of(RoomCommands.go(model, name));
     }
     return Optional.ofNullable(handlers.get(parts[0]))
         .map(handler -> handler.run(model, argument))
@@ -235,7 +257,7 @@ final class SlashCommands {
   /** Without a name, {@code /mute} and {@code /unmute} are about the reader's notifications. */
   private static Handler muteOr(boolean muted, Handler withName) {
     return (m, a) ->
-        a.isEmpty() ? Step.of(Preferences.mute(m, m.chat().current(), muted)) : withName.run(m, a);
+        a.isEmpty() ? Notifications.mute(m, m.chat().current(), muted) : withName.run(m, a);
   }
 
   /** Sends an action as text, which is also readable in clients without this convention. */

@@ -20,20 +20,20 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Mentionable;
+import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Presence;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Renames;
+import dchat.client.tui.model.Reports;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Typing;
 import dchat.client.tui.outbox.Outbox;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.View;
-import dchat.client.unicode.Grapheme;
-import dchat.client.unicode.Sanitizer;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,19 +48,9 @@ import java.util.stream.Stream;
  * ids are passed in.
  */
 public final class Update {
-  /** The maximum length of a notification, in columns. */
-  private static final int LONGEST_NOTIFICATION = 200;
-
-  private static final int LONGEST_GROUP = 40;
-
-  /** Older messages don't ring, for example after a laptop has slept. */
-  private static final Duration YOUNG = Duration.ofMinutes(1);
-
-  private static final Duration BETWEEN_RINGS = Duration.ofSeconds(1);
-
   private final Keys keys;
   private final Picker picker;
-  private final Timeline timeline;
+  private final ReadingPosition position;
   private final boolean asksForPasswords;
 
   /**
@@ -69,10 +59,12 @@ public final class Update {
    * @param asksForPasswords whether someone can enter one when a session has ended
    */
   public Update(View view, Supplier<String> newId, boolean asksForPasswords) {
-    this.timeline = view.timeline();
+    Timeline timeline = view.timeline();
+    this.position = new ReadingPosition(timeline);
     this.asksForPasswords = asksForPasswords;
     this.picker = new Picker(timeline, newId);
-    this.keys = new Keys(timeline, new SlashCommands(newId), new SigningIn(newId), picker, newId);
+    this.keys =
+        new Keys(timeline, new SlashCommands(newId, picker), new SigningIn(newId), picker, newId);
   }
 
   public Step apply(Model model, Msg msg) {
@@ -80,7 +72,11 @@ public final class Update {
         react(model, msg)
             .then(m -> Step.of(asksForPasswords ? SigningIn.askWhenDue(m) : m))
             .then(m -> Step.of(Audiences.askWhenDue(m)))
+            .then(after -> Step.of(keepPlaceForNotices(model, after)))
+            .then(OwnRooms::visit)
+            .then(after -> position.update(model, after))
             .then(Marks::update)
+            .then(Badges::update)
             .then(after -> Typing.report(model, after))
             .then(after -> Preferences.keepList(model, after));
     for (Pane pane : step.model().chat().panes().all()) {
@@ -121,6 +117,7 @@ public final class Update {
       case Msg.PartCame came ->
           Step.of(model.inPaneOf(came.conversation(), m -> picker.onPart(m, came)));
       case Msg.RoomFound found -> Step.of(RoomLookup.onFound(model, found, picker));
+      case Msg.Replied replied -> replied.next().apply(model);
       case Msg.Marked marked -> Step.of(Marks.onMarked(model, marked));
       case Msg.PeopleCame(ActivePeople people) ->
           Step.of(model.chat(model.chat().presence(model.chat().presence().with(people))));
@@ -141,7 +138,7 @@ public final class Update {
   public static Duration untilTick(Model model) {
     boolean waits = model.outbox().waiting() > 0 && model.identity().maySend();
     boolean calm = model.link().health() == Link.Health.LIVE && !waits;
-    return Duration.ofMillis(calm ? 1_000 : 100);
+    return Duration.ofMillis(calm && !model.chat().attention().refresh().stale() ? 1_000 : 100);
   }
 
   private Step onTick(Model model, Instant now) {
@@ -196,10 +193,14 @@ public final class Update {
       case StreamEvent.RoleChanged(String role) ->
           // The answer says what the role is good for.
           Step.of(
-              model.note("your role is now: " + role),
-              new Cmd.Ask(new ApiAction<>(AccountCalls.me(), AccountText::welcome)));
-      case StreamEvent.Read(ConversationId conversation, long marker) ->
-          Step.of(model.change(conversation, room -> room.marked(marker, model.me())));
+                  model.note("your role is now: " + role),
+                  new Cmd.Ask(new ApiAction<>(AccountCalls.me(), AccountText::welcome)))
+              .then(Update::readRole);
+      case StreamEvent.Read read -> Step.of(Badges.onRead(model, read));
+      case StreamEvent.PreferencesChanged p ->
+          model.pane().mode() instanceof Mode.Saved
+              ? Step.of(Badges.stale(model), new Cmd.ReadSaved())
+              : Step.of(Badges.stale(model));
       case StreamEvent.SessionOver over -> SessionEnd.onSessionOver(model, over);
     };
   }
@@ -218,8 +219,28 @@ public final class Update {
     Model live =
         SessionEnd.admitted(
             model.link(model.link().live(node, model.now())).outbox(model.outbox().hurry()));
-    return Outgoing.pump(wasOffline ? live.note("connected again") : live)
+    // The last connection may have broken off between the events of one entry.
+    return Outgoing.pump(Badges.stale(wasOffline ? live.note("connected again") : live))
         .then(m -> Step.of(m, new Cmd.ReadDisplayNames()));
+  }
+
+  /** Owners see more in the status line. */
+  private static Step readRole(Model model) {
+    return model.identity() instanceof Identity.Member
+        ? Step.of(
+            model,
+            Cmd.Query.of(
+                model,
+                AccountCalls.me(),
+                (m, me) ->
+                    Step.of(
+                        m.ui(
+                            m.ui()
+                                .owner(
+                                    me.answer()
+                                        .filter(account -> "owner".equals(account.role()))
+                                        .isPresent())))))
+        : Step.of(model);
   }
 
   private static Step onHeartbeat(Model model, StreamEvent.Heartbeat beat) {
@@ -230,7 +251,11 @@ public final class Update {
     boolean longWithout = model.link().leaderless(model.now()).compareTo(Link.LONG_ELECTION) > 0;
     Model heard = model.link(model.link().heard(beat, model.now()));
     if (longWithout && beat.leader().isPresent()) {
-      heard = heard.note(beat.leader().get() + " leads now, term " + beat.term());
+      heard =
+          heard.note(
+              beat.leader().get()
+                  + " leads now"
+                  + (model.showsFigures() ? ", term " + beat.term() : ""));
     }
     return new Step(heard, catchUp).then(Outgoing::pump);
   }
@@ -257,7 +282,7 @@ public final class Update {
   private static Step onSnapshot(Model model, StreamEvent.Snapshot snapshot) {
     // Private rooms are only hidden while the reader isn't signed in.
     boolean seesAll = model.identity().maySend();
-    Model after = model.chat(model.chat().with(snapshot, model.me(), seesAll));
+    Model after = model.chat(Reports.snapshot(model.chat(), snapshot, model.me(), seesAll));
     for (ChatEvent line : snapshot.lines()) {
       after = after.outbox(after.outbox().without(line.id()));
     }
@@ -266,6 +291,8 @@ public final class Update {
         chat.ids().stream()
             .filter(id -> chat.room(id).isArchived() || chat.room(id).gone().isPresent());
     return RoomLookup.check(Rooms.settle(model, after, Optional.empty()), unlisted)
+        .then(OwnRooms::moveToAccount)
+        .then(Update::readRole)
         .then(Outgoing::pump);
   }
 
@@ -290,7 +317,7 @@ public final class Update {
             .chat(
                 model
                     .chat()
-                    .with(event, model.me(), model.now(), model.link().isNew(event.index())))
+                    .with(event, model.reader(), model.now(), model.link().isNew(event.index())))
             .link(model.link().reached(event.index()))
             .outbox(model.outbox().without(event.id()))
             .committed(event.id());
@@ -303,9 +330,10 @@ public final class Update {
     }
     Model before = model.focus(conversation);
     after =
-        after.inPaneOf(
-            conversation,
-            m -> keepPlace(before, Rooms.settle(before, m, Optional.of(event)), event));
+        missed(after, event)
+            .inPaneOf(
+                conversation,
+                m -> keepPlace(before, Rooms.settle(before, m, Optional.of(event)), event));
     if (own && event.type() == ChatEvent.Type.ROOM_ADD) {
       after = Rooms.enter(after, conversation);
     }
@@ -315,9 +343,15 @@ public final class Update {
     if (event.archived().isPresent() && conversation.equals(after.chat().current())) {
       after = RoomLookup.sayIfArchived(after);
     }
-    after = missed(after, event);
-    Step step = rings(model, event) ? ringing(after, event) : Step.of(after);
-    return step.then(m -> RoomLookup.check(m, reappeared(model, event))).then(Outgoing::pump);
+    boolean wrote =
+        event.type() == ChatEvent.Type.CHAT
+            && model.reader().is(event.user())
+            && model.link().isNew(event.index())
+            && model.chat().isOpen(conversation);
+    return Notifications.onEvent(model, Badges.onEvent(model, after, event), event)
+        .then(m -> wrote ? OwnRooms.wrote(m, conversation) : Step.of(m))
+        .then(m -> RoomLookup.check(m, reappeared(model, event)))
+        .then(Outgoing::pump);
   }
 
   /** Returns the room that an event puts back on the list, without its topic or its state. */
@@ -326,35 +360,15 @@ public final class Update {
     return Stream.of(event.conversation()).filter(id -> back && !before.chat().has(id));
   }
 
-  /** Rings once for messages that come at the same time. */
-  private static Step ringing(Model model, ChatEvent event) {
-    if (model.ui().rang().plus(BETWEEN_RINGS).isAfter(model.now())) {
-      return Step.of(model);
-    }
-    ConversationId id = event.conversation();
-    String room =
-        id.isDirect() && !id.isGroup() ? "" : DisplayNames.NONE.label(id, LONGEST_GROUP) + " ";
-    String beginning = Grapheme.fit(Sanitizer.line(event.text()), LONGEST_NOTIFICATION);
-    return Step.of(
-        model.ui(model.ui().rang(model.now())),
-        new Cmd.Bell(),
-        new Cmd.Notify(
-            room + model.chat().displayNames().of(event.user()),
-            beginning,
-            model.ui().settings().notifyCommand()));
-  }
-
-  /** Marks where the reader stopped reading the open conversation. */
+  /** Marks where the reader stopped reading an open conversation. */
   private static Model missed(Model model, ChatEvent event) {
+    ConversationId id = event.conversation();
     boolean missed =
-        isOfOthers(model, event)
-            && event.conversation().equals(model.chat().current())
-            && !Marks.isAttentive(model);
-    return missed ? model.change(event.conversation(), room -> room.missed(event.index())) : model;
-  }
-
-  private static boolean isOfOthers(Model model, ChatEvent event) {
-    return event.type() == ChatEvent.Type.CHAT && !model.me().equals(Optional.of(event.user()));
+        event.type() == ChatEvent.Type.CHAT
+            && !model.reader().is(event.user())
+            && model.chat().isOpen(id)
+            && !(id.equals(model.chat().current()) && Marks.isAttentive(model));
+    return missed ? model.change(id, room -> room.missed(event.index())) : model;
   }
 
   private static Model onTyping(Model model, String user, ConversationId conversation) {
@@ -366,35 +380,6 @@ public final class Update {
         model
             .chat()
             .presence(presence.typing(presence.typing().with(conversation, user, model.now()))));
-  }
-
-  /**
-   * Returns whether a message may draw attention: it is young, unread on all devices, and the
-   * reader isn't looking at it.
-   */
-  private static boolean isNews(Model model, ChatEvent event) {
-    ConversationId conversation = event.conversation();
-    boolean young =
-        model.link().isNew(event.index())
-            || model.chat().presence().age(event.at(), model.now()).compareTo(YOUNG) < 0;
-    boolean read =
-        model.chat().has(conversation) && model.chat().room(conversation).isMarked(event.index());
-    return young
-        && !read
-        && !model.listing().isMuted(conversation)
-        && !Marks.isWatching(model, conversation);
-  }
-
-  private static boolean rings(Model model, ChatEvent event) {
-    return isOfOthers(model, event)
-        && isNews(model, event)
-        && switch (model.ui().settings().ringing()) {
-          case ALL -> true;
-          case MENTIONS ->
-              event.conversation().isDirect()
-                  || model.me().filter(me -> Chat.mentions(event.text(), me)).isPresent();
-          case NONE -> false;
-        };
   }
 
   /** Keeps the text in place when new lines arrive while the reader has scrolled back. */
@@ -412,6 +397,20 @@ public final class Update {
     }
     Model kept = picker.inPlace(before, after);
     return kept.pane(kept.pane().scroll(kept.pane().scroll().back(), scroll.below() + 1));
+  }
+
+  /** The same for notices of this program, which are also added at the end. */
+  private Model keepPlaceForNotices(Model before, Model after) {
+    List<Line> old = before.chat().currentRoom().lines();
+    List<Line> lines = after.chat().currentRoom().lines();
+    boolean moves =
+        before.pane().scroll().back() > 0
+            && before.pane().scroll().equals(after.pane().scroll())
+            && before.chat().current().equals(after.chat().current())
+            && !old.isEmpty()
+            && lines.size() > old.size()
+            && lines.get(old.size() - 1) == old.getLast();
+    return moves ? picker.inPlace(before, after) : after;
   }
 
   /**

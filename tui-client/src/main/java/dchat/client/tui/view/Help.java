@@ -28,7 +28,9 @@ public final class Help {
               "complete names, groups and :emoji:; on an empty line: choose a room, + new, -"
                   + " delete"),
           new Entry("^N ^P, Alt-1..9", "next, previous, numbered room"),
-          new Entry("F4, Alt-a", "next room with unread messages"),
+          new Entry("F3", "Activity: mentions and replies"),
+          new Entry("F4, Alt-a", "next conversation with unread messages, mentions first"),
+          new Entry("Alt-u", "first unread message here"),
           new Entry(
               "PgUp PgDn, Home End", "scroll, as the wheel does (Home, End: on an empty line)"),
           new Entry("Up Down, ^R", "earlier input; search it"),
@@ -45,7 +47,15 @@ public final class Help {
           new Entry("~", "waits for a connection"),
           new Entry("!", "rejected, with the reason"),
           new Entry(
-              "n2>n1* t7 i48 +0 9ms", "served by n2, leader n1, term, last entry, lag, time"));
+              "n2>n1* t7 i48 +0 9ms",
+              "served by n2, leader n1; for owners: term, last entry, lag, time"),
+          new Entry(
+              "#ops 2!", "two mentions, replies or direct messages; other unread rooms are bold"));
+
+  private static final List<Entry> ALIASES =
+      List.of(
+          new Entry("/query /part /names", "the same as /dm, /close and /who"),
+          new Entry("/nick /whois /away", "the same as /name, /users and /status"));
 
   private Help() {}
 
@@ -60,6 +70,7 @@ public final class Help {
     sections.forEach((title, entries) -> section(rows, title, entries, width));
     section(rows, "KEYS", KEYS, width);
     section(rows, "SIGNS", SIGNS, width);
+    section(rows, "FROM IRC", ALIASES, width);
     return rows;
   }
 

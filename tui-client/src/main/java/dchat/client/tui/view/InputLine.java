@@ -111,6 +111,8 @@ public final class InputLine {
       case Mode.Help h -> false;
       case Mode.Search s -> false;
       case Mode.Saved s -> false;
+      case Mode.ActivityList a -> false;
+      case Mode.Directory d -> false;
       case Mode.ClusterView c -> false;
     };
   }
@@ -154,6 +156,16 @@ public final class InputLine {
               : layout.isNarrow()
                   ? "arrows Enter Delete Esc "
                   : "arrows choose, Enter goes there, Delete removes, Esc closes ";
+      case Mode.ActivityList list ->
+          layout.isNarrow()
+              ? "arrows Enter Tab Esc "
+              : "arrows choose, Enter goes there, Tab shows "
+                  + (list.onlyUnread() ? "all" : "only unread")
+                  + ", Esc closes ";
+      case Mode.Directory d ->
+          layout.isNarrow()
+              ? "Enter opens, Tab joins, Esc "
+              : "arrows choose, Enter opens, Tab joins or leaves a public room, Esc closes ";
       case Mode.ClusterView c -> "Esc closes ";
     };
   }

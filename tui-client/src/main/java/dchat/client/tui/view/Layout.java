@@ -21,6 +21,11 @@ public record Layout(int columns, int rows, int roomsWidth, int peopleWidth, int
   private static final int COLUMNS_FOR_ROOMS = 70;
   private static final int COLUMNS_FOR_PEOPLE = 100;
   private static final int ROOMS_WIDTH = 18;
+  private static final int MOST_ROOMS_WIDTH = 32;
+
+  /** The columns for a number before a name, and for a badge after it. */
+  private static final int AROUND_NAME = 8;
+
   private static final int PEOPLE_WIDTH = 17;
 
   public static Layout of(Model model) {
@@ -29,7 +34,7 @@ public record Layout(int columns, int rows, int roomsWidth, int peopleWidth, int
     return new Layout(
         columns,
         ui.size().rows(),
-        columns >= COLUMNS_FOR_ROOMS && ui.sidebars().rooms() ? ROOMS_WIDTH : 0,
+        columns >= COLUMNS_FOR_ROOMS && ui.sidebars().rooms() ? roomsWidth(model, columns) : 0,
         columns >= COLUMNS_FOR_PEOPLE && ui.sidebars().people() ? PEOPLE_WIDTH : 0,
         model.pane().mode() instanceof Mode.Typing
             ? Math.clamp(
@@ -37,6 +42,12 @@ public record Layout(int columns, int rows, int roomsWidth, int peopleWidth, int
                 1,
                 Math.max(1, ui.size().rows() / MOST_OF_SCREEN))
             : 1);
+  }
+
+  /** The list grows with its names, whether or not the people are shown. */
+  private static int roomsWidth(Model model, int columns) {
+    int most = Math.clamp(columns * 3 / 10, ROOMS_WIDTH, MOST_ROOMS_WIDTH);
+    return Math.clamp(model.chat().longestLabel() + AROUND_NAME, ROOMS_WIDTH, most);
   }
 
   static String leastSize() {

@@ -1,15 +1,18 @@
 package dchat.client.tui.view;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.tui.model.Chat;
+import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Listing;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.outbox.Outbox;
 import dchat.client.tui.text.Tone;
+import dchat.client.unicode.Grapheme;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +27,8 @@ import java.util.stream.Stream;
 public final class StatusLine {
   /** The space for reasons on a screen of 80 columns, beside the outbox and the clock. */
   private static final int LONGEST_REASONS = 40;
+
+  private static final int LONGEST_LABEL = 20;
 
   private StatusLine() {}
 
@@ -43,7 +48,7 @@ public final class StatusLine {
   static String words(Model model, boolean narrow) {
     Optional<Identity.Why> locked = model.identity().locked();
     if (locked.isEmpty()) {
-      return cluster(model.link(), model.now(), narrow);
+      return cluster(model, narrow);
     }
     String title = locked.get().title();
     if (locked.get() == Identity.Why.REQUIRED) {
@@ -52,20 +57,25 @@ public final class StatusLine {
       return title + (narrow ? "" : " (/login, /register)");
     }
     boolean canSignIn = locked.get() != Identity.Why.GUEST_BANNED;
-    return narrow
-        ? title
-        : title + (canSignIn ? " (/login)  " : "  ") + cluster(model.link(), model.now(), true);
+    return narrow ? title : title + (canSignIn ? " (/login)  " : "  ") + cluster(model, true);
   }
 
-  /** Shows the serving node, the leader, the progress and the state. */
-  public static String cluster(Link link, Instant now, boolean narrow) {
+  /** Shows the serving node, the leader and the state; to owners also the progress. */
+  public static String cluster(Model model, boolean narrow) {
+    Link link = model.link();
+    Instant now = model.now();
+    boolean figures = model.showsFigures();
     return switch (link.health()) {
       case STARTING ->
           "STARTING the nodes, " + seconds(Duration.between(link.phase().since(), now));
       case CONNECTING -> link.node().map(n -> n + " lost, ").orElse("") + "CONNECTING";
-      case LIVE -> served(link, "*") + (narrow ? "" : figures(link)) + " LIVE";
+      case LIVE -> served(link, "*") + (narrow || !figures ? "" : figures(link)) + " LIVE";
       case BEHIND -> served(link, "*") + " STALE +" + link.lag();
-      case ELECTING -> served(link, "") + term(link) + " ELECTING " + tenths(link.leaderless(now));
+      case ELECTING ->
+          served(link, "")
+              + (figures ? term(link) : "")
+              + " ELECTING "
+              + tenths(link.leaderless(now));
       case NO_QUORUM ->
           served(link, "") + " NO QUORUM " + up(link) + ", " + rounded(link.leaderless(now));
       case OFFLINE -> "OFFLINE retry in " + rounded(link.untilRetry(now)) + reasons(link, narrow);
@@ -75,6 +85,11 @@ public final class StatusLine {
   private static String served(Link link, String star) {
     String leader = link.leader().map(l -> l + star).orElse("?");
     return link.node().orElse("?") + ">" + leader;
+  }
+
+  /** Shortens a line of {@link #words} where there is little room. */
+  static String withoutNodes(String words) {
+    return words.replaceFirst("\\S+>\\S+ ", "");
   }
 
   private static String term(Link link) {
@@ -138,11 +153,12 @@ public final class StatusLine {
         .findFirst();
   }
 
-  /** Returns the title of the window: what is unread, and the conversation. */
+  /** Returns the title of the window: the sum of the badges or a star, and the conversation. */
   public static String title(Model model) {
-    int unread = model.listing().unseen(model.me());
-    String label = model.chat().displayNames().label(model.chat().current());
-    return (unread == 0 ? "" : "(" + unread + ") ") + label + " - DChat";
+    Listing listing = model.listing();
+    int badges = listing.badges();
+    String unread = badges > 0 ? "(" + badges + ") " : listing.unread().isEmpty() ? "" : "* ";
+    return unread + model.chat().displayNames().label(model.chat().current()) + " - DChat";
   }
 
   /** Shows what isn't committed yet. */
@@ -155,20 +171,30 @@ public final class StatusLine {
   }
 
   /**
-   * Shows conversations with unread messages: their numbers with a colon, or with an exclamation
-   * mark for mentions.
+   * Names the conversations with unread messages, those with a badge first, and sums up those that
+   * don't fit. The shortest form is returned even if it doesn't fit.
    */
-  static String activity(Listing listing) {
-    Chat chat = listing.chat();
-    String rooms =
-        listing.unread().stream()
-            .map(
-                name ->
-                    chat.number(name)
-                        + (chat.room(name).mentions() > 0 ? "!" : ":")
-                        + View.number(chat.room(name)))
-            .collect(Collectors.joining(" "));
-    return rooms.isEmpty() ? "" : "act: " + rooms;
+  static String activity(Listing listing, int width) {
+    List<ConversationId> unread = listing.unread();
+    if (unread.isEmpty()) {
+      return "";
+    }
+    StringBuilder named = new StringBuilder("act:");
+    int waiting = listing.badges();
+    String fitting = named + (waiting > 0 ? " " + RoomsPane.badge(waiting) : " +" + unread.size());
+    for (int i = 0; i < unread.size() && named.length() < width; i++) {
+      int badge = listing.badge(unread.get(i));
+      waiting -= badge;
+      named
+          .append(' ')
+          .append(DisplayNames.NONE.label(unread.get(i), LONGEST_LABEL))
+          .append(badge > 0 ? " " + RoomsPane.badge(badge) : "");
+      int left = unread.size() - i - 1;
+      String whole =
+          named + (waiting > 0 ? " +" + RoomsPane.badge(waiting) : left > 0 ? " +" + left : "");
+      fitting = Grapheme.width(whole) <= width ? whole : fitting;
+    }
+    return fitting;
   }
 
   /** Names up to two people who are typing in the current conversation. */

@@ -80,6 +80,13 @@ public final class Timeline {
     return upwards.size();
   }
 
+  /** Returns the number of rows of the line at this position, with the rules above it. */
+  int height(Model model, int at, int width) {
+    List<Row> rows = new ArrayList<>();
+    addUpwards(rows, model, model.chat().currentRoom(), at, width);
+    return rows.size();
+  }
+
   private void addUpwards(List<Row> upwards, Model model, Conversation room, int at, int width) {
     Line line = room.lines().get(at);
     upwards.addAll(rows(model, line, width).reversed());

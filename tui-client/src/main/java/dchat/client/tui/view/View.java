@@ -4,6 +4,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.Listing;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Presence;
@@ -14,6 +15,8 @@ import dchat.client.tui.text.Tone;
 import dchat.client.unicode.Grapheme;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Draws the screen. Depends only on the model. */
 public final class View {
@@ -54,11 +57,23 @@ public final class View {
               layout,
               SavedPage.rows(timeline, model, saved, layout.columns() - 2, layout.height()),
               0);
+      case Mode.ActivityList list ->
+          page(
+              canvas,
+              layout,
+              ActivityPage.rows(timeline, model, list, layout.columns() - 2, layout.height()),
+              0);
+      case Mode.Directory directory ->
+          page(
+              canvas,
+              layout,
+              DirectoryPage.rows(model, directory, layout.columns() - 2, layout.height()),
+              0);
       case Mode.ClusterView() -> page(canvas, layout, ClusterPage.rows(model), 0);
       default -> {
-        rooms(canvas, model, layout);
+        RoomsPane.draw(canvas, model, layout);
         people(canvas, model, layout);
-        lines(canvas, model, layout);
+        TimelinePane.draw(canvas, Viewport.of(timeline, model), layout);
       }
     }
     status(canvas, model, layout);
@@ -80,6 +95,16 @@ public final class View {
         canvas.putBefore(
                 0, layout.columns(), layout.isNarrow() ? active : "F1 help   " + active, Tone.BAR)
             - 3;
+    if (model.hasOwnRooms()) {
+      int mentions = model.listing().mentions();
+      String activity =
+          (layout.isNarrow() ? "F3" : "F3 activity")
+              + (mentions > 0 ? " " + RoomsPane.badge(mentions) : "");
+      end =
+          canvas.putBefore(
+                  0, end + 1, " " + activity + " ", mentions > 0 ? Tone.BAR_WARNING : Tone.BAR)
+              - 2;
+    }
     String topic = subject(model);
     String words = layout.isNarrow() || !topic.isEmpty() ? topic : whoAmI(model);
     canvas.put(0, at, end, Grapheme.fit(words, end - at), Tone.BAR);
@@ -111,67 +136,6 @@ public final class View {
     }
   }
 
-  private static void rooms(Canvas canvas, Model model, Layout layout) {
-    if (layout.roomsWidth() == 0) {
-      return;
-    }
-    int end = layout.roomsWidth() - 1;
-    boolean browsing = model.pane().mode() instanceof Mode.Browsing;
-    canvas.put(layout.top(), 1, "ROOMS", browsing ? Tone.SELECTED : Tone.HEADING);
-    canvas.putBefore(layout.top(), end, "[+] [-]", Tone.QUIET);
-    List<ConversationId> names = model.listing().ids();
-    ConversationId marked =
-        model.pane().mode() instanceof Mode.Browsing(ConversationId room)
-            ? room
-            : model.chat().current();
-    // The first person is preceded by a heading.
-    int heading = (int) names.stream().filter(name -> !name.isDirect()).count();
-    boolean people = heading < names.size();
-    int rows = names.size() + (people ? 1 : 0);
-    int at = names.indexOf(marked) + (people && marked.isDirect() ? 1 : 0);
-    int space = layout.height() - 1;
-    int first = Math.clamp(at - space / 2, 0, Math.max(0, rows - space));
-    for (int i = first; i < rows && i - first < space; i++) {
-      int row = layout.top() + 1 + i - first;
-      if (people && i == heading) {
-        canvas.put(row, 1, "DIRECT", Tone.HEADING);
-      } else {
-        room(canvas, model, row, names.get(people && i > heading ? i - 1 : i), marked);
-      }
-    }
-  }
-
-  private static void room(
-      Canvas canvas, Model model, int row, ConversationId name, ConversationId marked) {
-    int end = Layout.of(model).roomsWidth() - 1;
-    Conversation room = model.chat().room(name);
-    boolean here = name.equals(model.chat().current());
-    Tone tone =
-        name.equals(marked)
-            ? Tone.SELECTED
-            : model.listing().isMuted(name) || room.gone().isPresent() || room.isArchived()
-                ? Tone.QUIET
-                : room.mentions() > 0
-                    ? Tone.MENTION
-                    : room.unread() > 0 ? Tone.HEADING : Tone.NORMAL;
-    String count =
-        room.gone().isPresent()
-            ? " x"
-            : room.isArchived()
-                ? " ro"
-                : room.unread() == 0 ? "" : " " + number(room) + (room.mentions() > 0 ? "!" : "");
-    canvas.fill(row, 0, end, tone == Tone.SELECTED ? tone : Tone.NORMAL);
-    String number = (here ? ">" : " ") + model.chat().number(name) + " ";
-    int space = end - count.length() - number.length();
-    canvas.put(row, 0, number + model.chat().displayNames().label(name, space), tone);
-    canvas.putBefore(row, end, count, tone);
-  }
-
-  /** The cluster counts up to a thousand. */
-  static String number(Conversation room) {
-    return room.unread() < 1_000 ? "" + room.unread() : "999+";
-  }
-
   private static void people(Canvas canvas, Model model, Layout layout) {
     if (layout.peopleWidth() == 0) {
       return;
@@ -194,58 +158,34 @@ public final class View {
     }
   }
 
-  private void lines(Canvas canvas, Model model, Layout layout) {
-    int width = layout.timelineWidth() - 1;
-    List<Row> tray = timeline.tray(model, width);
-    int trayHeight = Math.min(tray.size(), Math.max(1, layout.height() / 2));
-    int height = layout.height() - trayHeight;
-    int back = model.pane().scroll().back();
-    List<Row> rows = timeline.committed(model, width, height + back);
-    int end = Math.max(Math.min(height, rows.size()), rows.size() - back);
-    int start = Math.max(0, end - height);
-    int top = layout.top() + height - (end - start);
-    boolean gone = model.chat().currentRoom().gone().isPresent();
-    for (int i = start; i < end; i++) {
-      Row shown = gone ? rows.get(i).in(Tone.QUIET) : rows.get(i);
-      shown.draw(canvas, top + i - start, layout.timelineColumn(), layout.timelineEnd());
-    }
-    int hidden = tray.size() - trayHeight;
-    for (int i = 0; i < trayHeight; i++) {
-      Row above = Row.of(hiddenAbove(model, hidden + 1, width), Tone.PENDING);
-      Row shown = i == 0 && hidden > 0 ? above : tray.get(hidden + i);
-      shown.draw(canvas, layout.top() + height + i, layout.timelineColumn(), layout.timelineEnd());
-    }
-    boolean earlier = !model.chat().currentRoom().loaded().live();
-    if ((end < rows.size() || earlier) && height > 0) {
-      int below = model.pane().scroll().below();
-      String hint = below == 0 ? " v older lines, End " : " v " + below + " more below, End ";
-      canvas.putBefore(layout.top() + height - 1, layout.timelineEnd() - 1, hint, Tone.SELECTED);
-    }
-  }
-
-  /** Shows how many messages wait if there is no room for them, and what for. */
-  private static String hiddenAbove(Model model, int rows, int width) {
-    String words = "      ... " + rows + " rows more above";
-    return Timeline.reason(model)
-        .map(why -> words + " (" + why + ")")
-        .filter(full -> Grapheme.width(full) <= width)
-        .orElse(words);
-  }
-
   private void status(Canvas canvas, Model model, Layout layout) {
     Tone tone = StatusLine.tone(model);
     int row = layout.statusRow();
     canvas.fill(row, 0, layout.columns(), tone);
     String clock = " " + timeline.time(model.now()) + " ";
     int end = canvas.putBefore(row, layout.columns(), clock, tone);
-    int at = canvas.put(row, 1, end, StatusLine.words(model, layout.isNarrow()), tone);
-    at = canvas.put(row, at + 2, end, StatusLine.outbox(model.outbox(), layout.isNarrow()), tone);
-    // Unread messages are more important than who is typing.
-    for (String news : List.of(StatusLine.activity(model.listing()), StatusLine.typing(model))) {
-      if (!news.isEmpty() && at + 2 + Grapheme.width(news) < end) {
-        canvas.putBefore(row, end - 1, news, tone);
-        end -= Grapheme.width(news) + 2;
-      }
+    Listing listing = model.listing();
+    // Everything else gives way to the shortest form of what is unread.
+    String least = StatusLine.activity(listing, 0);
+    int limit = least.isEmpty() ? end : end - least.length() - 2;
+    String pause = model.chat().attention().pause(model.now()).isPresent() ? "PAUSED" : "";
+    String state =
+        Stream.of(
+                StatusLine.words(model, layout.isNarrow()),
+                StatusLine.outbox(model.outbox(), layout.isNarrow()),
+                pause)
+            .filter(part -> !part.isEmpty())
+            .collect(Collectors.joining("  "));
+    int at =
+        canvas.put(
+            row, 1, limit, state.length() < limit ? state : StatusLine.withoutNodes(state), tone);
+    String typing = StatusLine.typing(model);
+    boolean typingFits = !typing.isEmpty() && at + 3 + Grapheme.width(typing) <= limit;
+    int space = end - at - 3 - (typingFits ? Grapheme.width(typing) + 2 : 0);
+    String activity = StatusLine.activity(listing, space);
+    int before = activity.isEmpty() ? end - 1 : canvas.putBefore(row, end - 1, activity, tone) - 2;
+    if (typingFits) {
+      canvas.putBefore(row, before, typing, tone);
     }
   }
 }

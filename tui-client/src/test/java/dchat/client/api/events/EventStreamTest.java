@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -53,6 +54,7 @@ class EventStreamTest {
                 Duration.ofMillis(10),
                 Duration.ofMillis(50)),
             after,
+            new Scope.Joined(Set.of()),
             Records.NONE,
             arrived::add);
   }

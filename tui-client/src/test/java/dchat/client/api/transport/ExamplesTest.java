@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,8 +55,10 @@ class ExamplesTest {
   void a_message_with_everything() {
     StreamEvent.Snapshot snapshot = Json.snapshot(Examples.event("snapshot"));
     assertThat(snapshot.rooms()).extracting(Room::topic).containsExactly("", "what breaks");
-    assertThat(snapshot.unread())
-        .hasValue(
+    assertThat(
+            snapshot.unread().orElseThrow().entries().entrySet().stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue().unread())))
+        .isEqualTo(
             Map.of(
                 ConversationId.GENERAL,
                 0,

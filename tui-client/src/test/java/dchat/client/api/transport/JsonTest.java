@@ -82,8 +82,10 @@ class JsonTest {
         {"cursor":9,"unread":{"rooms":[{"room":"ops","unread":1}],"dms":[
           {"user":"bob","unread":3},{"user":"bob","gone":true,"unread":0}]}}
         """;
-    assertThat(Json.snapshot(tree(snapshot)).unread())
-        .contains(Map.of(ConversationId.room("ops"), 1, ConversationId.direct("bob"), 3));
+    var entries = Json.snapshot(tree(snapshot)).unread().orElseThrow().entries();
+    assertThat(entries).containsOnlyKeys(ConversationId.room("ops"), ConversationId.direct("bob"));
+    assertThat(entries.get(ConversationId.room("ops")).unread()).isOne();
+    assertThat(entries.get(ConversationId.direct("bob")).unread()).isEqualTo(3);
   }
 
   @Test

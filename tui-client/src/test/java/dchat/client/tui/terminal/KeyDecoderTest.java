@@ -47,7 +47,8 @@ class KeyDecoderTest {
 
   @Test
   void arrow_and_function_keys_are_decoded_in_both_encodings() {
-    assertThat(feed("\u001b[A\u001bOA\u001b[1;5D\u001b[3~\u001b[H\u001b[6~\u001bOP\u001b[19~"))
+    assertThat(
+            feed("\u001b[A\u001bOA\u001b[1;5D\u001b[3~\u001b[H\u001b[6~\u001bOP\u001b[19~\u001bOR"))
         .containsExactly(
             key(Key.Name.UP),
             key(Key.Name.UP),
@@ -56,7 +57,8 @@ class KeyDecoderTest {
             key(Key.Name.HOME),
             key(Key.Name.PAGE_DOWN),
             key(Key.Name.F1),
-            key(Key.Name.F8));
+            key(Key.Name.F8),
+            key(Key.Name.F3));
   }
 
   @Test

@@ -172,9 +172,9 @@ class DirectMessagesTest {
   void after_a_restart_the_unread_counts_come_from_the_cluster() {
     c.said("bob", "ops", "one").said("bob", "ops", "two");
     c.snapshot(Map.of("ops", 1, "general", 0, "@carol", 2), "ops");
-    assertThat(c.screen()).containsPattern("2 #ops +1").containsPattern("3 @carol +2!");
+    assertThat(c.screen()).containsPattern("2 #ops\n").containsPattern("3 @carol +2!");
     c.enter("/unread");
-    assertThat(c.screen()).contains("unread: #ops 1, @carol 2");
+    assertThat(c.screen()).contains("unread: @carol 2, #ops;");
     c.press(Key.Name.F4);
     assertThat(c.current()).isEqualTo("@carol");
   }
@@ -182,9 +182,9 @@ class DirectMessagesTest {
   @Test
   void a_read_marker_is_sent_once_and_accepted_from_other_devices() {
     c.said("bob", "ops", "one").said("bob", "ops", "two");
-    c.stream(new StreamEvent.Read(ConversationId.room("ops"), 2));
-    assertThat(c.screen()).containsPattern("2 #ops +1");
-    c.stream(new StreamEvent.Read(ConversationId.room("ops"), 4));
+    c.stream(new StreamEvent.Read(ConversationId.room("ops"), 2, false));
+    assertThat(c.model.chat().room(ConversationId.room("ops")).unread()).isOne();
+    c.stream(new StreamEvent.Read(ConversationId.room("ops"), 4, false));
     assertThat(c.model.chat().room(ConversationId.room("ops")).unread()).isZero();
 
     c.said("bob", "ops", "three").enter("/2");
@@ -222,7 +222,7 @@ class DirectMessagesTest {
     c.said("bob", "ops", "two");
     c.happened(ChatEvent.Type.MESSAGE_DELETE, "bob", "ops", "", "m1");
     c.happened(ChatEvent.Type.MESSAGE_DELETE, "bob", "@bob", "", "dm-2");
-    assertThat(c.screen()).containsPattern("2 #ops +1\n").doesNotContain("1!");
+    assertThat(c.screen()).containsPattern("2 #ops\n").doesNotContain("1!");
     assertThat(c.model.listing().unread()).map(ConversationId::key).containsExactly("ops");
   }
 

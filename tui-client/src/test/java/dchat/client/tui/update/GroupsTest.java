@@ -77,7 +77,7 @@ class GroupsTest {
   void a_message_rings_with_the_name_of_the_group() {
     c.said("bob", "@bob,carl", "lunch?");
     assertThat(c.commands).contains(new Cmd.Notify("@bob,carl bob", "lunch?", Optional.empty()));
-    assertThat(c.model.chat().room(GROUP).mentions()).isOne();
+    assertThat(c.model.listing().badge(GROUP)).isOne();
   }
 
   @Test

@@ -7,6 +7,7 @@ import dchat.client.api.Session;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** How users arrange their list of conversations. */
@@ -31,16 +32,18 @@ class ListingTest {
   }
 
   @Test
-  void a_muted_room_neither_rings_nor_counts() {
+  void a_muted_room_rings_and_counts_only_for_mentions() {
     c.enter("/join ops").enter("/mute").enter("/join general");
     assertThat(c.commands).contains(new Cmd.KeepName("muted", ConversationId.room("ops"), true));
-    c.said("bob", "ops", "@ann look");
+    c.enter("/set notify all").said("bob", "ops", "look");
     assertThat(c.commands).doesNotContain(new Cmd.Bell());
     assertThat(c.statusLine()).doesNotContain("act:");
-    assertThat(c.model.listing().unseen(c.model.me())).isZero();
-    c.enter("/join ops").enter("/unmute").enter("/join general");
-    c.said("bob", "ops", "@ann look again");
-    assertThat(c.commands).contains(new Cmd.Bell());
+    c.said("bob", "ops", "@ann look");
+    assertThat(c.commands).containsOnlyOnce(new Cmd.Bell());
+    assertThat(c.statusLine()).contains("act: #ops 1!");
+    c.enter("/join ops").enter("/unmute").enter("/join general").pass(Duration.ofSeconds(1));
+    c.said("bob", "ops", "look again");
+    assertThat(c.commands).filteredOn(new Cmd.Bell()::equals).hasSize(2);
   }
 
   @Test

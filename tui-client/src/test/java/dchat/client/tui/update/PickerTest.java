@@ -238,7 +238,7 @@ class PickerTest {
     member(20, "bob", "are you there?", "m20");
     member(21, "bob", "hello?", "m21");
     assertThat(c.screen()).containsSubsequence("new since", "are you there?", "hello?");
-    assertThat(StatusLine.title(c.model)).isEqualTo("(2) #general - DChat");
+    assertThat(StatusLine.title(c.model)).isEqualTo("* #general - DChat");
     c.type("y");
     assertThat(StatusLine.title(c.model)).isEqualTo("#general - DChat");
     assertThat(c.screen()).contains("new since");

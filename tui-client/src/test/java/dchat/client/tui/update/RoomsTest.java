@@ -189,7 +189,7 @@ class RoomsTest {
     assertThat(c.model.chat().room(ConversationId.room("ops")).unread()).isEqualTo(2);
     assertThat(c.model.chat().room(ConversationId.room("ops")).mentions()).isEqualTo(1);
     assertThat(c.commands).contains(new Cmd.Bell());
-    assertThat(c.statusLine()).contains("act: 2!2");
+    assertThat(c.statusLine()).contains("act: #ops 1!");
     c.press(Key.Name.F4);
     assertThat(c.current()).isEqualTo("ops");
     assertThat(c.model.chat().room(ConversationId.room("ops")).unread()).isZero();

@@ -11,6 +11,7 @@ import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.rooms.Room;
+import dchat.client.api.rooms.Unread;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.Cmd;
@@ -98,7 +99,27 @@ public final class TestClient {
     List.of(rooms).forEach(room -> all.add(new Room(room, START)));
     Map<ConversationId, Integer> counts = new HashMap<>();
     unread.forEach((key, count) -> counts.put(ConversationId.parse(key), count));
-    return stream(new StreamEvent.Snapshot(index, all, List.of(), Optional.of(counts)));
+    return stream(
+        new StreamEvent.Snapshot(index, all, List.of(), Optional.of(unread(index, counts))));
+  }
+
+  /** Returns counts as a node of version 0.3.0 reports them. */
+  static Unread unread(long cursor, Map<ConversationId, Integer> counts) {
+    Map<ConversationId, Unread.Entry> entries = new HashMap<>();
+    counts.forEach(
+        (id, count) ->
+            entries.put(
+                id,
+                new Unread.Entry(
+                    count,
+                    0,
+                    OptionalLong.empty(),
+                    0,
+                    OptionalLong.empty(),
+                    Optional.empty(),
+                    false,
+                    true)));
+    return new Unread(cursor, entries, Optional.empty());
   }
 
   public TestClient heartbeat(Optional<String> leader) {

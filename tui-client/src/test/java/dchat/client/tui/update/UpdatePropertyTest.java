@@ -274,11 +274,16 @@ class UpdatePropertyTest {
         case 1 -> c.stream(new StreamEvent.SessionOver(Optional.empty(), "sign-in-required", ""));
         case 2 ->
             c.stream(
-                new StreamEvent.Read(ConversationId.room("ops"), random.nextInt(10 + log.size())));
+                new StreamEvent.Read(
+                    ConversationId.room("ops"),
+                    random.nextInt(10 + log.size()),
+                    random.nextBoolean()));
         case 3 ->
             c.stream(
                 new StreamEvent.Read(
-                    ConversationId.direct("bob"), random.nextInt(10 + log.size())));
+                    ConversationId.direct("bob"),
+                    random.nextInt(10 + log.size()),
+                    random.nextBoolean()));
         case 4 -> c.send(new Msg.NamesFound("ann", Cmd.Why.WELCOME, Optional.of(List.of("ann"))));
         default -> c.signedIn(SESSION);
       }
@@ -368,7 +373,7 @@ class UpdatePropertyTest {
               now.stream()
                   .flatMap(room -> newest(log(ConversationId.parse(room))).stream())
                   .toList(),
-              c.model.identity().signedIn().map(s -> unread())));
+              c.model.identity().signedIn().map(s -> TestClient.unread(cursor, unread()))));
     }
 
     private static List<ChatEvent> newest(List<ChatEvent> lines) {
@@ -445,6 +450,12 @@ class UpdatePropertyTest {
         "/logout",
         "/passwd",
         "/unread",
+        "/read",
+        "/read all",
+        "/more",
+        "/next",
+        "/mute",
+        "/activity",
         "/users an",
         "/notify all",
         "/theme light",

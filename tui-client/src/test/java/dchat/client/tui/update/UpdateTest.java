@@ -87,13 +87,13 @@ class UpdateTest {
   @Test
   void only_a_long_election_is_mentioned_and_only_once() {
     c.heartbeat(Optional.empty());
-    assertThat(c.statusLine()).startsWith(" node0>? t7 ELECTING 0.0s");
+    assertThat(c.statusLine()).startsWith(" node0>? ELECTING 0.0s");
     c.pass(Duration.ofMillis(2900));
     assertThat(c.texts("general")).isEmpty();
     c.pass(Duration.ofMillis(200)).pass(Duration.ofSeconds(5)).pass(Duration.ofSeconds(5));
     assertThat(c.texts("general")).hasSize(1);
     c.heartbeat(Optional.of("node2"));
-    assertThat(c.lastNote()).isEqualTo("node2 leads now, term 7");
+    assertThat(c.lastNote()).isEqualTo("node2 leads now");
   }
 
   @Test
@@ -168,7 +168,7 @@ class UpdateTest {
     happened(52, Duration.ofSeconds(20));
     assertThat(c.commands).contains(new Cmd.Bell());
     c.pass(Duration.ofSeconds(1)).commands.clear();
-    c.stream(new StreamEvent.Read(ConversationId.room("ops"), 54));
+    c.stream(new StreamEvent.Read(ConversationId.room("ops"), 54, false));
     happened(54, Duration.ofSeconds(10));
     assertThat(c.commands).as("read on another device").doesNotContain(new Cmd.Bell());
     happened(101, Duration.ofHours(3));

@@ -1,0 +1,79 @@
+package dchat.client.api.rooms;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.client.api.ConversationId;
+import dchat.client.api.transport.Json;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * What the signed-in user hasn't read, and what they have chosen for each conversation.
+ *
+ * @param cursor the log index at which this was true
+ * @param entries may leave out rooms that the user hasn't joined
+ * @param pausedUntil empty unless notifications are paused
+ */
+public record Unread(
+    long cursor, Map<ConversationId, Entry> entries, Optional<Instant> pausedUntil) {
+  /**
+   * One conversation.
+   *
+   * @param unread messages of others; for a room, it may be 1 however many there are
+   * @param marker the index of the last message that was read
+   * @param mentions the unread items of Activity
+   * @param level empty if the node doesn't know levels and mentions
+   */
+  public record Entry(
+      int unread,
+      long marker,
+      OptionalLong firstUnread,
+      int mentions,
+      OptionalLong firstMention,
+      Optional<Level> level,
+      boolean starred,
+      boolean joined) {
+    /** A room that isn't listed. */
+    public static final Entry UNJOINED =
+        new Entry(
+            0, 0, OptionalLong.empty(), 0, OptionalLong.empty(), Optional.empty(), false, false);
+  }
+
+  /** Reads the answer of {@link AttentionCalls#unread}, or that part of a snapshot. */
+  public static Unread of(JsonNode node) {
+    Map<ConversationId, Entry> entries = new LinkedHashMap<>();
+    node.path("rooms").forEach(room -> entries.put(Json.conversation(room), entry(room)));
+    for (JsonNode direct : node.path("dms")) {
+      // Someone else may have the name of a deleted account now.
+      if (direct.path("gone").asBoolean()) {
+        entries.putIfAbsent(Json.conversation(direct), entry(direct));
+      } else {
+        entries.put(Json.conversation(direct), entry(direct));
+      }
+    }
+    return new Unread(
+        node.path("cursor").asLong(),
+        Collections.unmodifiableMap(entries),
+        Json.optionalInstant(node, "pausedUntil"));
+  }
+
+  private static Entry entry(JsonNode node) {
+    return new Entry(
+        Math.max(0, node.path("unread").asInt()),
+        node.path("marker").asLong(),
+        Json.number(node, "firstUnread"),
+        Math.max(0, node.path("mentions").asInt()),
+        Json.number(node, "firstMention"),
+        Json.optional(node, "level").flatMap(Level::named),
+        node.path("starred").asBoolean(),
+        node.path("joined").asBoolean(true));
+  }
+
+  /** Returns whether the node keeps mentions, joined rooms and levels. Version 0.3.0 doesn't. */
+  public boolean hasLevels() {
+    return entries.values().stream().anyMatch(entry -> entry.level().isPresent());
+  }
+}

@@ -1,0 +1,23 @@
+package dchat.client.tui.model;
+
+import java.util.Optional;
+
+/**
+ * The person at the screen.
+ *
+ * @param getsCauses whether the nodes say which messages are meant for them. They don't for guests
+ */
+public record Reader(Optional<String> name, boolean getsCauses) {
+  public boolean is(String user) {
+    return name.filter(user::equals).isPresent();
+  }
+
+  /** Returns whether a message is meant for the reader in particular. */
+  public boolean isCalledBy(Line line) {
+    return line.cause().isPresent()
+        || !getsCauses
+            && line.isSaid()
+            && !is(line.user())
+            && name.filter(me -> Chat.mentions(line.text(), me)).isPresent();
+  }
+}

@@ -1,0 +1,133 @@
+package dchat.client.tui.model;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.rooms.Room;
+import dchat.client.api.rooms.Unread;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Applies what a node reports about all conversations at once. */
+public final class Reports {
+  private static final String MISSING = "was deleted or archived, or you were removed from it";
+
+  private Reports() {}
+
+  /**
+   * Applies a snapshot. Its messages replace those that are known, which may have been edited or
+   * deleted since, and between which others may be missing.
+   *
+   * @param seesAll whether a missing room is gone; otherwise it may only be hidden until the reader
+   *     signs in again
+   */
+  public static Chat snapshot(
+      Chat before, StreamEvent.Snapshot snapshot, Optional<String> me, boolean seesAll) {
+    Chat chat = before;
+    for (Room room : snapshot.rooms()) {
+      chat = chat.exists(room.id(), Optional.of(room.createdAt()));
+    }
+    Optional<Unread> unread = snapshot.unread();
+    Attention attention = chat.attention().told(unread).refresh(Attention.Refresh.IDLE);
+    Reader reader = new Reader(me, attention.kept());
+    Map<ConversationId, Conversation> all = conversations(chat, snapshot, seesAll);
+    if (unread.isPresent()) {
+      tell(all, unread.get(), true, reader);
+    } else {
+      all.replaceAll((id, conversation) -> conversation.subscription(Subscription.USUAL));
+    }
+    boolean counts = unread.isEmpty() && before.lastIndex() != Line.LOCAL;
+    Presence presence = before.presence();
+    for (ChatEvent event : snapshot.lines()) {
+      presence = presence.spoke(event);
+      if (counts
+          && event.index() > before.lastIndex()
+          && !event.conversation().equals(chat.current())) {
+        all.computeIfPresent(event.conversation(), (id, known) -> known.counted(event, reader));
+      }
+    }
+    // A node that lags behind sends the following events again.
+    long upTo =
+        unread.isPresent() ? snapshot.cursor() : Math.max(before.lastIndex(), snapshot.cursor());
+    return new Chat(
+            chat.conversations().only(all.values()), chat.panes(), presence, attention, upTo)
+        .change(
+            chat.current(),
+            open -> open.reading().phase() == Reading.Phase.HELD ? open : open.entered());
+  }
+
+  /** Returns the rooms of the snapshot, and the other conversations that stay. */
+  private static Map<ConversationId, Conversation> conversations(
+      Chat chat, StreamEvent.Snapshot snapshot, boolean seesAll) {
+    Map<ConversationId, List<ChatEvent>> lines =
+        snapshot.lines().stream().collect(Collectors.groupingBy(ChatEvent::conversation));
+    Map<ConversationId, Conversation> all = new LinkedHashMap<>();
+    for (Room room : snapshot.rooms()) {
+      ConversationId name = room.id();
+      Conversation known = chat.conversations().get(name).orElseGet(() -> Conversation.empty(name));
+      all.put(
+          name,
+          known
+              .existed(room.createdAt())
+              .topic(room.topic())
+              .archived(false)
+              .latest(lines.getOrDefault(name, List.of())));
+    }
+    for (Conversation conversation : chat.conversations().all()) {
+      ConversationId name = conversation.id();
+      boolean stays = !seesAll || name.isDirect() || name.equals(ConversationId.GENERAL);
+      if (stays || conversation.gone().isPresent()) {
+        boolean reads =
+            name.isDirect() && snapshot.unread().isPresent() && conversation.gone().isEmpty();
+        all.putIfAbsent(name, reads ? conversation.latest(List.of()) : conversation);
+      } else if (chat.isNeeded(conversation)) {
+        all.putIfAbsent(
+            name,
+            conversation.isArchived()
+                ? conversation.latest(List.of())
+                : conversation.gone(MISSING));
+      }
+    }
+    return all;
+  }
+
+  /** Applies counts that were asked for while the stream went on. */
+  public static Chat unread(Chat chat, Unread unread, Reader reader) {
+    Map<ConversationId, Conversation> all = new LinkedHashMap<>();
+    chat.conversations().all().forEach(known -> all.put(known.id(), known));
+    tell(all, unread, false, reader);
+    all.replaceAll(
+        (id, now) ->
+            chat.has(id) && !chat.isOpen(id) && now.isJoined() != chat.room(id).isJoined()
+                ? now.reloaded()
+                : now);
+    return new Chat(
+        chat.conversations().only(all.values()),
+        chat.panes(),
+        chat.presence(),
+        chat.attention().told(Optional.of(unread)),
+        chat.lastIndex());
+  }
+
+  /** Applies the counts, also of people who have just begun to write. */
+  private static void tell(
+      Map<ConversationId, Conversation> all, Unread unread, boolean afterGap, Reader reader) {
+    unread.entries().keySet().stream()
+        .filter(ConversationId::isDirect)
+        .forEach(id -> all.putIfAbsent(id, Conversation.empty(id)));
+    all.replaceAll(
+        (id, known) -> {
+          boolean isActiveRoom = !id.isDirect() && known.gone().isEmpty() && !known.isArchived();
+          return Optional.ofNullable(unread.entries().get(id))
+              .or(
+                  () ->
+                      Optional.of(Unread.Entry.UNJOINED)
+                          .filter(none -> isActiveRoom && reader.getsCauses()))
+              .map(entry -> known.told(entry, unread.cursor(), afterGap, reader))
+              .orElse(known);
+        });
+  }
+}

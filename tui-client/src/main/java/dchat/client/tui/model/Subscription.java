@@ -1,0 +1,19 @@
+package dchat.client.tui.model;
+
+import dchat.client.api.rooms.Level;
+import dchat.client.api.rooms.Unread;
+import java.util.Optional;
+
+/**
+ * What the reader has chosen for a conversation. The nodes keep it with the account.
+ *
+ * @param level empty for guests
+ */
+public record Subscription(boolean joined, boolean starred, Optional<Level> level) {
+  /** Guests have all public rooms. */
+  static final Subscription USUAL = new Subscription(true, false, Optional.empty());
+
+  static Subscription of(Unread.Entry entry) {
+    return new Subscription(entry.joined(), entry.starred(), entry.level());
+  }
+}

@@ -1,0 +1,118 @@
+package dchat.client.tui.update;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.rooms.AttentionCalls;
+import dchat.client.api.rooms.Unread;
+import dchat.client.tui.model.Attention;
+import dchat.client.tui.model.Chat;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Reports;
+import dchat.client.tui.model.Step;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the counts right. The nodes count; this client adds the messages that arrive, and asks
+ * again when anything else may have changed a number.
+ */
+final class Badges {
+  /** The pause between two requests. */
+  private static final Duration PAUSE = Duration.ofMillis(500);
+
+  private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(3);
+
+  private Badges() {}
+
+  /** Records that the counts have to be read again. */
+  static Model stale(Model model) {
+    Attention.Refresh now = model.chat().attention().refresh();
+    return model.hasOwnRooms() ? refresh(model, true, now.arrived(), now.notBefore()) : model;
+  }
+
+  /** Handles an event, which has been applied to {@code model} already. */
+  static Model onEvent(Model before, Model model, ChatEvent event) {
+    Attention.Refresh now = model.chat().attention().refresh();
+    return switch (event.type()) {
+      case CHAT ->
+          refresh(
+              model,
+              now.stale(),
+              now.arrived().map(all -> Stream.concat(all.stream(), Stream.of(event)).toList()),
+              now.notBefore());
+      case MESSAGE_EDIT ->
+          event.cause().isPresent() || hasNews(before, event.conversation()) ? stale(model) : model;
+      case MESSAGE_DELETE -> hasNews(before, event.conversation()) ? stale(model) : model;
+      case ROOM_ADD, ROOM_CHANGE -> stale(model);
+      case ROOM_DELETE, ROOM_TOPIC, MESSAGE_CHANGE, REACTION_ADD, REACTION_DELETE -> model;
+    };
+  }
+
+  static Model onRead(Model model, StreamEvent.Read read) {
+    ConversationId id = read.conversation();
+    if (read.back()) {
+      return stale(model.change(id, room -> room.unreadAfter(read.marker(), model.reader())));
+    }
+    Model marked = model.change(id, room -> room.marked(read.marker(), model.reader()));
+    boolean isAsking = model.chat().attention().refresh().arrived().isPresent();
+    return isAsking || hasNews(model, id) ? stale(marked) : marked;
+  }
+
+  private static boolean hasNews(Model model, ConversationId id) {
+    return model.chat().has(id) && model.chat().room(id).reading().hasNews();
+  }
+
+  /** Asks for the counts if that is due. */
+  static Step update(Model model) {
+    Attention.Refresh now = model.chat().attention().refresh();
+    boolean due =
+        now.stale()
+            && now.arrived().isEmpty()
+            && !now.notBefore().isAfter(model.now())
+            && model.hasOwnRooms()
+            && model.link().isConnected();
+    if (!due) {
+      return Step.of(model);
+    }
+    long known = model.chat().lastIndex();
+    return Step.of(
+        refresh(model, false, Optional.of(List.of()), model.now().plus(PAUSE)),
+        Cmd.Query.of(
+            model,
+            AttentionCalls.unread(),
+            (m, outcome) ->
+                onAnswer(m, outcome.answer().map(reply -> Unread.of(reply.body())), known)));
+  }
+
+  /**
+   * @param known the last event before the request; a node that lags behind it is asked again
+   */
+  private static Step onAnswer(Model model, Optional<Unread> answer, long known) {
+    Attention.Refresh now = model.chat().attention().refresh();
+    if (now.arrived().isEmpty()) {
+      // A snapshot has come meanwhile.
+      return Step.of(model);
+    }
+    if (answer.filter(unread -> unread.cursor() >= known && unread.hasLevels()).isEmpty()) {
+      return Step.of(refresh(model, true, Optional.empty(), model.now().plus(PAUSE_AFTER_FAILURE)));
+    }
+    Chat chat = Reports.unread(model.chat(), answer.get(), model.reader());
+    for (ChatEvent message : now.arrived().get()) {
+      if (message.index() > answer.get().cursor()) {
+        chat = chat.change(message.conversation(), room -> room.counted(message, model.reader()));
+      }
+    }
+    return ActivityKeys.reload(
+        refresh(model.chat(chat), now.stale(), Optional.empty(), now.notBefore()));
+  }
+
+  private static Model refresh(
+      Model model, boolean stale, Optional<List<ChatEvent>> arrived, Instant notBefore) {
+    return model.attention(old -> old.refresh(new Attention.Refresh(stale, arrived, notBefore)));
+  }
+}

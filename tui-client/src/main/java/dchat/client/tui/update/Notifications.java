@@ -1,0 +1,209 @@
+package dchat.client.tui.update;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.accounts.ProfileCalls;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.rooms.AttentionCalls;
+import dchat.client.api.rooms.Level;
+import dchat.client.text.EndTime;
+import dchat.client.text.Formats;
+import dchat.client.tui.model.ApiAction;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Conversation;
+import dchat.client.tui.model.DisplayNames;
+import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Marks;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Settings;
+import dchat.client.tui.model.Step;
+import dchat.client.unicode.Grapheme;
+import dchat.client.unicode.Sanitizer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Optional;
+
+/** Decides which messages ring, and has the commands that change it. */
+final class Notifications {
+  /** The maximum length of a notification, in columns. */
+  private static final int LONGEST_TEXT = 200;
+
+  private static final int LONGEST_GROUP = 40;
+
+  /** Older messages don't ring, for example after a laptop has slept. */
+  private static final Duration YOUNG = Duration.ofMinutes(1);
+
+  private static final Duration BETWEEN_RINGS = Duration.ofSeconds(1);
+
+  private Notifications() {}
+
+  /** Rings for an event if it should. It has been applied to {@code model} already. */
+  static Step onEvent(Model before, Model model, ChatEvent event) {
+    if (!isWanted(before, event) || !isNews(before, event)) {
+      return Step.of(model);
+    }
+    return model.ui().settings().ringing() == Settings.Ringing.NONE
+        ? offer(model)
+        : ring(model, event);
+  }
+
+  private static boolean isWanted(Model model, ChatEvent event) {
+    Optional<Conversation> room =
+        Optional.of(event.conversation()).filter(model.chat()::has).map(model.chat()::room);
+    boolean calls =
+        switch (event.type()) {
+          case CHAT -> model.reader().isCalledBy(Line.of(event));
+          case MESSAGE_EDIT ->
+              event.cause().isPresent()
+                  && room.flatMap(known -> known.message(event.id()))
+                      .flatMap(Line::cause)
+                      .isEmpty();
+          default -> event.cause().isPresent();
+        };
+    boolean isMessage =
+        event.type() == ChatEvent.Type.CHAT && room.map(Conversation::isJoined).orElse(true);
+    return !model.reader().is(event.user())
+        && switch (model.listing().level(event.conversation())) {
+          case ALL -> calls || isMessage;
+          case MENTIONS ->
+              calls || isMessage && model.ui().settings().ringing() == Settings.Ringing.ALL;
+          case MUTED -> calls;
+          case NOTHING -> false;
+        };
+  }
+
+  /**
+   * Returns whether an event may draw attention: it is young, unread on all devices, and the reader
+   * neither looks at it nor has paused notifications.
+   */
+  private static boolean isNews(Model model, ChatEvent event) {
+    ConversationId conversation = event.conversation();
+    boolean young =
+        model.link().isNew(event.index())
+            || model.chat().presence().age(event.at(), model.now()).compareTo(YOUNG) < 0;
+    boolean read =
+        model.chat().has(conversation) && model.chat().room(conversation).isMarked(event.index());
+    boolean seen = Marks.isWatching(model, conversation) && !Keys.isPage(model.pane().mode());
+    return young && !read && !seen && model.chat().attention().pause(model.now()).isEmpty();
+  }
+
+  /** Rings once for messages that come at the same time. */
+  private static Step ring(Model model, ChatEvent event) {
+    if (model.ui().rang().plus(BETWEEN_RINGS).isAfter(model.now())) {
+      return Step.of(model);
+    }
+    ConversationId id = event.conversation();
+    String room =
+        id.isDirect() && !id.isGroup() ? "" : DisplayNames.NONE.label(id, LONGEST_GROUP) + " ";
+    String text = event.type() == ChatEvent.Type.ROOM_ADD ? event.deed() : event.text();
+    return Step.of(
+        model.ui(model.ui().rang(model.now())),
+        new Cmd.Bell(),
+        new Cmd.Notify(
+            room + model.chat().displayNames().of(event.user()),
+            Grapheme.fit(Sanitizer.line(text), LONGEST_TEXT),
+            model.ui().settings().notifyCommand()));
+  }
+
+  /** Says how to turn notifications on, at the first message that would have rung. */
+  private static Step offer(Model model) {
+    Settings settings = model.ui().settings();
+    return settings.offered()
+        ? Step.of(model)
+        : Step.of(
+            model
+                .ui(model.ui().settings(settings.offered(true)))
+                .note(
+                    "a message for you has arrived, but notifications are off on this device; /set"
+                        + " notify mentions turns them on"),
+            new Cmd.KeepSetting("notify-offered", "true"));
+  }
+
+  /**
+   * {@code /notify}: the level of this conversation. For guests, and with "none", this device's.
+   */
+  static Step level(Model model, String word) {
+    if (!model.hasOwnRooms() || "none".equalsIgnoreCase(word)) {
+      return Preferences.bell(model, word);
+    }
+    ConversationId id = model.chat().current();
+    boolean isOff = model.ui().settings().ringing() == Settings.Ringing.NONE;
+    Optional<Level> level = Level.named(word);
+    if (level.isEmpty()) {
+      String choices =
+          "/notify takes all, mentions, muted or nothing; /set notify is for this device";
+      return Step.of(
+          word.isEmpty()
+              ? model.note(
+                  describe(id, model.listing().level(id))
+                      + (isOff ? ", but this device is silent. " : ". ")
+                      + choices)
+              : model.error(choices));
+    }
+    return store(model, id, level.get())
+        .then(m -> isOff && !level.get().isMuted() ? Preferences.bell(m, "mentions") : Step.of(m));
+  }
+
+  /** {@code /mute} and {@code /unmute} without a name, and {@code /ignore}. */
+  static Step mute(Model model, ConversationId id, boolean muted) {
+    // The nodes have no direct conversation before its first message.
+    boolean exists =
+        model.chat().has(id)
+            && (!id.isDirect()
+                || model.chat().room(id).subscription().level().isPresent()
+                || model.chat().room(id).loaded().last().isPresent());
+    return model.hasOwnRooms() && exists
+        ? store(model, id, muted ? Level.MUTED : Level.usual(id))
+        : Step.of(Preferences.mute(model, id, muted));
+  }
+
+  private static Step store(Model model, ConversationId id, Level level) {
+    Settings settings = model.ui().settings();
+    return Step.of(
+        model.ui(model.ui().settings(settings.muted(Settings.with(settings.muted(), id, false)))),
+        new Cmd.Ask(ApiAction.of(AttentionCalls.setLevel(id, level), describe(id, level))));
+  }
+
+  private static String describe(ConversationId id, Level level) {
+    return id.label()
+        + switch (level) {
+          case ALL -> " notifies you of every message";
+          case MENTIONS -> " notifies you of mentions and replies";
+          case MUTED -> " is muted: only your name, your groups and replies reach you";
+          case NOTHING -> " never notifies you; mentions still get a number";
+        };
+  }
+
+  /** {@code /pause}. */
+  static Step pause(Model model, String word) {
+    String usage =
+        "/pause 30m, 2h, 3d, 17:00 or 2027-01-04 pauses notifications; /pause off ends that";
+    if (!model.hasOwnRooms()) {
+      return Step.of(OwnRooms.unavailable(model));
+    }
+    if (word.isEmpty()) {
+      return Step.of(
+          model.note(
+              model
+                  .chat()
+                  .attention()
+                  .pause(model.now())
+                  .map(Notifications::paused)
+                  .orElse(usage)));
+    }
+    if ("off".equals(word)) {
+      return Step.of(
+          model,
+          new Cmd.Ask(ApiAction.of(ProfileCalls.resume(), "notifications are no longer paused")));
+    }
+    return EndTime.parse(word, model.now().atZone(ZoneId.systemDefault()))
+        .map(end -> Step.of(model, new Cmd.Ask(ApiAction.of(ProfileCalls.pause(end), paused(end)))))
+        .orElseGet(() -> Step.of(model.error(usage)));
+  }
+
+  private static String paused(Instant end) {
+    return "notifications are paused on all your devices until "
+        + Formats.time(end)
+        + "; /pause off ends that";
+  }
+}

@@ -1,0 +1,217 @@
+package dchat.client.tui.update;
+
+import dchat.client.api.Call;
+import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
+import dchat.client.api.rooms.AttentionCalls;
+import dchat.client.api.rooms.Level;
+import dchat.client.api.rooms.RoomCalls;
+import dchat.client.tui.model.ApiAction;
+import dchat.client.tui.model.Chat;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Conversation;
+import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Settings;
+import dchat.client.tui.model.Step;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Joins, leaves and stars conversations. The nodes keep that with the account. */
+final class OwnRooms {
+  private OwnRooms() {}
+
+  /** Says why the reader can't use what the nodes keep with an account. */
+  static Model unavailable(Model model) {
+    return model.error(
+        model.identity() instanceof Identity.Member
+            ? "the node doesn't offer this: it can't be reached yet, or needs an upgrade"
+            : "sign in first: /login or /register");
+  }
+
+  /** {@code /join}: goes to a room and joins it. Without a name, it joins the current one. */
+  static Step join(Model model, String argument) {
+    Optional<ConversationId> room =
+        argument.isEmpty() && !model.chat().currentRoom().isJoined()
+            ? Optional.of(model.chat().current())
+            : RoomCommands.listed(model, argument);
+    if (room.isEmpty()) {
+      return RoomCommands.go(model, argument);
+    }
+    Model there = Rooms.enter(model, room.get());
+    return needsJoining(there, room.get()) ? Step.of(there, joining(room.get())) : Step.of(there);
+  }
+
+  private static boolean needsJoining(Model model, ConversationId id) {
+    return model.hasOwnRooms() && model.chat().has(id) && isVisit(model.chat().room(id));
+  }
+
+  private static boolean isVisit(Conversation room) {
+    return !room.isJoined() && !room.isArchived() && room.gone().isEmpty();
+  }
+
+  private static Cmd joining(ConversationId room) {
+    return new Cmd.Ask(
+        ApiAction.of(AttentionCalls.setJoined(room, true), "you have joined " + room.label()));
+  }
+
+  /** Joins the room in which the reader has just written. */
+  static Step wrote(Model model, ConversationId room) {
+    return needsJoining(model, room) ? Step.of(model, joining(room)) : Step.of(model);
+  }
+
+  /** {@code /leave}. It asks first in a private room, because that ends the access. */
+  static Step leave(Model model) {
+    ConversationId id = model.chat().current();
+    if (!model.hasOwnRooms()) {
+      return Moderation.leave(model);
+    }
+    if (id.isDirect()
+        || id.equals(ConversationId.GENERAL)
+        || model.chat().currentRoom().isArchived()) {
+      return Step.of(Rooms.close(model));
+    }
+    return Step.of(
+        model,
+        Cmd.Query.of(
+            model,
+            RoomCalls.get(id.name()),
+            (m, outcome) ->
+                switch (outcome) {
+                  case Outcome.Failed<?> failed ->
+                      Step.of(m.error("can't leave " + id.label() + ": " + failed.detail()));
+                  case Outcome.Done(RoomCalls.RoomInfo room) when !room.isPrivate() ->
+                      leavePublic(m, id);
+                  case Outcome.Done(RoomCalls.RoomInfo room) ->
+                      id.equals(m.chat().current())
+                          ? Moderation.leave(m)
+                          : Step.of(m.error(id.label() + " is private; /leave there asks first"));
+                }));
+  }
+
+  private static Step leavePublic(Model model, ConversationId id) {
+    String done =
+        "you have left "
+            + id.label()
+            + "; mentions still reach you, and /join "
+            + id.name()
+            + " brings it back";
+    return Step.of(
+        id.equals(model.chat().current()) ? Rooms.enter(model, ConversationId.GENERAL) : model,
+        new Cmd.Ask(ApiAction.of(AttentionCalls.setJoined(id, false), done)));
+  }
+
+  /** {@code /star} and {@code /unstar}. */
+  static Step star(Model model, String argument, boolean starred) {
+    Optional<ConversationId> meant =
+        argument.isEmpty()
+            ? Optional.of(model.chat().current())
+            : RoomCommands.listed(model, argument);
+    if (!model.hasOwnRooms() || meant.isEmpty()) {
+      return Step.of(
+          model.hasOwnRooms()
+              ? model.error("there is no conversation " + argument)
+              : unavailable(model));
+    }
+    String done = meant.get().label() + (starred ? " is starred" : " is no longer starred");
+    return Step.of(
+        model, new Cmd.Ask(ApiAction.of(AttentionCalls.setStarred(meant.get(), starred), done)));
+  }
+
+  /** {@code /default}: whether people start in the current room. */
+  static Step setDefault(Model model, String word) {
+    ConversationId id = model.chat().current();
+    if (id.isDirect() || !List.of("on", "off").contains(word)) {
+      return Step.of(
+          model.error(
+              "/default on lets people start in this room; /default off leaves it to the"
+                  + " directory"));
+    }
+    boolean on = "on".equals(word);
+    String done =
+        on ? "people start in " + id.label() : "people find " + id.label() + " in the directory";
+    return Step.of(model, new Cmd.Ask(ApiAction.of(RoomCalls.setDefault(id.name(), on), done)));
+  }
+
+  /** Lets the stream carry the open rooms that the reader hasn't joined, and reads them afresh. */
+  static Step visit(Model model) {
+    Chat chat = model.chat();
+    Set<ConversationId> open =
+        chat.panes().all().stream()
+            .map(Pane::conversation)
+            .filter(id -> isVisit(chat.room(id)))
+            .collect(Collectors.toSet());
+    if (open.equals(chat.attention().visited())) {
+      return Step.of(model);
+    }
+    Model next = model.attention(old -> old.visited(open));
+    for (ConversationId id : open) {
+      next =
+          chat.attention().visited().contains(id) ? next : next.change(id, Conversation::reloaded);
+    }
+    return Step.of(next, new Cmd.Visit(open));
+  }
+
+  /**
+   * Moves what is muted or closed on this device to the account. What fails stays here and is tried
+   * again after the next snapshot. Private rooms stay closed only here: leaving would end the
+   * access.
+   */
+  static Step moveToAccount(Model model) {
+    Settings settings = model.ui().settings();
+    return model.hasOwnRooms()
+        ? new Step(
+            model,
+            Stream.concat(
+                    settings.muted().stream()
+                        .filter(model.chat()::has)
+                        .map(id -> moveMuted(model, id)),
+                    settings.closed().stream()
+                        .filter(id -> model.chat().has(id) && !id.isDirect())
+                        .map(id -> moveClosed(model, id)))
+                .toList())
+        : Step.of(model);
+  }
+
+  private static Cmd moveMuted(Model model, ConversationId id) {
+    Level level =
+        model.chat().room(id).subscription().level().filter(Level::isMuted).orElse(Level.MUTED);
+    return forgetting(
+        model,
+        AttentionCalls.setLevel(id, level),
+        old -> old.muted(Settings.with(old.muted(), id, false)));
+  }
+
+  private static Cmd moveClosed(Model model, ConversationId id) {
+    return Cmd.Query.of(
+        model,
+        RoomCalls.get(id.name()),
+        (m, outcome) ->
+            outcome.answer().filter(room -> !room.isPrivate()).isPresent()
+                    && m.ui().settings().closed().contains(id)
+                ? Step.of(
+                    m,
+                    forgetting(
+                        m,
+                        AttentionCalls.setJoined(id, false),
+                        old -> old.closed(Settings.with(old.closed(), id, false))))
+                : Step.of(m));
+  }
+
+  private static Cmd forgetting(Model model, Call<Reply> store, UnaryOperator<Settings> forget) {
+    return Cmd.Query.of(
+        model,
+        store,
+        (m, outcome) ->
+            Step.of(
+                outcome instanceof Outcome.Done
+                    ? m.ui(m.ui().settings(forget.apply(m.ui().settings())))
+                    : m));
+  }
+}

@@ -1,0 +1,125 @@
+package dchat.client.tui.view;
+
+import dchat.client.api.ConversationId;
+import dchat.client.tui.model.Conversation;
+import dchat.client.tui.model.Listing;
+import dchat.client.tui.model.Mode;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.text.Canvas;
+import dchat.client.tui.text.Tone;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Draws the list of conversations. If it is too long, those that need the reader stay in sight. */
+final class RoomsPane {
+  private static final String STARRED = "STARRED";
+  private static final String ROOMS = "ROOMS";
+  private static final String DIRECT = "DIRECT";
+
+  private RoomsPane() {}
+
+  static void draw(Canvas canvas, Model model, Layout layout) {
+    if (layout.roomsWidth() == 0) {
+      return;
+    }
+    int end = layout.roomsWidth() - 1;
+    Listing listing = model.listing();
+    List<ConversationId> all = listing.ids();
+    boolean browsing = model.pane().mode() instanceof Mode.Browsing;
+    ConversationId marked =
+        model.pane().mode() instanceof Mode.Browsing(ConversationId room)
+            ? room
+            : model.chat().current();
+    int space =
+        layout.height() - (int) all.stream().map(id -> section(listing, id)).distinct().count();
+    Set<ConversationId> shown =
+        all.size() <= space
+            ? Set.copyOf(all)
+            : mostNeeded(listing, all, marked, browsing, space - 1);
+    int row = layout.top();
+    String section = "";
+    for (ConversationId id : all.stream().filter(shown::contains).toList()) {
+      if (!section.equals(section(listing, id))) {
+        section = section(listing, id);
+        canvas.put(
+            row++,
+            1,
+            section,
+            browsing && section.equals(section(listing, marked)) ? Tone.SELECTED : Tone.HEADING);
+      }
+      entry(canvas, model, row++, end, id, id.equals(marked));
+    }
+    canvas.putBefore(layout.top(), end, "[+] [-]", Tone.QUIET);
+    if (shown.size() < all.size()) {
+      int waiting = all.stream().filter(id -> !shown.contains(id)).mapToInt(listing::badge).sum();
+      String more =
+          " +"
+              + (all.size() - shown.size())
+              + " more"
+              + (waiting > 0 ? " " + badge(waiting) : ": Tab");
+      canvas.put(row, 0, end, more, waiting > 0 ? Tone.MENTION : Tone.QUIET);
+    }
+  }
+
+  private static String section(Listing listing, ConversationId id) {
+    return listing.isStarred(id) ? STARRED : id.isDirect() ? DIRECT : ROOMS;
+  }
+
+  /**
+   * Chooses the marked conversation, those with a badge, starred ones, unread ones, and then the
+   * nearest. While the reader goes through the list, neighbours come right after the badges.
+   */
+  private static Set<ConversationId> mostNeeded(
+      Listing listing,
+      List<ConversationId> all,
+      ConversationId marked,
+      boolean browsing,
+      int space) {
+    int at = all.indexOf(marked);
+    return IntStream.range(0, all.size())
+        .boxed()
+        .sorted(
+            Comparator.comparing((Integer i) -> i != at)
+                .thenComparing(i -> listing.badge(all.get(i)) == 0)
+                .thenComparing(i -> browsing || !listing.isStarred(all.get(i)))
+                .thenComparing(i -> browsing || !listing.isUnread(all.get(i)))
+                .thenComparing(i -> Math.abs(i - at)))
+        .limit(Math.max(1, space))
+        .map(all::get)
+        .collect(Collectors.toSet());
+  }
+
+  private static void entry(
+      Canvas canvas, Model model, int row, int end, ConversationId id, boolean marked) {
+    Conversation room = model.chat().room(id);
+    int badge = model.listing().badge(id);
+    Tone tone = marked ? Tone.SELECTED : tone(model.listing(), room);
+    String count =
+        room.gone().isPresent()
+            ? " x"
+            : room.isArchived() ? " ro" : badge == 0 ? "" : " " + badge(badge);
+    canvas.fill(row, 0, end, marked ? tone : Tone.NORMAL);
+    String number = (id.equals(model.chat().current()) ? ">" : " ") + model.chat().number(id) + " ";
+    int space = end - count.length() - number.length();
+    canvas.put(row, 0, number + model.chat().displayNames().label(id, space), tone);
+    canvas.putBefore(row, end, count, tone);
+  }
+
+  private static Tone tone(Listing listing, Conversation room) {
+    if (room.gone().isPresent() || room.isArchived()) {
+      return Tone.QUIET;
+    }
+    if (listing.isUnread(room.id())) {
+      return listing.badge(room.id()) > 0 ? Tone.MENTION : Tone.HEADING;
+    }
+    return listing.isMuted(room.id()) || !room.isJoined() ? Tone.QUIET : Tone.NORMAL;
+  }
+
+  /** Formats a number of mentions or direct messages. */
+  static String badge(int count) {
+    return (count < 1_000 ? "" + count : "999+") + "!";
+  }
+}

@@ -1,0 +1,102 @@
+package dchat.client.tui.view;
+
+import dchat.client.tui.model.Conversation;
+import dchat.client.tui.model.Marks;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.text.Canvas;
+import dchat.client.tui.text.Row;
+import dchat.client.tui.text.Tone;
+import dchat.client.unicode.Grapheme;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Draws the current conversation, and says where there is more to read. */
+final class TimelinePane {
+  private TimelinePane() {}
+
+  static void draw(Canvas canvas, Viewport port, Layout layout) {
+    Model model = port.model();
+    int height = port.height();
+    int back = model.pane().scroll().back();
+    List<Row> rows = port.timeline().committed(model, port.width(), height + back);
+    int end = Math.max(Math.min(height, rows.size()), rows.size() - back);
+    boolean gone = model.chat().currentRoom().gone().isPresent();
+    boolean isBack = end < rows.size() || !model.chat().currentRoom().loaded().live();
+    List<Row> shown = new ArrayList<>(rows.subList(Math.max(0, end - height), end));
+    List<Row> notices = isBack ? recentNotices(port) : List.of();
+    shown.subList(Math.clamp(height - notices.size(), 0, shown.size()), shown.size()).clear();
+    shown.addAll(notices);
+    int top = layout.top() + height - shown.size();
+    for (int i = 0; i < shown.size(); i++) {
+      (gone ? shown.get(i).in(Tone.QUIET) : shown.get(i))
+          .draw(canvas, top + i, layout.timelineColumn(), layout.timelineEnd());
+    }
+    tray(canvas, port, layout);
+    if (isBack && height > 0 && notices.isEmpty()) {
+      canvas.putBefore(
+          layout.top() + height - 1, layout.timelineEnd() - 1, below(model), Tone.SELECTED);
+    }
+    if (hasUnreadAbove(port)) {
+      canvas.putBefore(
+          layout.top(), layout.timelineEnd() - 1, " ^ unread above: Alt-u, /read ", Tone.SELECTED);
+    }
+  }
+
+  /** Returns the notices since the last key. They stand at the end, where the reader isn't. */
+  private static List<Row> recentNotices(Viewport port) {
+    Model model = port.model();
+    List<Row> rows =
+        model.chat().currentRoom().lines().stream()
+            .filter(
+                line ->
+                    line.isLocal()
+                        && Marks.isAttentive(model)
+                        && !line.at().isBefore(model.ui().touched()))
+            .flatMap(line -> port.timeline().rows(model, line, port.width()).stream())
+            .toList();
+    return rows.subList(Math.max(0, rows.size() - port.height() / 2), rows.size());
+  }
+
+  private static String below(Model model) {
+    int arrived = model.pane().scroll().below();
+    if (arrived > 0) {
+      return " v " + arrived + " more below, End ";
+    }
+    return model.chat().currentRoom().unread() > 0
+        ? " v more unread: PgDn, End "
+        : " v older lines, End ";
+  }
+
+  private static boolean hasUnreadAbove(Viewport port) {
+    Conversation room = port.model().chat().currentRoom();
+    return room.reading().hasNews()
+        && port.shown().stream()
+            .limit(1)
+            .anyMatch(
+                top ->
+                    room.hasUnreadBefore(top.index(), port.model().reader())
+                        || room.reading().firstMention().orElse(top.index()) < top.index());
+  }
+
+  private static void tray(Canvas canvas, Viewport port, Layout layout) {
+    int trayHeight = layout.height() - port.height();
+    int hidden = port.tray().size() - trayHeight;
+    for (int i = 0; i < trayHeight; i++) {
+      Row row =
+          i == 0 && hidden > 0
+              ? Row.of(hiddenAbove(port.model(), hidden + 1, port.width()), Tone.PENDING)
+              : port.tray().get(hidden + i);
+      row.draw(
+          canvas, layout.top() + port.height() + i, layout.timelineColumn(), layout.timelineEnd());
+    }
+  }
+
+  /** Shows how many messages wait if there is no room for them, and what for. */
+  private static String hiddenAbove(Model model, int rows, int width) {
+    String words = "      ... " + rows + " rows more above";
+    return Timeline.reason(model)
+        .map(why -> words + " (" + why + ")")
+        .filter(full -> Grapheme.width(full) <= width)
+        .orElse(words);
+  }
+}

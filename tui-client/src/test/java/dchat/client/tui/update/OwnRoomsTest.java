@@ -1,0 +1,159 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Settings;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The reader's own rooms, their list, and their notifications. */
+class OwnRoomsTest {
+  private static final ConversationId FAR = ConversationId.room("far");
+
+  private final Account ann = new Account(80, 24, "ops", "secret").unjoined("far");
+  private final TestClient c = ann.c;
+
+  @Test
+  void a_room_that_isnt_joined_is_listed_only_while_it_has_a_mention() {
+    ann.chatter("far", 50).connect();
+    assertThat(c.listed()).containsExactly("general", "ops", "secret");
+    ann.mention("far", "@ann over here");
+    ann.chatter("far", 3).press(Key.Name.F4);
+    assertThat(c.screen())
+        .containsSubsequence(
+            "line 50.", "@ann over here", "line 3.", "/join or a message joins #far");
+    assertThat(c.requested(Cmd.Visit.class)).containsExactly(new Cmd.Visit(Set.of(FAR)));
+    ann.enter("/1");
+    assertThat(c.listed()).doesNotContain("far");
+    assertThat(c.requested(Cmd.Visit.class).getLast().rooms()).isEmpty();
+    ann.post("far", "meanwhile", Optional.empty());
+    assertThat(ann.enter("/room far").c.screen()).contains("meanwhile");
+  }
+
+  @Test
+  void rooms_are_joined_by_command_in_the_directory_and_by_writing() {
+    ann.connect().enter("/join far");
+    assertThat(ann.joined).contains("far");
+    ann.enter("/leave");
+    assertThat(c.listed()).doesNotContain("far");
+    ann.enter("/rooms fa").press(Key.Name.TAB);
+    assertThat(c.screen()).contains("1-1 of 1", "joined #far");
+    ann.press(Key.Name.TAB).press(Key.Name.ENTER);
+    assertThat(ann.joined).doesNotContain("far");
+    ann.post("ann", "far", "hello", Optional.empty());
+    assertThat(ann.settle().joined).contains("far");
+  }
+
+  @Test
+  void leaving_a_private_room_asks_first() {
+    ann.privateRooms.add("secret");
+    ann.connect().enter("/room secret").enter("/leave");
+    assertThat(c.requested(Cmd.Weigh.class)).hasSize(1);
+    assertThat(ann.changes).isEmpty();
+  }
+
+  @Test
+  void what_a_device_has_muted_or_closed_moves_to_the_account_but_no_private_room_is_left() {
+    ann.privateRooms.add("secret");
+    ann.joined.add("far");
+    ConversationId secret = ConversationId.room("secret");
+    Settings old =
+        c.model
+            .ui()
+            .settings()
+            .muted(Set.of(ConversationId.room("ops")))
+            .closed(Set.of(FAR, secret));
+    c.model = c.model.ui(c.model.ui().settings(old));
+    ann.connect().connect();
+    assertThat(ann.changes)
+        .containsExactly("PUT /v1/rooms/ops/notifications", "DELETE /v1/rooms/far/members/me");
+    assertThat(c.model.ui().settings().muted()).isEmpty();
+    assertThat(c.model.ui().settings().closed()).containsExactly(secret);
+    assertThat(c.listed()).containsExactly("general", "ops");
+  }
+
+  @Test
+  void conversations_that_need_the_reader_are_in_sight_however_long_the_list_is() {
+    String[] rooms = IntStream.range(10, 50).mapToObj(i -> "room-" + i).toArray(String[]::new);
+    Account busy = new Account(80, 24, rooms);
+    Stream.of(rooms).forEach(room -> busy.chatter(room, 2));
+    busy.starred.add("room-40");
+    busy.chatter("@zoe", 2).mention("room-49", "@ann");
+    assertThat(busy.connect().c.screen())
+        .containsPattern("#room-49 +1!")
+        .containsPattern("@zoe +2!")
+        .containsPattern("#room-10\n")
+        .containsSubsequence("STARRED", "#room-40", "ROOMS", "DIRECT", "more: Tab");
+    assertThat(busy.c.statusLine()).containsPattern("act: #room-49 1! @zoe 2! #room-40 .*\\+\\d+ ");
+    busy.c.send(new Msg.Resized(40, 8)).stream(
+        new StreamEvent.Offline(List.of(), Duration.ofSeconds(4)));
+    assertThat(busy.c.statusLine()).contains("OFFLINE", "act: 3!");
+  }
+
+  /** Returns how many of a plain message and a mention ring in #ops. */
+  private int rings() {
+    int before = ann.bells();
+    ann.chatter("ops", 1).settle().mention("ops", "look");
+    return ann.settle().bells() - before;
+  }
+
+  private void inOps(String command) {
+    ann.enter("/room ops").enter(command).enter("/1");
+  }
+
+  @Test
+  void the_level_and_the_pause_decide_what_rings_and_the_badge_stays() {
+    ann.connect();
+    assertThat(rings()).isOne();
+    inOps("/notify all");
+    assertThat(rings()).isEqualTo(2);
+    inOps("/mute");
+    assertThat(ann.chatter("ops", 1).c.model.listing().unread()).isEmpty();
+    assertThat(rings()).isOne();
+    inOps("/notify nothing");
+    assertThat(rings()).isZero();
+    assertThat(ann.badge("ops")).isOne();
+    inOps("/unmute");
+    ann.enter("/pause 1h");
+    assertThat(rings()).isZero();
+    assertThat(c.statusLine()).contains("PAUSED", "#ops 1!");
+    c.pass(Duration.ofHours(1));
+    assertThat(rings()).isOne();
+  }
+
+  @Test
+  void a_name_in_the_text_counts_only_if_the_node_says_so() {
+    ann.connect().post("ops", "@ann", Optional.empty());
+    assertThat(ann.bells()).isZero();
+    assertThat(ann.badge("ops")).isZero();
+  }
+
+  @Test
+  void notifications_that_are_off_are_offered_once() {
+    ann.connect().enter("/notify none");
+    assertThat(rings() + rings()).isZero();
+    assertThat(c.texts("general"))
+        .filteredOn(text -> text.contains("notifications are off"))
+        .hasSize(1);
+    assertThat(c.commands).contains(new Cmd.KeepSetting("notify-offered", "true"));
+    ann.enter("/notify mentions");
+    assertThat(rings()).isOne();
+  }
+
+  @Test
+  void only_owners_see_terms_and_indexes() {
+    assertThat(ann.connect().c.statusLine()).startsWith(" node0>node1* LIVE");
+    ann.role = "owner";
+    assertThat(ann.connect().c.statusLine()).startsWith(" node0>node1* t7 i1 +0 LIVE");
+  }
+}

@@ -1,0 +1,184 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.messages.Cause;
+import dchat.client.api.rooms.Unread;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Msg;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Where a conversation opens, and what counts as read. */
+class ReadingTest {
+  private static final ConversationId OPS = ConversationId.room("ops");
+
+  private final Account ann = new Account(80, 24, "ops", "docs");
+  private final TestClient c = ann.c;
+
+  /** Line n of #ops has the index n + 1. */
+  private void awayAfterLine(int read, int all) {
+    ann.chatter("ops", all).markers.put("ops", read + 1L);
+  }
+
+  @Test
+  void a_room_opens_at_the_first_unread_message_and_only_the_screen_is_read() {
+    awayAfterLine(100, 400);
+    ann.connect().enter("/room ops");
+    assertThat(c.screen())
+        .containsSubsequence("line 100.", "new since", "line 101.", "line 118.", "more unread")
+        .doesNotContain("line 120.");
+    assertThat(ann.marker(OPS)).isEqualTo(118);
+    assertThat(c.statusLine()).contains("act: #ops");
+  }
+
+  @Test
+  void paging_down_shows_every_message_before_it_counts_as_read() {
+    awayAfterLine(10, 150);
+    ann.connect().enter("/room ops");
+    StringBuilder seen = new StringBuilder(c.screen());
+    for (int i = 0; i < 8; i++) {
+      seen.append(ann.press(Key.Name.PAGE_DOWN).c.screen());
+    }
+    IntStream.rangeClosed(11, 150).forEach(i -> assertThat(seen).contains("line " + i + "."));
+    c.pass(Duration.ofSeconds(30));
+    assertThat(ann.settle().marker(OPS)).isEqualTo(151);
+    assertThat(c.statusLine()).doesNotContain("act:");
+  }
+
+  @Test
+  void end_skips_unread_messages_but_not_a_mention_among_them() {
+    awayAfterLine(0, 60);
+    long mention = ann.mention("ops", "@ann help");
+    ann.chatter("ops", 60).connect().enter("/room ops").press(Key.Name.END);
+    assertThat(c.screen()).contains("line 60.", "unread above");
+    assertThat(ann.marker(OPS)).isEqualTo(mention - 1);
+    assertThat(ann.badge("ops")).isOne();
+    ann.press(Key.Name.F4);
+    assertThat(c.screen()).contains("@ann help");
+    assertThat(ann.badge("ops")).isZero();
+    assertThat(ann.press(Key.Name.END).c.statusLine()).doesNotContain("act:");
+  }
+
+  @Test
+  void a_jump_from_activity_reads_that_item_and_leaves_the_marker() {
+    awayAfterLine(5, 200);
+    ann.mention("ops", "@ann first");
+    ann.chatter("ops", 100);
+    long reply = ann.post("ops", "the answer", Optional.of(Cause.REPLY));
+    ann.connect();
+    assertThat(c.screen()).contains("F3 activity 2!").containsPattern("#ops +2!");
+    ann.press(Key.Name.F3);
+    assertThat(c.screen())
+        .containsSubsequence(
+            "2 unread", "* 1 bob replied in #ops", "the answer", "* 2 bob mentioned you in #ops");
+    ann.press(Key.Name.ENTER);
+    assertThat(c.screen()).contains("the answer", "unread above");
+    assertThat(ann.changes).containsOnly("PUT /v1/activity/" + reply + "/read");
+    assertThat(ann.marker(OPS)).isEqualTo(6);
+    assertThat(ann.badge("ops")).isOne();
+    assertThat(ann.enter("").press(Key.Name.ESCAPE).enter("/activity unread 1").c.screen())
+        .contains("@ann first");
+    assertThat(ann.badge("ops")).isZero();
+  }
+
+  @Test
+  void activity_loads_older_items_at_its_end() {
+    IntStream.rangeClosed(1, 70).forEach(i -> ann.mention("ops", "call " + i + "."));
+    ann.connect().press(Key.Name.F3).press(Key.Name.END).press(Key.Name.END);
+    assertThat(c.screen()).contains("of 70, 70 unread", "call 1.");
+  }
+
+  @Test
+  void a_command_answers_without_leaving_the_unread_messages() {
+    awayAfterLine(10, 200);
+    ann.connect().enter("/room ops");
+    long marker = ann.marker(OPS);
+    ann.enter("/unread");
+    assertThat(c.screen()).containsSubsequence("line 11.", "unread: #ops");
+    assertThat(ann.marker(OPS)).isEqualTo(marker);
+  }
+
+  @Test
+  void messages_that_scrolled_by_while_the_reader_was_away_stay_unread() {
+    ann.chatter("ops", 1).connect().enter("/room ops");
+    c.send(new Msg.Focused(false));
+    ann.chatter("ops", 61).settle();
+    c.send(new Msg.Focused(true)).pass(Duration.ofSeconds(40));
+    assertThat(ann.settle().marker(OPS)).isEqualTo(2);
+    assertThat(c.screen()).contains("unread above");
+    assertThat(c.press(Key.alt("u")).screen())
+        .containsSubsequence("new since", "line 1.", "line 2.");
+  }
+
+  @Test
+  void a_message_marked_as_unread_stays_so_while_it_is_on_the_screen() {
+    ann.chatter("ops", 5).connect().enter("/room ops");
+    c.press(Key.control('x')).press(Key.Name.UP).type("u");
+    ann.settle().press(Key.Name.LEFT);
+    c.pass(Duration.ofSeconds(40));
+    assertThat(ann.settle().marker(OPS)).isEqualTo(4);
+    assertThat(c.screen()).containsSubsequence("line 3.", "new since", "line 4.");
+    assertThat(ann.enter("/1").c.statusLine()).contains("act: #ops");
+    assertThat(ann.enter("/room ops").marker(OPS)).isEqualTo(6);
+  }
+
+  @Test
+  void read_clears_one_conversation_and_read_all_every_one() {
+    ann.chatter("ops", 80).chatter("docs", 80).chatter("@bob", 3).mention("docs", "@ann");
+    ann.connect().enter("/room ops").enter("/read");
+    assertThat(c.model.listing().summary()).isEqualTo("#docs 1, @bob 3");
+    ann.enter("/read all");
+    assertThat(ann.changes).containsExactly("PUT /v1/read-markers");
+    assertThat(c.model.listing().unread()).isEmpty();
+  }
+
+  @Test
+  void badges_agree_with_the_node_after_random_messages_keys_and_other_devices() {
+    List<String> places = List.of("general", "ops", "far", "@bob");
+    List<Key.Name> keys =
+        List.of(
+            Key.Name.F3,
+            Key.Name.F4,
+            Key.Name.ENTER,
+            Key.Name.PAGE_DOWN,
+            Key.Name.PAGE_UP,
+            Key.Name.END,
+            Key.Name.ESCAPE);
+    for (int seed = 0; seed < 20; seed++) {
+      Random random = new Random(seed);
+      Account one = new Account(80, 12, "ops").unjoined("far").chatter("@bob", 1).connect();
+      for (int step = 0; step < 40; step++) {
+        String place = places.get(random.nextInt(places.size()));
+        ConversationId id = ConversationId.parse(place);
+        switch (random.nextInt(7)) {
+          case 0 -> one.chatter(place, random.nextInt(30));
+          case 1 -> one.mention(place, "@ann");
+          case 2 ->
+              one.move(
+                  id,
+                  Math.max(one.marker(id), one.c.model.chat().lastIndex() - random.nextInt(9)),
+                  false);
+          case 3 -> one.settle();
+          default -> one.c.press(keys.get(random.nextInt(keys.size())));
+        }
+      }
+      one.settle().c.pass(Duration.ofSeconds(40));
+      Unread truth = Unread.of(one.settle().settle().settle().unread());
+      for (ConversationId id : one.conversations()) {
+        Unread.Entry entry = truth.entries().getOrDefault(id, Unread.Entry.UNJOINED);
+        assertThat(one.badge(id.key()))
+            .as("seed %d, %s", seed, id)
+            .isEqualTo(id.isDirect() ? entry.unread() : entry.mentions());
+        assertThat(one.c.model.chat().room(id).unread() > 0)
+            .as("seed %d, %s is bold", seed, id)
+            .isEqualTo(entry.joined() && entry.unread() > 0);
+      }
+    }
+  }
+}
