@@ -102,7 +102,7 @@ public final class SearchQuery {
   }
 
   private static String required(String value, String what, String example) {
-    if (value.matches("[@#~]?")) {
+    if (value.matches("(?U)[@#~,\\s]*")) {
       throw new InvalidSearchException("Add %s to the filter, as in %s.".formatted(what, example));
     }
     return value;

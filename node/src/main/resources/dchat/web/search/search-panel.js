@@ -19,12 +19,15 @@ export class SearchPanel extends Component {
   /** @type {any} */ input = null;
   /** @type {any} */ page = null;
 
-  /** The focus may be on the panel's header or nowhere. @param {KeyboardEvent} event */
+  /** Elsewhere on the page, Escape first ends a reply or leads to the input. @param {KeyboardEvent} event */
   escape = (event) => {
-    const isHere = event.target === document.body || this.page.parentElement.contains(event.target);
-    if (event.key !== 'Escape' || isComposing(event) || !isHere || this.props.model.dialog) return;
+    if (event.key !== 'Escape' || event.shiftKey || isComposing(event)) return;
+    const { model, actions } = this.props;
+    const target = /** @type {HTMLTextAreaElement} */ (event.target);
+    const isIdle = target.id === inputId(MAIN) && !target.value && !model.drafts[actions.current()]?.about;
+    if (model.dialog || !(isIdle || target === document.body || this.page.parentElement.contains(target))) return;
     event.preventDefault();
-    this.props.actions.set({ panel: null });
+    actions.set({ panel: null });
     document.getElementById(inputId(MAIN))?.focus();
   };
 

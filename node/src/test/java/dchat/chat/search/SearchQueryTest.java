@@ -64,6 +64,7 @@ class SearchQueryTest {
     "has:link, has:file",
     "fish from:, Add a name",
     "from: in:ops, Add a name",
+    "'fish from:\" , \"', Add a name",
     "in:#, Add a room",
     "-from:ann, can't exclude"
   })
