@@ -52,6 +52,18 @@ public final class Visibility {
           + MISSED_UNTIL
           + " - 1 THEN c.private_until ELSE :after END";
 
+  /**
+   * A conversation that the reader may see.
+   *
+   * @param wasPrivate whether it was private for a time that has ended
+   */
+  public record Found(long id, boolean wasPrivate) {
+    /** Returns {@link #READABLE} for its rows. Only such a time can hide any of them. */
+    public String readable() {
+      return wasPrivate ? READABLE : "TRUE";
+    }
+  }
+
   private Visibility() {}
 
   /** Returns whether the reader may read the event at this index of the conversation {@code c}. */
@@ -69,16 +81,21 @@ public final class Visibility {
    * Finds the id of a conversation that the reader may see. A room may have had that name before.
    */
   public static Optional<Long> find(Handle handle, Conversation where, long me) {
+    return open(handle, where, me).map(Found::id);
+  }
+
+  /** The same, for a query of many rows of this conversation. */
+  public static Optional<Found> open(Handle handle, Conversation where, long me) {
     return handle
         .createQuery(
-            "SELECT id FROM chat_conversation c WHERE id = coalesce((SELECT id FROM"
+            "SELECT id, private_until FROM chat_conversation c WHERE id = coalesce((SELECT id FROM"
                 + " chat_conversation WHERE name = :name AND state <> 'deleted'), (SELECT"
                 + " conversation FROM chat_former_name WHERE name = :name AND redirects = 1)) AND"
                 + " state <> 'deleted' AND "
                 + KNOWN)
         .bind("name", where.room().orElseGet(() -> where.storedName(me)))
         .bind("me", me)
-        .mapTo(Long.class)
+        .map((row, context) -> new Found(row.getLong(1), row.getLong(2) > 0))
         .findOne();
   }
 }

@@ -1,10 +1,13 @@
 package dchat.chat.event;
 
 import dchat.chat.attention.Mentioned;
+import dchat.chat.command.Conversation;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.message.MessageDetails;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /** Selects and reads rows of {@code chat_event}, with their {@link MessageDetails}. */
@@ -14,15 +17,28 @@ public final class EventRows {
       "CASE type WHEN 'message_edit' THEN (SELECT r.message FROM chat_reference r WHERE r.log_index"
           + " = chat_event.log_index) ELSE chat_event.log_index END";
 
-  /** For the snapshot and search results, which have the present names of rooms. */
-  public static final String MESSAGES = select(Conversations.ROOM_NOW, "chat_event.conversation");
+  /** An edit has the current text of its message. */
+  private static final String TEXT =
+      "CASE type WHEN 'message_edit' THEN (SELECT m.text FROM chat_reference r JOIN chat_event m"
+          + " ON m.log_index = r.message WHERE r.log_index = chat_event.log_index) ELSE text END";
 
-  /** The same for the one conversation {@code :id}, which is then looked up only once. */
+  /** For the snapshot and search results, which have the present names of rooms. */
+  public static final String MESSAGES =
+      select(Conversations.ROOM_NOW, "chat_event.conversation", TEXT, MESSAGE);
+
+  /**
+   * The same for only the messages of the conversation {@code :id}, which is looked up only once.
+   */
   public static final String PAGE =
-      select("(SELECT name FROM chat_conversation WHERE id = :id)", ":id");
+      select(
+          "(SELECT name FROM chat_conversation WHERE id = :id)",
+          ":id",
+          "text",
+          "chat_event.log_index");
 
   /** For lists of events, in which a room has its new name only from its renaming on. */
-  static final String EVENTS = select(Conversations.ROOM_THEN, "chat_event.conversation");
+  static final String EVENTS =
+      select(Conversations.ROOM_THEN, "chat_event.conversation", TEXT, MESSAGE);
 
   /** The condition that a row comes from another chat. */
   public static final String IS_IMPORTED =
@@ -30,15 +46,10 @@ public final class EventRows {
 
   private EventRows() {}
 
-  /**
-   * An edit has the current text of its message. Ids, names and emoji have no space and no comma.
-   */
-  private static String select(String room, String conversation) {
+  /** Ids, names and emoji have no space and no comma. */
+  private static String select(String room, String conversation, String text, String message) {
     return """
-    SELECT log_index, type, id, author, %s, %s,
-      CASE type WHEN 'message_edit' THEN (SELECT m.text FROM chat_reference r
-        JOIN chat_event m ON m.log_index = r.message WHERE r.log_index = chat_event.log_index)
-        ELSE text END,
+    SELECT log_index, type, id, author, %s, %s, %s,
       at, account, (SELECT deleted_at IS NULL FROM chat_account WHERE chat_account.id = account),
       (SELECT m.id || ' ' || m.author || ' ' || coalesce(substr(m.text, 1, %d), '')
         FROM chat_reference r JOIN chat_event m ON m.log_index = r.message
@@ -59,19 +70,39 @@ public final class EventRows {
         .formatted(
             room,
             Conversations.participantsOf(conversation),
+            text,
             MessageDetails.Quote.MAX_CHARACTERS,
-            MESSAGE,
-            MESSAGE);
+            message,
+            message);
   }
 
   /** Reads a row of {@link #MESSAGES} or {@link #EVENTS}. */
   public static ChatEvent read(ResultSet row) throws SQLException {
+    return read(row, Conversations.read(row, 5, row.getLong(9)));
+  }
+
+  /**
+   * Returns a reader for the rows of one {@link #PAGE}. It parses the conversation only once per
+   * author.
+   */
+  public static PublicHistory.Reading<ChatEvent> pageReader() {
+    Map<Long, Conversation> byAuthor = new HashMap<>();
+    return row -> {
+      long author = row.getLong(9);
+      if (!byAuthor.containsKey(author)) {
+        byAuthor.put(author, Conversations.read(row, 5, author));
+      }
+      return read(row, byAuthor.get(author));
+    };
+  }
+
+  private static ChatEvent read(ResultSet row, Conversation where) throws SQLException {
     return new ChatEvent(
         row.getLong(1),
         ChatEvent.Type.ofWireName(row.getString(2)),
         row.getString(3),
         row.getString(4),
-        Conversations.read(row, 5, row.getLong(9)),
+        where,
         Optional.ofNullable(row.getString(7)),
         row.getLong(8),
         standing(row),

@@ -149,8 +149,8 @@ public final class ConversationHistory {
     long me = account.orElse(0);
     return reading.inTransaction(
         handle -> {
-          Optional<Long> id = Visibility.find(handle, where, me);
-          if (id.isEmpty()) {
+          Optional<Visibility.Found> found = Visibility.open(handle, where, me);
+          if (found.isEmpty()) {
             // A direct conversation begins with its first message.
             return where.room().isPresent()
                 ? Optional.empty()
@@ -161,12 +161,15 @@ public final class ConversationHistory {
                   .createQuery(
                       EventRows.PAGE
                           + " WHERE conversation = :id AND type = 'chat' AND "
-                          + Visibility.READABLE
+                          + found.get().readable()
                           + request.condition())
                   .bind("me", me)
-                  .bind("id", id.get())
+                  .bind("id", found.get().id())
                   .bind("index", request.index());
-          return Optional.of(request.newestLast(PublicHistory.readPage(query, request.limit())));
+          return Optional.of(
+              request.newestLast(
+                  PublicHistory.readPage(
+                      query, request.limit(), EventRows.pageReader(), ChatEvent::weight)));
         });
   }
 
