@@ -57,7 +57,6 @@ test('a room opens at its first unread message or mention, which is loaded howev
   const startOf = (ops) => missingStart(after(signedIn(ops), open('#ops')), '#ops');
   assert.equal(startOf(AWAY), 101);
   assert.equal(startOf({ ...AWAY, firstMention: 40 }), 40);
-  assert.equal(startOf({ unread: 1, marker: 0, firstUnread: 700 }), 700);
   assert.equal(startOf({ ...AWAY, joined: false }), 130);
   assert.equal(startOf({}), undefined);
   assert.equal(missingStart(backFromLeave(), '#ops'), undefined);
@@ -99,6 +98,16 @@ test('counts that lack the latest marker or the latest message are brought up to
   const counted = after(called, { type: 'unread', ...counts({ ...AWAY, mentions: 2 }, { cursor: 1005 }) });
   assert.equal(calls(counted), 2);
   assert.equal(calls(after(counted, { type: 'unread', ...counts({}, { cursor: 1001 }) })), 2);
+});
+
+test('counts from before a marker of another device don’t make a room bold again', () => {
+  const events = [
+    ['chat', inOps(1001)],
+    ['read', { index: 1002, room: 'ops', marker: 1001 }],
+  ];
+  const [read] = receive(signedIn({}), ...events);
+  const late = after(read, { type: 'unread', ...counts({ unread: 1 }, { cursor: 1001 }) });
+  assert.equal(late.chats['#ops'].unread, 0);
 });
 
 test('whatever may change a number asks the node', () => {

@@ -38,12 +38,11 @@ export class Markers {
     this.timer = setTimeout(() => this.send(), at - Date.now());
   }
 
-  /** Waits for markers that are on their way, and drops a waiting one that would pass a message. @param {Key} chat @param {number} index */
-  async withdraw(chat, index) {
-    const drop = () => (this.waiting.get(chat) ?? 0) >= index && this.waiting.delete(chat);
-    drop();
+  /** Waits until no marker of a conversation is waiting or on its way. @param {Key} chat */
+  async settle(chat) {
+    this.send();
     await this.sending;
-    drop();
+    this.waiting.delete(chat);
   }
 
   /** Sends them now, and waits until a node has them. */

@@ -110,9 +110,9 @@ export function withCounts(model, { cursor, rooms, dms, pausedUntil = '' }) {
 
 /** @param {Model} model @param {Chat} chat @param {any} entry @param {number} cursor @returns {Chat} */
 function withEntry(model, chat, entry, cursor) {
-  const { unread = 0, marker = 0, firstUnread = 0, joined, starred, level } = entry;
+  const { unread = 0, marker = 0, joined, starred, level } = entry;
   const { mentions = 0, firstMention = 0 } = model.personal ? entry : unread ? chat : {};
-  const stated = { ...chat, marker, firstUnread, mentions, firstMention, unread: joined === false ? 0 : unread };
+  const stated = { ...chat, marker, firstUnread: 0, mentions, firstMention, unread: joined === false ? 0 : unread };
   const later = chat.recent.filter(({ index }) => index > Math.max(cursor, chat.seenTo));
   const calling = model.personal ? later.filter(({ calls }) => calls) : [];
   // The node doesn't have the latest marker yet.
@@ -124,7 +124,7 @@ function withEntry(model, chat, entry, cursor) {
     ...(!chat.saving && { joined, starred, level }),
     unread: then.unread + later.length,
     mentions: then.mentions + calling.length,
-    firstUnread: then.unread ? firstUnread : (later[0]?.index ?? 0),
+    firstUnread: then.unread ? 0 : (later[0]?.index ?? 0),
     firstMention: then.mentions ? firstMention : (calling[0]?.index ?? 0),
     estimated: isAhead && mentions > 0,
     countedTo: Math.max(cursor, chat.countedTo),
@@ -164,17 +164,20 @@ export function withArrival(before, key, line) {
 export function withMarker(model, key, { index = 0, marker, back }) {
   const chat = model.chats[key];
   if (!chat) return [model, []];
-  if (back || marker < chat.marker) {
-    return [withChat(withMarkerBack(model, key, marker), key, { changedAt: index }), [RECOUNT]];
+  if (back) return [withChat(withMarkerBack(model, key, marker), key, { changedAt: index }), [RECOUNT]];
+  if (marker < chat.marker) {
+    // A resumed stream has only the last move, which may follow one that went back.
+    const seenTo = chat.seenTo > chat.marker ? chat.seenTo : 0;
+    return [withChat(model, key, { marker, seenTo, changedAt: index }), [RECOUNT]];
   }
   const isKnown = marker <= readTo(chat) || !chat.unread;
   const isExact = chat.live && covers(chat, marker);
   const change = !isKnown && isExact ? countedHere(model, chat, marker) : { marker };
   const isOpenQuestion = (!isKnown && !isExact) || (model.personal && (chat.mentions > 0 || chat.estimated));
-  return [
-    withChat(model, key, { ...change, changedAt: isOpenQuestion ? index : chat.changedAt }),
-    isOpenQuestion ? [RECOUNT] : [],
-  ];
+  // Counts that are on their way may lack this marker.
+  const seenTo = Math.max(marker, chat.seenTo);
+  const changedAt = isOpenQuestion ? index : chat.changedAt;
+  return [withChat(model, key, { ...change, seenTo, changedAt }), isOpenQuestion ? [RECOUNT] : []];
 }
 
 /** Makes messages unread again. A pane that shows them must not read them at once. @param {Model} model @param {Key} key @param {number} marker */
@@ -182,7 +185,7 @@ export function withMarkerBack(model, key, marker) {
   const chat = chatOf(model, key);
   const counted = countedHere(model, chat, marker);
   const next = withChat(model, key, { ...counted, unread: counted.unread || 1, seenTo: 0, newAfter: marker });
-  const held = panesOn(model, key).reduce((rest, { id }) => withPane(rest, id, { held: true }), next);
+  const held = panesOn(model, key).reduce((rest, { id }) => withPane(rest, id, { held: true, noted: null }), next);
   return { ...held, marks: { ...held.marks, [key]: marker } };
 }
 

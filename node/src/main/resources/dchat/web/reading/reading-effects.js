@@ -83,7 +83,7 @@ export function readingEffects(world, spread) {
       model().me?.token &&
       inTurn(async () => {
         // A marker that arrives later would undo this.
-        await markers.withdraw(chat, index);
+        await markers.settle(chat);
         changed(await change(api.markUnread(chat, index)));
       }),
 

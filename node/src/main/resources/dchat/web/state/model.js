@@ -34,7 +34,7 @@
  * @prop {number} countedTo       messages up to this index are part of the unread count
  * @prop {number} mentions        unread items of Activity
  * @prop {number} firstMention    the index of the oldest one's message
- * @prop {number} firstUnread     the index of the first unread message, or 0 if it isn't known
+ * @prop {number} firstUnread     the index of the first unread message if it arrived on this page, otherwise 0
  * @prop {number} marker          the last message that was read, as the nodes know it
  * @prop {number} seenTo          the same on this page, which may be ahead
  * @prop {boolean} estimated      the page has lowered the mentions without a node's answer

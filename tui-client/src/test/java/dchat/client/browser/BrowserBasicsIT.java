@@ -5,6 +5,7 @@ import static dchat.client.browser.DemoInBrowser.lines;
 import static dchat.client.browser.DemoInBrowser.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import java.nio.file.Path;
@@ -64,6 +65,55 @@ class BrowserBasicsIT {
     ann.locator("nav li", new Page.LocatorOptions().setHasText("bob")).click();
     assertThat(lines(ann).last()).hasText("only for you");
     assertThat(ann.locator("nav .count")).hasCount(0);
+  }
+
+  @Test
+  void somebody_who_was_away_finds_a_mention_and_reads_only_what_is_on_the_screen() {
+    Page maya = demo.member("maya");
+    Page omar = demo.member("omar");
+    say(omar, "/create backlog");
+    DemoInBrowser.press(omar, "Create room");
+    assertThat(omar.locator("h1")).hasText("#backlog");
+    omar.evaluate(
+        """
+        async () => {
+          const headers = {
+            Authorization: `Bearer ${JSON.parse(localStorage['dchat.me']).token}`,
+            'Content-Type': 'application/json',
+          };
+          for (let i = 1; i <= 150; i++) {
+            const body = JSON.stringify({ text: i === 40 ? '@maya look' : `item ${i}` });
+            const put = () => fetch(`/v1/rooms/backlog/messages/b${i}`, { method: 'PUT', headers, body });
+            while ((await put()).status === 429);
+          }
+        }
+        """);
+    maya.reload();
+    Locator entry = maya.locator("nav li button", new Page.LocatorOptions().setHasText("backlog"));
+    assertThat(maya).hasTitle("(1) #general – DChat");
+    entry.click();
+    assertThat(maya.locator(".day.new + [data-id=b1]")).isInViewport();
+    assertThat(entry.locator(".count")).hasText("1 unread");
+
+    say(maya, "/activity");
+    maya.locator("aside .fresh").click();
+    assertThat(maya.locator(".line.found")).containsText("@maya look");
+    assertThat(maya.locator("aside .fresh")).hasCount(0);
+    assertThat(maya).hasTitle("· #backlog – DChat");
+    maya.locator(".latest").click();
+    assertThat(maya.locator("[data-id=b150]")).isInViewport();
+    DemoInBrowser.press(maya, "Mark as read");
+    assertThat(entry).not().hasClass("unread");
+
+    say(maya, "/leave");
+    assertThat(entry).hasCount(0);
+    say(maya, "/rooms back");
+    maya.locator("dialog .room").click();
+    assertThat(maya.locator(".join")).isVisible();
+    say(omar, "still there?");
+    assertThat(lines(maya).last()).hasText("still there?");
+    say(maya, "yes");
+    assertThat(maya.locator(".join")).hasCount(0);
   }
 
   @Test

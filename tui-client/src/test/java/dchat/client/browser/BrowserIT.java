@@ -220,7 +220,7 @@ class BrowserIT {
   void the_page_is_accessible() {
     for (ColorScheme scheme : List.of(ColorScheme.LIGHT, ColorScheme.DARK)) {
       var options = new Browser.NewContextOptions().setViewportSize(1280, 800);
-      Page page = demo.browser.visit(demo.page("general"), options.setColorScheme(scheme));
+      Page page = demo.browser.visit(demo.address(), options.setColorScheme(scheme));
       assertThat(page.locator("nav li")).not().hasCount(0);
       assertThat(WebBrowser.accessibilityProblems(page)).as("first visit").isEmpty();
       page.getByLabel("Join in as").fill("gerd");
