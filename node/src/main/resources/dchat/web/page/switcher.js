@@ -8,7 +8,7 @@ import { chatOf, isBold, isJoined, numberOf } from '../state/model.js';
 import { badge } from './icons.js';
 import { likeliest } from '../rooms/sections.js';
 import { conversationOf, directKey, roomKey } from '../state/conversation.js';
-import { ARCHIVED, archivedRooms } from '../rooms/room-dialogs.js';
+import { ARCHIVED, archivedRooms } from '../rooms/archiving.js';
 
 export class Switcher extends Component {
   state = { text: '', at: 0, names: [] };

@@ -6,6 +6,8 @@ import { Composer } from '../composer/composer.js';
 import { titleOf } from '../accounts/directory.js';
 import { calls, chatOf, hasUnread, isModerator, mentionsInAll, showsCluster } from '../state/model.js';
 import { badge, icon } from './icons.js';
+import { Dialog } from './dialog-frame.js';
+import { Switcher } from './switcher.js';
 import { lazy } from './lazy.js';
 import { NotificationOffer } from '../notifications/offer.js';
 import { Sidebar } from '../rooms/sidebar.js';
@@ -40,7 +42,10 @@ export function App({ model, actions }) {
         h('h2', null, title),
         h('button', { class: 'quiet', 'aria-label': 'Close', onClick: () => actions.set({ panel: null }) }, '×')),
       h(Panel, { model, actions })),
-    model.dialog && h(Dialogs, { model, actions }));
+    // People type right after Ctrl K. While its script was loading, that would go into a message.
+    model.dialog?.kind === 'switch'
+      ? h(Dialog, { actions, problem: model.problem }, h(Switcher, { model, actions }))
+      : model.dialog && h(Dialogs, { model, actions }));
 }
 
 function Pane({ model, pane, actions }) {

@@ -8,11 +8,17 @@
  * @import { Command, Result } from '../state/update.js'
  */
 
+import { api } from '../api/calls.js';
 import { GENERAL, roomKey } from '../state/conversation.js';
 import { isOpen, panesOn, turned } from '../state/panes.js';
 import { NOTHING_UNREAD, aboutRoom, chatOf, withChat } from '../state/model.js';
 import { goneWords, hasText, lost } from '../composer/writing.js';
 import { followRenames } from './renaming.js';
+
+export const ARCHIVED = api.rooms({ archived: true });
+
+/** Returns the archived rooms that were read last. A node of 0.3.0 lists all rooms instead. @param {Model} model @returns {any[]} */
+export const archivedRooms = (model) => (model.data[ARCHIVED.path]?.rooms ?? []).filter((/** @type {any} */ room) => room.archived);
 
 /** @param {Model} model @param {Key} key @param {boolean} archived @returns {Model} */
 export function withArchived(model, key, archived) {

@@ -69,8 +69,8 @@ class Directory extends Component {
     const { model, actions } = this.props;
     const rooms = roomsLike(model, this.state.filter);
     const more = rooms.length - MAX_SHOWN;
-    /** @param {string} label @param {string} [kind] */
-    const button = (label, kind) => h('button', { onClick: () => actions.dialog(kind ? { kind } : null) }, label);
+    /** @param {string} label @param {string} kind */
+    const button = (label, kind) => h('button', { onClick: () => actions.dialog({ kind }) }, label);
     return h(
       'div',
       { class: 'directory' },
@@ -95,7 +95,6 @@ class Directory extends Component {
         { class: 'buttons' },
         button('Create a room', 'new-room'),
         button('Archived rooms', 'archived-rooms'),
-        button('Close'),
       ),
     );
   }

@@ -10,9 +10,8 @@ import { isModerator, roleOf } from '../state/model.js';
 import { deletingWords, erasingWords, hidingWords, leavingWords, roomOwnerQuestion } from './questions.js';
 import { momentOf } from '../messages/text.js';
 import { roomKey } from '../state/conversation.js';
+import { ARCHIVED, archivedRooms } from './archiving.js';
 import { api } from '../api/calls.js';
-
-export const ARCHIVED = api.rooms({ archived: true });
 
 const SLOW = [['0', 'no limit'], ['10', 'one in 10 seconds'], ['60', 'one a minute'], ['600', 'one in 10 minutes']];
 
@@ -109,9 +108,6 @@ const keptWords = (retention) => (retention === 'forever' ? 'Messages are kept f
 /** What a change of a room would do. @param {any} props */
 const About = ({ room, model, actions, words }) =>
   h(Remote, { model, actions, call: api.roomPreview(room), show: (found) => h('p', null, words(found)) });
-
-/** Those that were read last. A node of 0.3.0 lists all rooms instead. @param {import('../state/model.js').Model} model @returns {any[]} */
-export const archivedRooms = (model) => (model.data[ARCHIVED.path]?.rooms ?? []).filter((/** @type {any} */ room) => room.archived);
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 function ArchivedRooms({ model, actions }) {

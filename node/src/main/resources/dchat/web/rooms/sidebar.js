@@ -35,7 +35,7 @@ export function Sidebar({ model, actions }) {
     h('button', { class: 'quiet', 'aria-label': label, title: label, onClick: () => actions.dialog({ kind }) }, sign);
   return h(
     'nav',
-    { 'aria-label': 'Conversations', onKeyDown: moveFocus },
+    { 'aria-label': 'Conversations', onKeyDown: moveFocus, ref: model.drawer ? rewind : undefined },
     h(
       'header',
       null,
@@ -48,7 +48,7 @@ export function Sidebar({ model, actions }) {
       ),
     ),
     model.personal && h(Shortcuts, { model, actions }),
-    calling.length > 0 && h('div', { class: 'calling' }, heading('For you'), list(calling)),
+    calling.length > 0 && h('div', { class: 'calling' }, heading(`For you (${calling.length})`), list(calling)),
     h(
       'div',
       { class: 'lists' },
@@ -132,6 +132,9 @@ function signOf(chat, online) {
     : h('span', { class: online.has(chat.name) ? 'here' : 'away', title: online.has(chat.name) ? 'online' : 'away' });
 }
 
+/** On a phone, the whole list scrolls, so it opens at what needs the reader. @param {HTMLElement | null} nav */
+const rewind = (nav) => nav?.scrollTo(0, 0);
+
 /** Preact calls this once when an entry becomes the open one, so the reader can still scroll away. @param {HTMLElement | null} button */
 const reveal = (button) => button?.scrollIntoView({ block: 'nearest' });
 
@@ -157,7 +160,7 @@ function entry({ model, actions }, chat, online, isTabStop) {
         tabIndex: isTabStop ? 0 : -1,
         'aria-current': current ? 'page' : undefined,
         'aria-description': bold && !number ? 'unread' : undefined,
-        ref: current ? reveal : undefined,
+        ref: current && !model.narrow ? reveal : undefined,
         onClick: () => actions.open(chat.key),
       },
       signOf(chat, online),
