@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import dchat.client.fake.WebBrowser;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -96,6 +97,8 @@ class BrowserBasicsIT {
     assertThat(entry.locator(".count")).hasText("1 unread");
 
     say(maya, "/activity");
+    assertThat(maya.locator("aside .fresh")).containsText("omar mentioned you");
+    assertThat(WebBrowser.accessibilityProblems(maya)).isEmpty();
     maya.locator("aside .fresh").click();
     assertThat(maya.locator(".line.found")).containsText("@maya look");
     assertThat(maya.locator("aside .fresh")).hasCount(0);
