@@ -26,6 +26,8 @@ final class StorableValues {
           "chat_detached_marker.room",
           "chat_file.id",
           "chat_former_name.name",
+          "chat_group.name",
+          "chat_group_member.name",
           "chat_hook.key",
           "chat_hook_call.hook",
           "chat_hook_holder.hook",

@@ -3028,6 +3028,20 @@ components:
             properties:
               in: {type: string, description: "a room, or @ and the name of a person"}
               index: {type: integer, format: int64, description: of the last message that was read}
+        subscriptions:
+          type: array
+          description: conversations for which the person has changed a default
+          items:
+            type: object
+            required: [in]
+            properties:
+              in: {type: string, description: "a room, or @ and the name of a person"}
+              state: {type: string, enum: [joined, left]}
+              mark: {type: string, enum: [star]}
+              level: {type: string, description: of notifications}
+        savedMessages:
+          type: array
+          items: {type: object, required: [index], properties: {index: {type: integer, format: int64}}}
         notifiedDevices:
           type: array
           description: "devices that get notifications while the chat is closed, without their addresses"

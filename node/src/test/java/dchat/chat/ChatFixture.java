@@ -27,6 +27,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /** One replica's chat and its database. */
 public final class ChatFixture implements AutoCloseable {
@@ -142,10 +143,16 @@ public final class ChatFixture implements AutoCloseable {
 
   /** Returns a hash of every row in the chat's tables. */
   public String stateHash() throws Exception {
+    return stateHash((table, row) -> row);
+  }
+
+  /** The same after changing each row. */
+  String stateHash(BiFunction<String, String, String> changed) throws Exception {
     MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
     for (String table : SnapshotRows.TABLES) {
       for (String row : rows(table)) {
-        sha256.update((table + '\0' + row + '\0').getBytes(StandardCharsets.UTF_8));
+        sha256.update(
+            (table + '\0' + changed.apply(table, row) + '\0').getBytes(StandardCharsets.UTF_8));
       }
     }
     return HexFormat.of().formatHex(sha256.digest());

@@ -23,7 +23,7 @@ class EarlierFormatsTest {
   /**
    * The file contains random logs in formats 1 to 5, in some of which the time also goes back.
    * After each log follow hashes of the results and of the tables that the earlier version made
-   * from it. The latter were taken after a migration to the present schema.
+   * from it. The latter were taken after a migration to conversations.
    */
   @Test
   void a_log_in_earlier_formats_has_the_same_effect_as_before(@TempDir Path folder)
@@ -37,10 +37,17 @@ class EarlierFormatsTest {
           List<byte[]> results = node.chat.apply(read(file));
 
           assertThat(Arrays.deepHashCode(results.toArray())).isEqualTo(file.readInt());
-          assertThat(node.stateHash()).as("tables of log %d", i).isEqualTo(file.readUTF());
+          assertThat(node.stateHash(EarlierFormatsTest::withoutDefault))
+              .as("tables of log %d", i)
+              .isEqualTo(file.readUTF());
         }
       }
     }
+  }
+
+  /** The hashes lack the column {@code is_default}, which must be 1 in every old room. */
+  private static String withoutDefault(String table, String row) {
+    return table.equals("chat_conversation") ? row.replaceFirst("\\|1$", "") : row;
   }
 
   private static List<LogEntry> read(DataInputStream file) throws IOException {

@@ -14,8 +14,10 @@ import dchat.chat.command.Mentioning;
 import dchat.chat.command.Mentions;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.Role;
+import dchat.chat.command.SessionRef;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Random commands about mentions, and about what accounts follow. */
 record RandomAttention(RandomCommands all, RandomChoices a) {
@@ -44,10 +46,23 @@ record RandomAttention(RandomCommands all, RandomChoices a) {
         this::lastMentioning,
         last -> new ReadActivity(a.session(), last.index()));
     all.add(
-        3,
+        4,
         MarkUnread.class,
         this::lastMentioning,
-        last -> new MarkUnread(a.session(), last.where(), last.index()));
+        last ->
+            new MarkUnread(
+                a.flag() ? a.session() : a.sessionOf(last.author()), last.where(), last.index()));
+  }
+
+  /** Somebody reads a message, and then wants to read it again. */
+  List<Supplier<? extends LogCommand>> story() {
+    Supplier<SessionRef> reader = () -> a.sessionOf(lastMentioning().author());
+    return List.of(
+        all.example(Mentioning.class),
+        () ->
+            new MessageCommand.MoveMarker(
+                reader.get(), lastMentioning().where(), lastMentioning().index()),
+        () -> new MarkUnread(reader.get(), lastMentioning().where(), lastMentioning().index()));
   }
 
   private RandomChoices.Written lastMentioning() {

@@ -51,7 +51,7 @@ final class RandomChoices {
   /** The entries that have posted or edited a text with mentions. */
   final List<Written> mentioning = new ArrayList<>();
 
-  record Written(Conversation where, long index) {}
+  record Written(Conversation where, long index, long author) {}
 
   RandomChoices(Random random, ChatStateMachine chat) {
     this.random = random;

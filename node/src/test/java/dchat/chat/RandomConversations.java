@@ -72,7 +72,8 @@ final class RandomConversations {
    * them next to each other, and almost any command in between would insert the waiting rows.
    */
   List<Supplier<? extends LogCommand>> story() {
-    return switch (a.below(6)) {
+    return switch (a.below(7)) {
+      case 6 -> new RandomAttention(all, a).story();
       case 0, 1 ->
           List.of(this::addRoom, this::deleteRoom, all.example(RestoreRoom.class), this::post);
       case 2 ->

@@ -189,7 +189,11 @@ final class RandomLog {
       case Mentioning mentioning -> {
         mentioning
             .where()
-            .ifPresent(where -> choices.mentioning.add(new RandomChoices.Written(where, index)));
+            .ifPresent(
+                where ->
+                    choices.mentioning.add(
+                        new RandomChoices.Written(
+                            where, index, mentioning.sender().orElseThrow().account())));
         tookEffect(mentioning.command(), index);
       }
       case AsMember member -> effective.add(member.command().getClass());

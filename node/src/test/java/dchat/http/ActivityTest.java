@@ -205,6 +205,10 @@ class ActivityTest extends HttpTest {
     assertProblem(carl.put("/v1/rooms/board/messages/s/saved", ""), 404, "unknown-room");
     assertThat(bob.values("/v1/saved", "text")).containsExactly("secret", "public");
     assertThat(ann.values("/v1/saved", "text")).isEmpty();
+    done(bob.put(OPS + "/star", ""));
+    JsonNode export = bob.get("/v1/accounts/bob/export").json();
+    assertThat(export.path("savedMessages")).hasSize(2);
+    assertThat(export.path("subscriptions")).hasToString("[{\"in\":\"ops\",\"mark\":\"star\"}]");
 
     done(bob.delete("/v1/rooms/board/members/me"));
     assertThat(bob.values("/v1/saved", "text")).containsExactly("public");

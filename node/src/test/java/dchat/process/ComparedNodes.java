@@ -25,7 +25,18 @@ final class ComparedNodes {
   private static final int SHOWN_REQUESTS = 70;
 
   /** The fields that 0.3.0 lacks. Any other field that only one node sends is a difference. */
-  private static final Set<String> NEW_FIELDS = Set.of("matches");
+  private static final Set<String> NEW_FIELDS =
+      Set.of(
+          "matches",
+          "mentions",
+          "cause",
+          "firstMention",
+          "joined",
+          "level",
+          "groups",
+          "new-rooms",
+          "subscriptions",
+          "savedMessages");
 
   record Answer(int status, JsonNode body) {
     boolean isSuccess() {

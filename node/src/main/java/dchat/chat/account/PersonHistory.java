@@ -313,18 +313,34 @@ public final class PersonHistory {
     READ_MARKERS("readMarkers", false) {
       @Override
       String query(boolean complete) {
-        String others =
-            "(SELECT string_agg(a.name, ',' ORDER BY lower(a.name)) FROM chat_membership p JOIN"
-                + " chat_account a ON a.id = p.account WHERE p.conversation = c.id AND a.id <>"
-                + " :account)";
-        return "SELECT CASE WHEN c.id < 0 THEN '@' || coalesce("
-            + others
-            + ", :name) ELSE coalesce("
+        return "SELECT CASE WHEN c.id < 0 THEN "
+            + PARTNERS
+            + " ELSE coalesce("
             + Conversations.formerName("c.id", "m.marker_index")
             + ", c.name) END AS \"in\", marker AS \"index\" FROM chat_membership m JOIN"
             + " chat_conversation c ON c.id = m.conversation WHERE account = :account AND"
             + " marker_index > 0 UNION ALL SELECT room, marker FROM chat_detached_marker WHERE"
             + " account = :account ORDER BY 1";
+      }
+    },
+    SUBSCRIPTIONS("subscriptions", false) {
+      @Override
+      String query(boolean complete) {
+        return "SELECT CASE WHEN c.id < 0 THEN "
+            + PARTNERS
+            + " ELSE c.name END AS \"in\", CASE s.joined WHEN 1 THEN 'joined' WHEN 0 THEN 'left'"
+            + " END AS \"state\", CASE s.starred WHEN 1 THEN 'star' END AS \"mark\", s.level AS"
+            + " \"level\" FROM chat_subscription s JOIN chat_conversation c ON c.id ="
+            + " s.conversation WHERE s.account = :account AND "
+            + Visibility.KNOWN.replace(":me", ":account")
+            + " ORDER BY c.id";
+      }
+    },
+    SAVED("savedMessages", false) {
+      @Override
+      String query(boolean complete) {
+        return "SELECT message AS \"index\" FROM chat_saved WHERE account = :account ORDER BY"
+                   + " message";
       }
     },
     /** Devices that get notifications while the chat is closed there, without their addresses. */
@@ -336,6 +352,12 @@ public final class PersonHistory {
             + " WHERE p.account = :account ORDER BY p.session";
       }
     };
+
+    /** The name of the direct conversation {@code c} for the person. */
+    private static final String PARTNERS =
+        "'@' || coalesce((SELECT string_agg(a.name, ',' ORDER BY lower(a.name)) FROM"
+            + " chat_membership p JOIN chat_account a ON a.id = p.account WHERE p.conversation ="
+            + " c.id AND a.id <> :account), :name)";
 
     private final String field;
     private final boolean forEveryReader;
