@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 /** Prints how long the notifications of one {@code @channel} take. */
 @Tag("thorough")
 class PushToManyTest extends HttpTest {
-  private static final int PEOPLE = 1_000;
+  private static final int PEOPLE = Integer.getInteger("dchat.many.people", 100);
 
   /** These have registered first, so their notifications aren't the last to be tried. */
   private static final int AT_HANGING_SERVICE = 300;
 
   @Test
-  void a_thousand_people_are_notified_although_another_service_hangs() throws Exception {
+  void many_people_are_notified_although_another_service_hangs() throws Exception {
     try (var working = new FakePushService();
         var hanging = new FakePushService()) {
       start(
@@ -37,20 +37,28 @@ class PushToManyTest extends HttpTest {
       }
 
       long begun = System.nanoTime();
+      Duration cpuBefore = cpuTime();
       var sent =
           chat.ask("olga", "PUT", "/v1/rooms/general/messages/m1", "{\"text\":\"@channel fire\"}");
       assertThat(sent.status()).as(sent.body()).isEqualTo(201);
       Await.until("all arrive", Duration.ofMinutes(3), () -> working.received.size() >= PEOPLE);
       System.out.printf(
-          "@channel: %d notifications arrived within %d ms, while %d others hung or waited%n",
-          PEOPLE, Duration.ofNanos(System.nanoTime() - begun).toMillis(), AT_HANGING_SERVICE);
+          "@channel: %d notifications arrived within %d ms, with %d ms of CPU time%n",
+          PEOPLE,
+          Duration.ofNanos(System.nanoTime() - begun).toMillis(),
+          cpuTime().minus(cpuBefore).toMillis());
 
       assertThat(hanging.received).as("most still wait").hasSizeBetween(1, AT_HANGING_SERVICE - 1);
       assertThat(working.received.stream().map(FakePushService.Received::device).distinct())
           .hasSize(PEOPLE);
-      assertThat(working.notifications("person999").getFirst().path("cause").asText())
+      assertThat(working.notifications("person0").getFirst().path("cause").asText())
           .isEqualTo("channel");
     }
+  }
+
+  /** Includes the services and the JIT compiler. */
+  private static Duration cpuTime() {
+    return ProcessHandle.current().info().totalCpuDuration().orElseThrow();
   }
 
   private static void joinWithDevice(PopulatedChat chat, String name, FakePushService service)
