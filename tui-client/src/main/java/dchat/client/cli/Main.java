@@ -16,6 +16,7 @@ import dchat.client.cli.cluster.ClockCommand;
 import dchat.client.cli.cluster.ClusterCommand;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ExitCode;
+import dchat.client.cli.messages.ActivityCommand;
 import dchat.client.cli.messages.FilesCommand;
 import dchat.client.cli.messages.PinCommand;
 import dchat.client.cli.messages.RoomCommand;
@@ -77,6 +78,7 @@ public final class Main implements Runnable {
           ChatCommand.class,
           Send.class,
           Tail.class,
+          ActivityCommand.class,
           SaveCommand.class,
           PinCommand.class,
           FilesCommand.class,

@@ -37,6 +37,9 @@ public final class RoomText {
     if (room.isPrivate()) {
       notes.add("private");
     }
+    if (!room.isPrivate() && !room.isDefault().orElse(true)) {
+      notes.add("not default");
+    }
     if (!room.formerNames().isEmpty()) {
       notes.add("formerly #" + String.join(", #", room.formerNames()));
     }

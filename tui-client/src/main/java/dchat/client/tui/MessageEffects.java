@@ -2,6 +2,7 @@ package dchat.client.tui;
 
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Outcome;
+import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.api.messages.SavedCalls;
@@ -11,7 +12,7 @@ import dchat.client.tui.model.Msg;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Runs the commands about links and saved messages. */
+/** Runs the commands about links, previews and saved messages. */
 final class MessageEffects {
   private final ClusterClient client;
   private final PeopleEffects people;
@@ -28,6 +29,8 @@ final class MessageEffects {
       case Cmd.FindMessage(MessageLink link, Optional<String> url) -> find(link, url);
       case Cmd.CopyLink(long index) ->
           post.accept(new Msg.Told("link: " + MessageLink.of(client, index), false));
+      case Cmd.ReadPreview(SharedFile file) ->
+          post.accept(new Msg.PreviewCame(file, FilePreview.read(client, file)));
       case Cmd.ReadSaved() -> readSaved();
       case Cmd.SetSaved(MessageLink link, boolean saved) -> setSaved(link, saved);
     }

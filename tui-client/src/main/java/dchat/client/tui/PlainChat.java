@@ -97,7 +97,7 @@ public final class PlainChat {
 
   private PlainChat(ChatSession session, PrintWriter out, Echo echo) {
     this.out = out;
-    this.output = new PlainOutput(out, view.timeline());
+    this.output = new PlainOutput(out, view.timeline(), echo.isTyped());
     this.echo = echo;
     this.update =
         new Update(view, new TimeOrderedIds(InstantSource.system())::next, echo.isPossible());
@@ -282,6 +282,10 @@ public final class PlainChat {
       SavedPage.rows(view.timeline(), model, saved, PLAIN_COLUMNS, Integer.MAX_VALUE)
           .forEach(output::printRow);
       closePage(saved.outcome().get());
+    }
+    if (model.pane().mode() instanceof Mode.Preview page && page.text().isPresent()) {
+      page.text().get().lines().forEach(out::println);
+      model = model.mode(new Mode.Typing());
     }
     if (model.pane().mode() instanceof Mode.ActivityList list && list.outcome().isPresent()) {
       ActivityPage.rows(view.timeline(), model, list, PLAIN_COLUMNS, Integer.MAX_VALUE)

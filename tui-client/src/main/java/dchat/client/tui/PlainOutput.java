@@ -34,12 +34,17 @@ final class PlainOutput {
 
   private final PrintWriter out;
   private final Timeline timeline;
+
+  /** Only for people, because scripts expect each line to begin with its time. */
+  private final boolean marksMentions;
+
   private final Set<Line> printedNotes = Collections.newSetFromMap(new IdentityHashMap<>());
   private final SequencedSet<Long> printedLines = new LinkedHashSet<>();
   private Link.Health health = Link.Health.CONNECTING;
   private boolean announcesUnread;
 
-  PlainOutput(PrintWriter out, Timeline timeline) {
+  PlainOutput(PrintWriter out, Timeline timeline, boolean marksMentions) {
+    this.marksMentions = marksMentions;
     this.out = out;
     this.timeline = timeline;
   }
@@ -71,7 +76,7 @@ final class PlainOutput {
   }
 
   private void print(ChatEvent event) {
-    out.println(PlainFormat.line(event));
+    out.println((marksMentions && event.cause().isPresent() ? "* " : "") + PlainFormat.line(event));
     printedLines.add(event.index());
     if (printedLines.size() > MOST_REMEMBERED) {
       printedLines.removeFirst();

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
  * @param height of a picture in pixels; 0 if unknown
  */
 public record SharedFile(String id, String name, String type, long size, long width, long height) {
+  private static final long MAX_PREVIEWED = 512 * 1024;
 
   /**
    * Returns the text that nodes give to a message that has only files, for clients that show no
@@ -34,6 +35,11 @@ public record SharedFile(String id, String name, String type, long size, long wi
   /** Returns the name in a form that is safe for a terminal. */
   public String shownName() {
     return Sanitizer.line(name);
+  }
+
+  /** Returns whether it is a text that is small enough to download for a preview. */
+  public boolean hasPreview() {
+    return size <= MAX_PREVIEWED && name.matches("(?is).*\\.(txt|log)");
   }
 
   /** Returns how a message shows this file, in one line. */

@@ -15,11 +15,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
-/** Lists, renames and archives rooms. */
+/** Lists, joins, renames and archives rooms. */
 @Command(
     name = "room",
     description = {
-      "List, rename and archive rooms.",
+      "List, join, leave, rename and archive rooms.",
       "Uses your session. The admin token can change rooms, but not list them."
     },
     footer = {
@@ -31,6 +31,9 @@ import picocli.CommandLine.TypeConversionException;
     },
     subcommands = {
       RoomCommand.ListRooms.class,
+      RoomMembership.Join.class,
+      RoomMembership.Leave.class,
+      RoomMembership.Default.class,
       RoomCommand.Rename.class,
       RoomCommand.Archive.class,
       RoomCommand.Unarchive.class
@@ -41,7 +44,8 @@ public final class RoomCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "add a command: list, rename, archive or unarchive");
+        spec.commandLine(),
+        "add a command: list, join, leave, default, rename, archive or unarchive");
   }
 
   /** Accepts a room's name with or without its {@code #}. */

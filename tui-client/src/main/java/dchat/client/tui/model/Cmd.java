@@ -197,7 +197,7 @@ public sealed interface Cmd {
   /** Asks whom a waiting command would reach. Ends in exactly one {@link Msg.AudienceCame}. */
   record CheckAudience(String id, ConversationId conversation, String text) implements Cmd {}
 
-  /** A command about links or saved messages. Ends in exactly one {@link Msg.Ended}. */
+  /** A command about links, previews or saved messages. Ends in exactly one {@link Msg.Ended}. */
   sealed interface OfMessage extends Cmd {}
 
   /**
@@ -209,6 +209,9 @@ public sealed interface Cmd {
 
   /** Shows a message's link, and puts it on the clipboard if there is a screen. */
   record CopyLink(long index) implements OfMessage {}
+
+  /** Reads the beginning of a text file, for {@link Msg.PreviewCame}. */
+  record ReadPreview(SharedFile file) implements OfMessage {}
 
   /** Reads the saved messages, for {@link Msg.SavedCame}. */
   record ReadSaved() implements OfMessage {}

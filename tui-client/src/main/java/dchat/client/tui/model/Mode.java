@@ -2,6 +2,7 @@ package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
+import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.SearchResults;
 import dchat.client.api.rooms.Activity;
@@ -124,6 +125,13 @@ public sealed interface Mode {
       return outcome.flatMap(Outcome::answer).orElse(List.of());
     }
   }
+
+  /**
+   * Reading the beginning of a text file.
+   *
+   * @param text empty until it has arrived
+   */
+  record Preview(SharedFile file, Optional<String> text, int scroll) implements Mode {}
 
   /** Looking at the members of the cluster. */
   record ClusterView() implements Mode {}

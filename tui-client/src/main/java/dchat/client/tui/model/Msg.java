@@ -185,6 +185,9 @@ public sealed interface Msg {
   /** The message behind a link was read, or not. */
   record MessageFound(Outcome<ChatEvent> outcome) implements Msg {}
 
+  /** The beginning of a text file was read, or not. */
+  record PreviewCame(SharedFile file, Outcome<String> outcome) implements Msg {}
+
   /** The saved messages were read, or not. */
   record SavedCame(Outcome<List<ChatEvent>> outcome) implements Msg {}
 

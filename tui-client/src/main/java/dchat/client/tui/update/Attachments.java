@@ -1,12 +1,14 @@
 package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Completion;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Step;
@@ -14,7 +16,7 @@ import dchat.client.tui.outbox.Upload;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends and saves files of messages. */
+/** Sends, shows and saves files of messages. */
 final class Attachments {
   private static final String UPLOAD = "/upload ";
 
@@ -116,6 +118,36 @@ final class Attachments {
         .orElseGet(
             () ->
                 Step.of(model.error(name.isEmpty() ? "there is no file here" : "no file " + name)));
+  }
+
+  /** {@code /view}: shows the beginning of the latest text file, or of the one with this name. */
+  static Step view(Model model, String name) {
+    return model.chat().currentRoom().lines().reversed().stream()
+        .flatMap(line -> named(line.details().files(), name).stream())
+        .filter(SharedFile::hasPreview)
+        .findFirst()
+        .map(file -> view(model, file))
+        .orElseGet(
+            () ->
+                Step.of(
+                    model.error(
+                        "/view shows .txt and .log files of up to 512 KiB; none was found here")));
+  }
+
+  static Step view(Model model, SharedFile file) {
+    return Step.of(
+        model.mode(new Mode.Preview(file, Optional.empty(), 0)), new Cmd.ReadPreview(file));
+  }
+
+  /** Shows the text, unless the reader has closed the page. */
+  static Model onPreview(Model model, Msg.PreviewCame came) {
+    if (!(model.pane().mode() instanceof Mode.Preview page && page.file().equals(came.file()))) {
+      return model;
+    }
+    return came.outcome() instanceof Outcome.Failed<?> failed
+        ? Prompts.back(model)
+            .error("can't show " + came.file().shownName() + ": " + failed.detail())
+        : model.mode(new Mode.Preview(came.file(), came.outcome().answer(), 0));
   }
 
   private static List<SharedFile> named(List<SharedFile> files, String name) {

@@ -94,6 +94,7 @@ public final class Keys {
       case Mode.NewRoom n -> prompts.newRoom(model, key);
       case Mode.Help help -> pages.help(model, help, key);
       case Mode.Search search -> pages.search(model, search, key);
+      case Mode.Preview preview -> Pages.preview(model, preview, key);
       case Mode.Saved saved -> SavedMessages.press(model, saved, key, picker);
       case Mode.ActivityList list -> ActivityKeys.press(model, list, key, picker);
       case Mode.Directory page -> DirectoryKeys.press(model, page, key);
@@ -108,6 +109,7 @@ public final class Keys {
         || mode instanceof Mode.Saved
         || mode instanceof Mode.ActivityList
         || mode instanceof Mode.Directory
+        || mode instanceof Mode.Preview
         || mode instanceof Mode.ClusterView;
   }
 

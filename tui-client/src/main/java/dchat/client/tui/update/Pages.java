@@ -7,13 +7,14 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.view.Help;
 import dchat.client.tui.view.Layout;
+import dchat.client.tui.view.PreviewPage;
 import dchat.client.tui.view.SearchPage;
 import dchat.client.tui.view.Timeline;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
-/** Handles keys on the pages with the help and with the results of a search. */
+/** Handles keys on the pages with the help, a text file and the results of a search. */
 final class Pages {
   private final Timeline timeline;
   private final Picker picker;
@@ -26,6 +27,12 @@ final class Pages {
   Step help(Model model, Mode.Help help, Key key) {
     int rows = Help.rows(help.commands(), pageWidth(model)).size();
     return page(model, key, help.scroll(), rows, scroll -> new Mode.Help(help.commands(), scroll));
+  }
+
+  static Step preview(Model model, Mode.Preview open, Key key) {
+    int rows = PreviewPage.rows(open, pageWidth(model)).size();
+    return page(
+        model, key, open.scroll(), rows, at -> new Mode.Preview(open.file(), open.text(), at));
   }
 
   Step search(Model model, Mode.Search search, Key key) {

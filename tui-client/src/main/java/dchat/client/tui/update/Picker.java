@@ -157,7 +157,7 @@ final class Picker {
       case "e" -> Step.of(write(model, Mode.Act.EDIT, line));
       case "d" -> Step.of(delete(model, line));
       case "p" -> pin(Prompts.back(model), line);
-      case "v" -> Step.of(fold(model, line));
+      case "v" -> view(model, line);
       case "s" -> Attachments.save(Prompts.back(model), line, false);
       case "o" ->
           line.details().files().isEmpty()
@@ -165,8 +165,8 @@ final class Picker {
               : Attachments.save(Prompts.back(model), line, true);
       case "g" -> MessageLinks.openIn(Prompts.back(model), line);
       case "l" -> Step.of(Prompts.back(model), new Cmd.CopyLink(line.index()));
-      case "b" -> SavedMessages.save(Prompts.back(model), line);
       case "u" -> ReadCommands.markUnread(Prompts.back(model), line.index());
+      case "b" -> SavedMessages.save(Prompts.back(model), line);
       case "+" -> Step.of(write(model, Mode.Act.REACTION, line));
       case "q" -> Step.of(Prompts.back(model));
       default -> {
@@ -179,10 +179,13 @@ final class Picker {
     };
   }
 
-  /** Shows a long message as a whole, or only its beginning. */
-  private Model fold(Model model, Line line) {
-    boolean whole = model.pane().unfolded().contains(line.index());
-    return show(model.pane(model.pane().unfolded(line.index(), !whole)), line.index());
+  /** Shows a long message as a whole, and its text file; or only the message's beginning again. */
+  private Step view(Model model, Line line) {
+    Optional<SharedFile> text =
+        line.details().files().stream().filter(SharedFile::hasPreview).findFirst();
+    boolean whole = text.isPresent() || !model.pane().unfolded().contains(line.index());
+    Model shown = show(model.pane(model.pane().unfolded(line.index(), whole)), line.index());
+    return text.map(file -> Attachments.view(shown, file)).orElseGet(() -> Step.of(shown));
   }
 
   private static List<Line> messages(Model model) {

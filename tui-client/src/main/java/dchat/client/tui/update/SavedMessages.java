@@ -51,7 +51,7 @@ final class SavedMessages {
   /** Shows the list, unless the reader has closed the page. */
   static Model onList(Model model, Msg.SavedCame came) {
     return model.pane().mode() instanceof Mode.Saved open
-        ? choose(model, new Mode.Saved(Optional.of(came.outcome()), open.chosen()), 0)
+        ? choose(model, new Mode.Saved(Optional.of(came.outcome()), 0), open.chosen())
         : model;
   }
 
@@ -67,18 +67,16 @@ final class SavedMessages {
       case DELETE ->
           Step.of(
               model, new Cmd.SetSaved(new MessageLink(Optional.empty(), chosen.index()), false));
-      case UP, WHEEL_UP -> Step.of(choose(model, page, -1));
-      case DOWN, WHEEL_DOWN -> Step.of(choose(model, page, 1));
-      case PAGE_UP -> Step.of(choose(model, page, -screen));
-      case PAGE_DOWN -> Step.of(choose(model, page, screen));
-      case HOME -> Step.of(choose(model, page, -all.size()));
-      case END -> Step.of(choose(model, page, all.size()));
-      default -> Step.of(Prompts.back(model));
+      default ->
+          Step.of(
+              Pages.choice(key, page.chosen(), all.size(), screen)
+                  .map(next -> choose(model, page, next))
+                  .orElseGet(() -> Prompts.back(model)));
     };
   }
 
-  private static Model choose(Model model, Mode.Saved page, int step) {
+  private static Model choose(Model model, Mode.Saved page, int wanted) {
     int last = Math.max(0, page.messages().size() - 1);
-    return model.mode(new Mode.Saved(page.outcome(), Math.clamp(page.chosen() + step, 0, last)));
+    return model.mode(new Mode.Saved(page.outcome(), Math.clamp(wanted, 0, last)));
   }
 }

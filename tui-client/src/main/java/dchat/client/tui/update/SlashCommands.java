@@ -96,11 +96,15 @@ final class SlashCommands {
     add("/msg NAMES TEXT", "send one direct message", directs::say);
     add("/ignore NAME", "silence someone's direct messages", DirectMessages::ignore);
     add("/me TEXT", "describe an action", inRoom(this::act));
-    add("/who", "who is online, or in this group", note(m -> Statuses.withAll(m, Rooms.who(m))));
+    add(
+        "/who",
+        "who is online, or in this group",
+        local((m, a) -> Statuses.ofAll(m.note(Rooms.who(m)))));
     add("/users PREFIX", "find registered names", DirectMessages::find);
     add("/search WORDS", "find messages; also from: in: has:file on:", Searches::begin);
     add("/upload FILE", "send files", inRoom((m, a) -> Attachments.upload(m, newId.get(), a)));
     add("/save [FILE]", "save the last file of this conversation", Attachments::save);
+    add("/view [FILE]", "show the beginning of the last text file", Attachments::view);
     add("/pins [WHO]", "list pins; let moderators or members pin here", RoomCommands::pins);
     add("/open LINK", "go to a message, by its link or number", MessageLinks::open);
     add("/link [NAME]", "copy the link of the last message", MessageLinks::copy);

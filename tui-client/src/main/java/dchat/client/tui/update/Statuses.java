@@ -77,16 +77,16 @@ final class Statuses {
             .flatMap(name -> InputHint.status(model, name).stream())
             .distinct()
             .toList();
-    return notices.isEmpty() ? model : model.note(String.join("\n", notices));
+    Model told = model;
+    for (String notice : notices) {
+      told = told.note(notice);
+    }
+    return told;
   }
 
-  /** Adds everybody's status to the answer to {@code /who}, because those who are away matter. */
-  static String withAll(Model model, String who) {
-    List<String> all =
-        model.chat().presence().mentionable().statuses().keySet().stream()
-            .sorted()
-            .flatMap(name -> InputHint.status(model, name).stream())
-            .toList();
-    return all.isEmpty() ? who : who + "\n" + String.join("\n", all);
+  /** Reports everybody's status for {@code /who}, because those who are away matter most. */
+  static Model ofAll(Model model) {
+    return report(
+        model, model.chat().presence().mentionable().statuses().keySet().stream().sorted());
   }
 }

@@ -127,6 +127,7 @@ public final class Update {
           Step.of(model.chat(model.chat().presence(model.chat().presence().mentionable(all))));
       case Msg.AudienceCame came -> Audiences.onAnswer(model, came).then(Outgoing::pump);
       case Msg.MessageFound found -> MessageLinks.onFound(model, found, picker);
+      case Msg.PreviewCame came -> Step.of(Attachments.onPreview(model, came));
       case Msg.SavedCame came -> Step.of(SavedMessages.onList(model, came));
       case Msg.Told(String text, boolean bad) ->
           Step.of(bad ? model.error(text).link(model.link().notStarted()) : model.note(text));

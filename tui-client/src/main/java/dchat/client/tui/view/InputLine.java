@@ -113,6 +113,7 @@ public final class InputLine {
       case Mode.Saved s -> false;
       case Mode.ActivityList a -> false;
       case Mode.Directory d -> false;
+      case Mode.Preview p -> false;
       case Mode.ClusterView c -> false;
     };
   }
@@ -150,6 +151,7 @@ public final class InputLine {
               : layout.isNarrow()
                   ? "arrows Enter Esc "
                   : "arrows choose, Enter goes there, PgUp PgDn, Esc closes ";
+      case Mode.Preview p -> "PgUp PgDn, Esc closes ";
       case Mode.Saved s ->
           s.messages().isEmpty()
               ? "Esc closes "

@@ -4,14 +4,12 @@ import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.DisplayNames;
-import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.outbox.Upload;
 import dchat.client.tui.text.KnownNames;
-import dchat.client.tui.text.Mentions;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
 import dchat.client.unicode.Grapheme;
@@ -128,7 +126,7 @@ public final class Timeline {
             model.pane().mode() instanceof Mode.Picking(long index) && index == line.index();
         Tone nick =
             picked ? Tone.SELECTED : gone ? Tone.QUIET : own ? Tone.OWN : Tone.of(line.user());
-        boolean mention = !own && isHighlighted(model, line);
+        boolean mention = model.reader().isCalledBy(line);
         if (line.isTakenBack()) {
           yield signed(
               model, line, name, nick, head -> Row.wrap(head, "(deleted)", Tone.QUIET, width));
@@ -154,23 +152,14 @@ public final class Timeline {
     };
   }
 
-  private static boolean isHighlighted(Model model, Line line) {
-    return line.cause().isPresent()
-        || guest(model).filter(me -> Mentions.of(me, line.text())).isPresent();
-  }
-
-  /** Returns the reader's name if the nodes don't know it. */
-  private static Optional<String> guest(Model model) {
-    return model.me().filter(me -> model.identity() instanceof Identity.Guest);
-  }
-
   /** Returns the mentions and rooms that a message may contain. */
   public static KnownNames known(Model model, Line line) {
+    Optional<String> guest = model.me().filter(me -> !model.reader().getsCauses());
     List<String> resolved = line.details().mentions().names();
     return new KnownNames(
         name ->
             resolved.contains(name.toLowerCase(Locale.ROOT))
-                || guest(model).filter(name::equalsIgnoreCase).isPresent(),
+                || guest.filter(name::equalsIgnoreCase).isPresent(),
         name -> model.chat().roomNamed(name).isPresent());
   }
 

@@ -69,6 +69,8 @@ public final class View {
               layout,
               DirectoryPage.rows(model, directory, layout.columns() - 2, layout.height()),
               0);
+      case Mode.Preview preview ->
+          page(canvas, layout, PreviewPage.rows(preview, layout.columns() - 2), preview.scroll());
       case Mode.ClusterView() -> page(canvas, layout, ClusterPage.rows(model), 0);
       default -> {
         RoomsPane.draw(canvas, model, layout);

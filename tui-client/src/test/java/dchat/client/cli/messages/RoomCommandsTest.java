@@ -55,6 +55,7 @@ class RoomCommandsTest {
       value = {
         "rename #ops #work | {\"name\":\"work\"} | #ops is now #work",
         "archive ops | {\"archived\":true} | #ops is archived",
+        "default ops --off | {\"default\":false} | people find #ops in the directory",
         "unarchive ops | {\"archived\":false} | #ops is active again"
       })
   void a_room_is_changed_by_one_request(String words, String body, String printed) {
@@ -63,6 +64,41 @@ class RoomCommandsTest {
     assertThat(node.requests().getLast())
         .isEqualTo(new Request("PATCH", "/v1/rooms/ops", body, ""));
     assertThat(out.toString()).startsWith(printed);
+  }
+
+  @Test
+  void a_private_room_is_left_only_with_consent() {
+    node.respond("/v1/rooms/ops", "{\"index\":7,\"private\":true,\"members\":3}");
+    assertThat(dchat("room leave ops")).isEqualTo(2);
+    assertThat(err.toString()).contains("#ops is private", "add --yes");
+    assertThat(node.requests()).extracting(Request::method).containsOnly("GET");
+    assertThat(dchat("room leave ops --yes")).as("%s", err).isZero();
+    assertThat(node.requests().getLast())
+        .isEqualTo(new Request("DELETE", "/v1/rooms/ops/members/me", "", ""));
+    assertThat(dchat("room join ops")).as("%s", err).isZero();
+    assertThat(node.requests().getLast())
+        .isEqualTo(new Request("PUT", "/v1/rooms/ops/members/me", "", ""));
+  }
+
+  @Test
+  void activity_is_listed_with_causes_and_the_way_to_older_items() {
+    node.respond("/v1/accounts/", "{\"name\":\"ann\"}");
+    node.respond(
+        "/v1/activity",
+        """
+        {"more":true,"items":[
+          {"index":9,"cause":"reply","read":false,
+           "message":{"index":9,"type":"dm","from":"bob","to":"ann","text":"yes\\nsure"}},
+          {"index":5,"cause":"added","read":true,
+           "message":{"index":5,"type":"room_add","user":"carl","room":"ops"}}]}
+        """);
+    assertThat(dchat("activity --unread --before 12")).as("%s", err).isZero();
+    assertThat(node.requests().getLast().path()).endsWith("&unread=true&before=12");
+    assertThat(out.toString().replaceAll("\\d+ \\w{3} \\d\\d:\\d\\d", "TIME").lines())
+        .containsExactly(
+            "* TIME  reply    @bob bob: yes sure",
+            "  TIME  added    #ops carl added you",
+            "for older ones, add --before 5");
   }
 
   @Test

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
@@ -65,6 +68,31 @@ class MessageLinksTest {
   void a_room_in_a_message_is_opened() {
     c.said("bob", "general", "issue #12 is in #OPS.");
     assertThat(pick("o").current()).isEqualTo("ops");
+  }
+
+  @Test
+  void a_text_file_is_shown_on_a_page() {
+    var log = new SharedFile("f", "boot.LOG", "text/plain", 12, 0, 0);
+    c.stream(
+        new StreamEvent.Happened(
+            new ChatEvent(
+                9,
+                ChatEvent.Type.CHAT,
+                "bob",
+                "see",
+                ConversationId.GENERAL,
+                "m9",
+                TestClient.START,
+                ChatEvent.Standing.MEMBER,
+                MessageDetails.answering(Optional.empty(), List.of(log)))));
+    assertThat(pick("v").requested(Cmd.ReadPreview.class))
+        .containsExactly(new Cmd.ReadPreview(log));
+    assertThat(c.send(new Msg.PreviewCame(log, new Outcome.Done<>("*disk* full"))).screen())
+        .contains("boot.LOG, 12 B", "*disk* full");
+    c.press(Key.Name.ESCAPE)
+        .enter("/view")
+        .send(new Msg.PreviewCame(log, new Outcome.Unavailable<>("no node")));
+    assertThat(c.screen()).contains("can't show boot.LOG: no node");
   }
 
   @Test

@@ -43,6 +43,12 @@ class TimelineTest {
 
   @Test
   void only_the_nodes_decide_what_is_highlighted_also_after_an_edit() {
+    String snapshot =
+        """
+        {"rooms":[{"name":"general"}],
+         "unread":{"rooms":[{"room":"general","level":"mentions","joined":true}]}}
+        """;
+    c.stream(Json.snapshot(Json.tree(snapshot).orElseThrow()));
     receive("'type':'chat','id':'m','text':'@ann @carl','mentions':['carl']");
     assertThat(in(Tone.MENTION)).isEmpty();
     assertThat(in(Tone.NOTICE)).isEqualTo("@carl");

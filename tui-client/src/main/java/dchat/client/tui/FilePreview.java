@@ -1,0 +1,47 @@
+package dchat.client.tui;
+
+import dchat.client.api.ClusterClient;
+import dchat.client.api.Outcome;
+import dchat.client.api.files.SharedFile;
+import dchat.client.local.PrivateFile;
+import dchat.client.unicode.Sanitizer;
+import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
+
+/** Reads the beginning of a shared text file, without leaving a copy on the disk. */
+final class FilePreview {
+  private static final int MAX_BYTES = 32 * 1024;
+
+  private FilePreview() {}
+
+  /** Returns a text that is safe to show. */
+  static Outcome<String> read(ClusterClient client, SharedFile file) {
+    try (FileChannel copy =
+        FileChannel.open(
+            Files.createTempFile("dchat", ".txt"),
+            StandardOpenOption.READ,
+            StandardOpenOption.WRITE,
+            StandardOpenOption.DELETE_ON_CLOSE)) {
+      Outcome<Long> download = client.downloads().file(file, copy, bytes -> {});
+      byte[] beginning = Channels.newInputStream(copy.position(0)).readNBytes(MAX_BYTES);
+      return download.map(
+          size -> decoded(beginning) + (size > MAX_BYTES ? "\n... /save has the rest" : ""));
+    } catch (IOException e) {
+      return new Outcome.Unavailable<>(PrivateFile.describe(e));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return new Outcome.Unavailable<>("interrupted");
+    }
+  }
+
+  private static String decoded(byte[] bytes) {
+    // PowerShell writes UTF-16.
+    boolean isWide = bytes.length > 1 && bytes[0] == (byte) 0xff && bytes[1] == (byte) 0xfe;
+    String text = new String(bytes, isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8);
+    return Sanitizer.text(Sanitizer.sendable(text));
+  }
+}
