@@ -25,6 +25,7 @@ import dchat.chat.command.RoomCommand.RestoreRoomAs;
 import dchat.chat.command.RoomCommand.SetTopic;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.message.ConversationHistory;
+import dchat.chat.message.ConversationHistory.PageRequest;
 import dchat.chat.message.ConversationHistory.PageRequest.Direction;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,6 +91,19 @@ class GovernedRoomsTest {
         .toList();
   }
 
+  private List<String> pageOf(String name) {
+    return new ConversationHistory(node.queries)
+            .page(
+                OptionalLong.of(people.account(name)),
+                new Conversation.InRoom("plans"),
+                new PageRequest(0, PageRequest.Direction.AFTER, 100))
+            .orElseThrow()
+            .items()
+            .stream()
+            .map(message -> message.text().orElseThrow())
+            .toList();
+  }
+
   private List<String> readBy(String name) {
     return readBy(OptionalLong.of(people.account(name)));
   }
@@ -144,6 +158,8 @@ class GovernedRoomsTest {
     assertThat(readBy("bob")).containsExactly("by bob", "by a guest", "secret");
     assertThat(readBy("cat")).containsExactly("by bob", "by a guest");
     assertThat(readBy(OptionalLong.empty())).containsExactly("by bob", "by a guest");
+    assertThat(pageOf("bob")).containsExactly("by bob", "by a guest", "secret");
+    assertThat(pageOf("cat")).containsExactly("by bob", "by a guest");
     assertThat(node.queries.eventsAfter(away, 9, OptionalLong.of(people.account("cat"))))
         .as("who was away learns that the room is back")
         .hasSize(1);
