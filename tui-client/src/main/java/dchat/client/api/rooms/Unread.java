@@ -23,14 +23,13 @@ public record Unread(
    * One conversation.
    *
    * @param unread messages of others; for a room, it may be 1 however many there are
-   * @param marker the index of the last message that was read
+   * @param marker the messages after this index are unread
    * @param mentions the unread items of Activity
    * @param level empty if the node doesn't know levels and mentions
    */
   public record Entry(
       int unread,
       long marker,
-      OptionalLong firstUnread,
       int mentions,
       OptionalLong firstMention,
       Optional<Level> level,
@@ -38,8 +37,7 @@ public record Unread(
       boolean joined) {
     /** A room that isn't listed. */
     public static final Entry UNJOINED =
-        new Entry(
-            0, 0, OptionalLong.empty(), 0, OptionalLong.empty(), Optional.empty(), false, false);
+        new Entry(0, 0, 0, OptionalLong.empty(), Optional.empty(), false, false);
   }
 
   /** Reads the answer of {@link AttentionCalls#unread}, or that part of a snapshot. */
@@ -64,7 +62,6 @@ public record Unread(
     return new Entry(
         Math.max(0, node.path("unread").asInt()),
         node.path("marker").asLong(),
-        Json.number(node, "firstUnread"),
         Math.max(0, node.path("mentions").asInt()),
         Json.number(node, "firstMention"),
         Json.optional(node, "level").flatMap(Level::named),

@@ -119,8 +119,9 @@ public record Reading(Counts counts, Position position, OptionalLong since, Phas
    */
   Reading told(Unread.Entry entry, long cursor, boolean afterGap, Lines loaded, Reader reader) {
     int unread = entry.joined() ? entry.unread() : 0;
+    // Older nodes give the marker 0 for history that isn't unread, but they count exactly.
     OptionalLong first =
-        reader.getsCauses() ? entry.firstUnread() : loaded.firstOf(unread, reader.name());
+        reader.getsCauses() ? OptionalLong.empty() : loaded.firstOf(unread, reader.name());
     long marker = Math.max(entry.marker(), first.orElse(0) - 1);
     List<Line> calls = unread == 0 ? List.of() : calls(loaded, marker, reader);
     Counts told =

@@ -111,14 +111,7 @@ public final class TestClient {
             entries.put(
                 id,
                 new Unread.Entry(
-                    count,
-                    0,
-                    OptionalLong.empty(),
-                    0,
-                    OptionalLong.empty(),
-                    Optional.empty(),
-                    false,
-                    true)));
+                    count, 0, 0, OptionalLong.empty(), Optional.empty(), false, true)));
     return new Unread(cursor, entries, Optional.empty());
   }
 
