@@ -21,6 +21,7 @@ import dchat.client.tui.text.Emoji;
 import dchat.client.tui.text.TextSplitter;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.Timeline;
+import dchat.client.tui.view.Viewport;
 import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +61,16 @@ public final class Keys {
     this.newId = newId;
   }
 
-  Step press(Model model, Key key) {
+  Step press(Model before, Key key) {
+    // The rows that notices have covered weren't seen, so the next page has to begin with them.
+    int covered =
+        key.name() == Key.Name.PAGE_DOWN && before.pane().mode() instanceof Mode.Typing
+            ? Viewport.of(timeline, before).notices().size()
+            : 0;
+    Model model = before.ui(before.ui().touched(before.now()));
+    if (covered > 0) {
+      return Step.of(scroll(model, covered - page(model)));
+    }
     if (key.equals(Key.control('l'))) {
       return Step.of(model, new Cmd.Redraw());
     }
@@ -364,8 +374,8 @@ public final class Keys {
         model.ui().sidebars(new Ui.Sidebars(shown.rooms() ^ rooms, shown.people() ^ people)));
   }
 
-  private static int page(Model model) {
-    return Math.max(1, Layout.of(model).height() - 2);
+  private int page(Model model) {
+    return Math.max(1, Viewport.of(timeline, model).height() - 2);
   }
 
   /** Returns to the newest messages. */

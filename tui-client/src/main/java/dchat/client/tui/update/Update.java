@@ -87,7 +87,7 @@ public final class Update {
 
   private Step react(Model model, Msg msg) {
     return switch (msg) {
-      case Msg.Pressed(Key key) -> keys.press(model.ui(model.ui().touched(model.now())), key);
+      case Msg.Pressed(Key key) -> keys.press(model, key);
       case Msg.Pasted(String text) -> keys.paste(model, text);
       case Msg.Focused(boolean here) ->
           Step.of(model.ui(model.ui().touched(here ? model.now() : Instant.EPOCH)));

@@ -1,6 +1,7 @@
 package dchat.client.tui.view;
 
 import dchat.client.api.Outcome;
+import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Activity;
 import dchat.client.tui.model.DisplayNames;
@@ -80,7 +81,9 @@ public final class ActivityPage {
     String author =
         switch (message.standing()) {
           case MEMBER -> names.of(message.user());
-          case GUEST -> Line.guest(message.user());
+          // Only members add people, and that event doesn't say so.
+          case GUEST ->
+              item.cause() == Cause.ADDED ? names.of(message.user()) : Line.guest(message.user());
           case GONE -> message.user() + " (deleted)";
         };
     String deed =

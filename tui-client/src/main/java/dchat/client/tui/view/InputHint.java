@@ -3,14 +3,11 @@ package dchat.client.tui.view;
 import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.ProfileCalls.Status;
 import dchat.client.text.Formats;
-import dchat.client.tui.model.Conversation;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mentionable;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.text.Paragraph;
 import dchat.client.unicode.Sanitizer;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -18,7 +15,6 @@ import java.util.stream.Stream;
 
 /** What stands at the end of the input's row: mostly the status of those who are written to. */
 public final class InputHint {
-  private static final Duration NOTICE_TIME = Duration.ofSeconds(10);
 
   private InputHint() {}
 
@@ -38,25 +34,10 @@ public final class InputHint {
                 answered,
                 partners(model.chat().current()).stream())
             .flatMap(some -> some);
-    return hiddenNotice(model)
-        .filter(notice -> typed.isEmpty())
-        .orElseGet(
-            () ->
-                names
-                    .flatMap(name -> about(model, name).stream())
-                    .distinct()
-                    .collect(Collectors.joining("; ")));
-  }
-
-  /** Returns a new notice that the reader has scrolled away from, such as a copied link. */
-  private static Optional<String> hiddenNotice(Model model) {
-    Conversation room = model.chat().currentRoom();
-    return room.lines().reversed().stream()
-        .takeWhile(line -> model.pane().scroll().back() > 0)
-        .filter(Line::isLocal)
-        .findFirst()
-        .filter(notice -> notice.at().plus(NOTICE_TIME).isAfter(model.now()))
-        .map(notice -> Sanitizer.line(notice.text()));
+    return names
+        .flatMap(name -> about(model, name).stream())
+        .distinct()
+        .collect(Collectors.joining("; "));
   }
 
   /** Returns the other people of a direct conversation; nobody for a room. */

@@ -1,7 +1,6 @@
 package dchat.client.tui.view;
 
 import dchat.client.tui.model.Conversation;
-import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.text.Canvas;
 import dchat.client.tui.text.Row;
@@ -23,7 +22,7 @@ final class TimelinePane {
     boolean gone = model.chat().currentRoom().gone().isPresent();
     boolean isBack = end < rows.size() || !model.chat().currentRoom().loaded().live();
     List<Row> shown = new ArrayList<>(rows.subList(Math.max(0, end - height), end));
-    List<Row> notices = isBack ? recentNotices(port) : List.of();
+    List<Row> notices = isBack ? port.notices() : List.of();
     shown.subList(Math.clamp(height - notices.size(), 0, shown.size()), shown.size()).clear();
     shown.addAll(notices);
     int top = layout.top() + height - shown.size();
@@ -40,21 +39,6 @@ final class TimelinePane {
       canvas.putBefore(
           layout.top(), layout.timelineEnd() - 1, " ^ unread above: Alt-u, /read ", Tone.SELECTED);
     }
-  }
-
-  /** Returns the notices since the last key. They stand at the end, where the reader isn't. */
-  private static List<Row> recentNotices(Viewport port) {
-    Model model = port.model();
-    List<Row> rows =
-        model.chat().currentRoom().lines().stream()
-            .filter(
-                line ->
-                    line.isLocal()
-                        && Marks.isAttentive(model)
-                        && !line.at().isBefore(model.ui().touched()))
-            .flatMap(line -> port.timeline().rows(model, line, port.width()).stream())
-            .toList();
-    return rows.subList(Math.max(0, rows.size() - port.height() / 2), rows.size());
   }
 
   private static String below(Model model) {

@@ -2,6 +2,7 @@ package dchat.client.tui.view;
 
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
@@ -45,15 +46,32 @@ public record Viewport(Timeline timeline, Model model, List<Row> tray, int width
       below.add(rows);
       rows += timeline.height(model, i, width);
     }
-    // There is a rule above the oldest line, and a hint covers the last row.
+    // There is a rule above the oldest line, and a hint or notices cover the last rows.
     int back = Math.clamp(rows + 1 - height, 0, wanted);
-    int lowest = back > 0 ? back + 1 : 0;
+    int lowest = back + Math.max(notices().size(), back > 0 ? 1 : 0);
     return IntStream.range(0, Layout.of(model).isTooSmall() ? 0 : below.size())
         .filter(i -> below.get(i) >= lowest && below.get(i) < back + height)
         .mapToObj(i -> lines.get(lines.size() - 1 - i))
         .filter(line -> !line.isLocal())
         .toList()
         .reversed();
+  }
+
+  /**
+   * Returns the notices since the last key, if the reader isn't at the end, where they stand. They
+   * cover the last rows.
+   */
+  public List<Row> notices() {
+    Conversation room = model.chat().currentRoom();
+    if (model.pane().scroll().back() == 0 && room.loaded().live() || !Marks.isAttentive(model)) {
+      return List.of();
+    }
+    List<Row> rows =
+        room.lines().stream()
+            .filter(line -> line.isLocal() && !line.at().isBefore(model.ui().touched()))
+            .flatMap(line -> timeline.rows(model, line, width).stream())
+            .toList();
+    return rows.subList(Math.max(0, rows.size() - height / 2), rows.size());
   }
 
   /** Returns how far to scroll back so that the lines from an index on begin near the top. */

@@ -105,6 +105,18 @@ class ReadingTest {
   }
 
   @Test
+  void messages_that_a_notice_has_covered_are_shown_on_the_next_page() {
+    awayAfterLine(10, 200);
+    ann.connect().c.enter("/room ops");
+    List.of("one", "two", "three", "four").forEach(text -> c.send(new Msg.Told(text, false)));
+    assertThat(ann.settle().c.screen()).contains("line 25.", "four").doesNotContain("line 26.");
+    assertThat(ann.marker(OPS)).isEqualTo(26);
+    assertThat(ann.press(Key.Name.PAGE_DOWN).c.screen())
+        .contains("line 26.")
+        .doesNotContain("unread above");
+  }
+
+  @Test
   void messages_that_scrolled_by_while_the_reader_was_away_stay_unread() {
     ann.chatter("ops", 1).connect().enter("/room ops");
     c.send(new Msg.Focused(false));
