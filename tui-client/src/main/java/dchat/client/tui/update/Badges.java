@@ -2,18 +2,24 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Mentions;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Unread;
 import dchat.client.tui.model.Attention;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Conversation;
+import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Reports;
 import dchat.client.tui.model.Step;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -26,6 +32,14 @@ final class Badges {
   private static final Duration PAUSE = Duration.ofMillis(500);
 
   private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(3);
+
+  private static final MessageDetails ADDED =
+      new MessageDetails(
+          Optional.empty(),
+          Map.of(),
+          Map.of(),
+          List.of(),
+          new Mentions(List.of(), Optional.of(Cause.ADDED)));
 
   private Badges() {}
 
@@ -107,8 +121,47 @@ final class Badges {
         chat = chat.change(message.conversation(), room -> room.counted(message, model.reader()));
       }
     }
-    return ActivityKeys.reload(
-        refresh(model.chat(chat), now.stale(), Optional.empty(), now.notBefore()));
+    Step step =
+        ActivityKeys.reload(
+            refresh(model.chat(chat), now.stale(), Optional.empty(), now.notBefore()));
+    for (ConversationId id : model.chat().ids()) {
+      step = model.chat().room(id).mentions() == 0 ? step.then(m -> announceAdding(m, id)) : step;
+    }
+    return step;
+  }
+
+  /**
+   * Says who has added the reader to a private room. The stream reports that like any room that
+   * appears, so only the badge tells.
+   */
+  private static Step announceAdding(Model model, ConversationId id) {
+    Conversation room = model.chat().room(id);
+
+    return room.reading().firstMention().stream()
+        .boxed()
+        .flatMap(index -> room.lines().stream().filter(line -> line.index() == index))
+        .filter(line -> line.kind() == Line.Kind.EVENT)
+        .map(
+            line ->
+                new ChatEvent(
+                    line.index(),
+                    ChatEvent.Type.ROOM_ADD,
+                    line.user(),
+                    "",
+                    id,
+                    line.id(),
+                    line.at(),
+                    ChatEvent.Standing.MEMBER,
+                    ADDED))
+        .filter(Chat::isReturn)
+        .findFirst()
+        .map(
+            event ->
+                Notifications.onEvent(
+                    model,
+                    model.chat(model.chat().with(event, model.reader(), model.now(), false)),
+                    event))
+        .orElseGet(() -> Step.of(model));
   }
 
   private static Model refresh(

@@ -19,9 +19,7 @@ import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Ui;
 import dchat.client.tui.text.Emoji;
 import dchat.client.tui.text.TextSplitter;
-import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.Timeline;
-import dchat.client.tui.view.Viewport;
 import dchat.client.unicode.Sanitizer;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +38,7 @@ public final class Keys {
   /** How many rows one step of the mouse wheel scrolls. */
   static final int WHEEL_ROWS = 3;
 
-  private final Timeline timeline;
+  private final Scrolling scrolling;
   private final SlashCommands commands;
   private final Prompts prompts;
   private final Picker picker;
@@ -55,21 +53,21 @@ public final class Keys {
       Supplier<String> newId) {
     this.picker = picker;
     this.pages = new Pages(timeline, picker);
-    this.timeline = timeline;
+    this.scrolling = new Scrolling(timeline, picker);
     this.commands = commands;
     this.prompts = new Prompts(new RoomCommands(newId), signingIn, newId);
     this.newId = newId;
   }
 
   Step press(Model before, Key key) {
-    // The rows that notices have covered weren't seen, so the next page has to begin with them.
+
     int covered =
         key.name() == Key.Name.PAGE_DOWN && before.pane().mode() instanceof Mode.Typing
-            ? Viewport.of(timeline, before).notices().size()
+            ? scrolling.covered(before)
             : 0;
     Model model = before.ui(before.ui().touched(before.now()));
     if (covered > 0) {
-      return Step.of(scroll(model, covered - page(model)));
+      return Step.of(scrolling.scroll(model, covered - scrolling.page(model)));
     }
     if (key.equals(Key.control('l'))) {
       return Step.of(model, new Cmd.Redraw());
@@ -79,7 +77,8 @@ public final class Keys {
     }
     boolean isWheel = key.name() == Key.Name.WHEEL_UP || key.name() == Key.Name.WHEEL_DOWN;
     if (isWheel && !(isPage(model.pane().mode()))) {
-      return Step.of(scroll(model, key.name() == Key.Name.WHEEL_UP ? WHEEL_ROWS : -WHEEL_ROWS));
+      return Step.of(
+          scrolling.scroll(model, key.name() == Key.Name.WHEEL_UP ? WHEEL_ROWS : -WHEEL_ROWS));
     }
     Mode mode = model.pane().mode();
     boolean leadsOn =
@@ -183,11 +182,13 @@ public final class Keys {
                   .toLine(1)
                   .map(moved -> edit(model, moved))
                   .orElseGet(() -> history(model, pane.history().forward(pane.editor().text()))));
-      case PAGE_UP -> Step.of(scroll(model, page(model)));
-      case PAGE_DOWN -> Step.of(scroll(model, -page(model)));
+      case PAGE_UP -> Step.of(scrolling.scroll(model, scrolling.page(model)));
+      case PAGE_DOWN -> Step.of(scrolling.scroll(model, -scrolling.page(model)));
       case HOME ->
           Step.of(
-              pane.editor().isEmpty() ? scroll(model, Integer.MAX_VALUE / 2) : edited(model, key));
+              pane.editor().isEmpty()
+                  ? scrolling.scroll(model, Integer.MAX_VALUE / 2)
+                  : edited(model, key));
       case END -> Step.of(pane.editor().isEmpty() ? skipToNow(model) : edited(model, key));
       case F1 -> Step.of(commands.help(model));
       case F3 -> ActivityKeys.open(model, false);
@@ -374,10 +375,6 @@ public final class Keys {
         model.ui().sidebars(new Ui.Sidebars(shown.rooms() ^ rooms, shown.people() ^ people)));
   }
 
-  private int page(Model model) {
-    return Math.max(1, Viewport.of(timeline, model).height() - 2);
-  }
-
   /** Returns to the newest messages. */
   static Model toNow(Model model) {
     return model
@@ -391,22 +388,6 @@ public final class Keys {
         .change(
             model.chat().current(),
             room -> room.unread() > 0 ? room.phase(Reading.Phase.SKIPPING) : room);
-  }
-
-  /**
-   * Scrolls back by {@code rows}, at most to the oldest line. Near it, older messages are
-   * requested.
-   */
-  private Model scroll(Model model, int rows) {
-    Layout layout = Layout.of(model);
-    int wanted = Math.max(0, model.pane().scroll().back() + rows);
-    int all =
-        timeline.committed(model, layout.timelineWidth() - 1, wanted + 2 * layout.height()).size();
-    int furthest = Math.max(0, all - layout.height());
-    Model scrolled =
-        model.pane(model.pane().scroll(Math.min(wanted, furthest), model.pane().scroll().below()));
-    boolean nearTheTop = rows > 0 && wanted + layout.height() > furthest;
-    return nearTheTop ? wantOlder(scrolled) : scrolled;
   }
 
   static Model wantOlder(Model model) {

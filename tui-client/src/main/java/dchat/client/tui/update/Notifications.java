@@ -81,8 +81,11 @@ final class Notifications {
     boolean young =
         model.link().isNew(event.index())
             || model.chat().presence().age(event.at(), model.now()).compareTo(YOUNG) < 0;
+    // The marker of an empty room may be past the entry that has added the reader.
     boolean read =
-        model.chat().has(conversation) && model.chat().room(conversation).isMarked(event.index());
+        event.type() != ChatEvent.Type.ROOM_ADD
+            && model.chat().has(conversation)
+            && model.chat().room(conversation).isMarked(event.index());
     boolean seen = Marks.isWatching(model, conversation) && !Keys.isPage(model.pane().mode());
     return young && !read && !seen && model.chat().attention().pause(model.now()).isEmpty();
   }

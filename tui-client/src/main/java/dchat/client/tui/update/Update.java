@@ -16,7 +16,6 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Identity;
-import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Mentionable;
@@ -31,7 +30,6 @@ import dchat.client.tui.model.Reports;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Typing;
 import dchat.client.tui.outbox.Outbox;
-import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.View;
 import java.net.URI;
@@ -51,6 +49,7 @@ public final class Update {
   private final Keys keys;
   private final Picker picker;
   private final ReadingPosition position;
+  private final Scrolling scrolling;
   private final boolean asksForPasswords;
 
   /**
@@ -63,6 +62,7 @@ public final class Update {
     this.position = new ReadingPosition(timeline);
     this.asksForPasswords = asksForPasswords;
     this.picker = new Picker(timeline, newId);
+    this.scrolling = new Scrolling(timeline, picker);
     this.keys =
         new Keys(timeline, new SlashCommands(newId, picker), new SigningIn(newId), picker, newId);
   }
@@ -72,7 +72,7 @@ public final class Update {
         react(model, msg)
             .then(m -> Step.of(asksForPasswords ? SigningIn.askWhenDue(m) : m))
             .then(m -> Step.of(Audiences.askWhenDue(m)))
-            .then(after -> Step.of(keepPlaceForNotices(model, after)))
+            .then(after -> Step.of(scrolling.keepPlaceForNotices(model, after)))
             .then(OwnRooms::visit)
             .then(after -> position.update(model, after))
             .then(Marks::update)
@@ -80,7 +80,7 @@ public final class Update {
             .then(after -> Typing.report(model, after))
             .then(after -> Preferences.keepList(model, after));
     for (Pane pane : step.model().chat().panes().all()) {
-      step = step.then(m -> load(m, pane));
+      step = step.then(m -> Scrolling.load(m, pane));
     }
     return step;
   }
@@ -334,7 +334,9 @@ public final class Update {
         missed(after, event)
             .inPaneOf(
                 conversation,
-                m -> keepPlace(before, Rooms.settle(before, m, Optional.of(event)), event));
+                m ->
+                    scrolling.keepPlace(
+                        before, Rooms.settle(before, m, Optional.of(event)), event));
     if (own && event.type() == ChatEvent.Type.ROOM_ADD) {
       after = Rooms.enter(after, conversation);
     }
@@ -381,61 +383,6 @@ public final class Update {
         model
             .chat()
             .presence(presence.typing(presence.typing().with(conversation, user, model.now()))));
-  }
-
-  /** Keeps the text in place when new lines arrive while the reader has scrolled back. */
-  private Model keepPlace(Model before, Model after, ChatEvent event) {
-    ConversationId conversation = event.conversation();
-    Pane.Scroll scroll = before.pane().scroll();
-    boolean moves =
-        scroll.back() > 0
-            && !event.type().changesMessage()
-            && conversation.equals(before.chat().current())
-            && conversation.equals(after.chat().current())
-            && before.chat().currentRoom().loaded().live();
-    if (!moves) {
-      return after;
-    }
-    Model kept = picker.inPlace(before, after);
-    return kept.pane(kept.pane().scroll(kept.pane().scroll().back(), scroll.below() + 1));
-  }
-
-  /** The same for notices of this program, which are also added at the end. */
-  private Model keepPlaceForNotices(Model before, Model after) {
-    List<Line> old = before.chat().currentRoom().lines();
-    List<Line> lines = after.chat().currentRoom().lines();
-    boolean moves =
-        before.pane().scroll().back() > 0
-            && before.pane().scroll().equals(after.pane().scroll())
-            && before.chat().current().equals(after.chat().current())
-            && !old.isEmpty()
-            && lines.size() > old.size()
-            && lines.get(old.size() - 1) == old.getLast();
-    return moves ? picker.inPlace(before, after) : after;
-  }
-
-  /**
-   * Requests what the reader needs next in a pane, if a node can answer. Not before the stream has
-   * begun, because it sends the newer messages.
-   */
-  private static Step load(Model model, Pane pane) {
-    Conversation conversation = model.chat().room(pane.conversation());
-    boolean mayRead = !conversation.id().isDirect() || model.identity() instanceof Identity.Member;
-    boolean possible =
-        mayRead
-            && conversation.gone().isEmpty()
-            && model.link().isConnected()
-            && model.chat().lastIndex() != Line.LOCAL;
-    int height = Layout.of(model).height();
-    return Optional.of(conversation.loaded())
-        .filter(loaded -> possible)
-        .flatMap(loaded -> loaded.due(height, pane.scroll().back() < height))
-        .map(
-            part ->
-                Step.of(
-                    model.change(conversation.id(), t -> t.asked(part)),
-                    new Cmd.GetPart(conversation.id(), part)))
-        .orElseGet(() -> Step.of(model));
   }
 
   private static Step onPolled(Model model, Survey survey) {

@@ -57,6 +57,7 @@ final class Account {
   String role = "member";
   private final List<String> rooms = new ArrayList<>(List.of("general"));
   private final List<ChatEvent> messages = new ArrayList<>();
+  private final Set<Long> additions = new HashSet<>();
   private final Set<Long> readItems = new HashSet<>();
   private final Set<ConversationId> visited = new HashSet<>();
   private Optional<String> pausedUntil = Optional.empty();
@@ -112,6 +113,26 @@ final class Account {
       c.stream(new StreamEvent.Happened(message));
     }
     return index;
+  }
+
+  /** Bob adds ann to a private room. The event has no cause, but there is an item of Activity. */
+  Account addedTo(String room) {
+    post(room, "", Optional.empty());
+    rooms.add(room);
+    joined.add(room);
+    additions.add(index);
+    c.stream(
+        new StreamEvent.Happened(
+            new ChatEvent(
+                index,
+                ChatEvent.Type.ROOM_ADD,
+                "bob",
+                "",
+                ConversationId.room(room),
+                "room " + index,
+                c.model.now(),
+                ChatEvent.Standing.MEMBER)));
+    return settle();
   }
 
   /** Connects the client. The snapshot has no messages, as if many had come since. */
@@ -254,7 +275,7 @@ final class Account {
   }
 
   private boolean isUnreadItem(ChatEvent message) {
-    return message.cause().isPresent()
+    return (message.cause().isPresent() || additions.contains(message.index()))
         && message.index() > marker(message.conversation())
         && !readItems.contains(message.index());
   }

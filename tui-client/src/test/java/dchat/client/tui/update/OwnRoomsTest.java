@@ -55,6 +55,15 @@ class OwnRoomsTest {
   }
 
   @Test
+  void being_added_to_a_private_room_rings_once_and_says_by_whom() {
+    ann.connect().addedTo("war").enter("/star");
+    assertThat(c.requested(Cmd.Notify.class))
+        .containsExactly(new Cmd.Notify("#war bob", "added you to the room", Optional.empty()));
+    assertThat(c.texts("war")).containsExactly("bob added you to the room");
+    assertThat(ann.badge("war")).isOne();
+  }
+
+  @Test
   void leaving_a_private_room_asks_first() {
     ann.privateRooms.add("secret");
     ann.connect().enter("/room secret").enter("/leave");

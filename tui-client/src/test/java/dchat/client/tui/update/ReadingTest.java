@@ -109,10 +109,10 @@ class ReadingTest {
     awayAfterLine(10, 200);
     ann.connect().c.enter("/room ops");
     List.of("one", "two", "three", "four").forEach(text -> c.send(new Msg.Told(text, false)));
-    assertThat(ann.settle().c.screen()).contains("line 25.", "four").doesNotContain("line 26.");
-    assertThat(ann.marker(OPS)).isEqualTo(26);
+    assertThat(ann.settle().c.screen()).contains("line 24.", "four").doesNotContain("line 25.");
+    assertThat(ann.marker(OPS)).isEqualTo(25);
     assertThat(ann.press(Key.Name.PAGE_DOWN).c.screen())
-        .contains("line 26.")
+        .contains("line 25.")
         .doesNotContain("unread above");
   }
 
