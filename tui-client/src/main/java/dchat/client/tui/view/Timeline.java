@@ -35,8 +35,8 @@ public final class Timeline {
 
   private static final String ACTION = "* ";
 
-  /** The space for authors on a wide screen. */
-  private static final int LONGEST_NAME = 18;
+  /** The width of the column for {@code --} and {@code you} if names stand above the text. */
+  private static final int SIGN_WIDTH = 3;
 
   private final ZoneId zone;
   private final DateTimeFormatter time;
@@ -163,16 +163,18 @@ public final class Timeline {
         name -> model.chat().roomNamed(name).isPresent());
   }
 
-  /** Puts time and author before a message, or above it if the name is too long for its column. */
+  /** Puts time and author before a message, or above it if names are too long for a column. */
   private List<Row> signed(
       Model model, Line line, String name, Tone tone, Function<List<Row.Span>, List<Row>> body) {
-    if (Grapheme.width(name) <= nickWidth(model)) {
+    boolean allAbove = hasLongNames(model);
+    if (!allAbove && Grapheme.width(name) <= nickWidth(model)) {
       return body.apply(head(model, line.at(), name, tone));
     }
     List<Row.Span> time = List.of(new Row.Span(time(line.at()) + " ", Tone.QUIET));
     int width = Layout.of(model).timelineWidth() - 1;
     List<Row> rows = new ArrayList<>(Row.wrap(time, List.of(new Row.Span(name, tone)), width));
-    rows.addAll(body.apply(Row.indent(new Row(time).width() + nickWidth(model) + 1)));
+    rows.addAll(
+        body.apply(Row.indent(new Row(time).width() + (allAbove ? 0 : nickWidth(model) + 1))));
     return rows;
   }
 
@@ -189,12 +191,16 @@ public final class Timeline {
         .orElse(line);
   }
 
-  /** Returns the width of the author's column, where display names need more room. */
+  /** Where people have full names, a column for them would leave too little room for the text. */
+  private static boolean hasLongNames(Model model) {
+    int column = Layout.of(model).nickWidth();
+    return model.chat().displayNames().byAccount().values().stream()
+        .anyMatch(shown -> shown.name().length() > column);
+  }
+
+  /** Returns the width of the author's column. */
   private static int nickWidth(Model model) {
-    Layout layout = Layout.of(model);
-    return model.chat().displayNames().byAccount().isEmpty() || layout.isNarrow()
-        ? layout.nickWidth()
-        : Math.clamp(layout.timelineWidth() / 5, layout.nickWidth(), LONGEST_NAME);
+    return hasLongNames(model) ? SIGN_WIDTH : Layout.of(model).nickWidth();
   }
 
   private List<Row> remark(Model model, Line line, Tone tone, int width) {

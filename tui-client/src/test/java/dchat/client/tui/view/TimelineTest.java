@@ -67,6 +67,6 @@ class TimelineTest {
     receive("'type':'chat','id':'m','text':'hello'");
     assertThat(lastMessage())
         .map(row -> row.spans().stream().map(Row.Span::text).collect(Collectors.joining()))
-        .containsExactly("14:00 Robert Lindqvist-Berg @bob", "               hello");
+        .containsExactly("14:00 Robert Lindqvist-Berg @bob", "      hello");
   }
 }
