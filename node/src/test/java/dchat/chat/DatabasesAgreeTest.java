@@ -12,7 +12,9 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.SessionRef;
 import dchat.chat.event.ChatEvent;
+import dchat.chat.event.EventFeed;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.event.StreamScope;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
 import dchat.chat.push.NewsQueries;
@@ -119,6 +121,10 @@ class DatabasesAgreeTest {
       answers.add(push.devicesOf(account));
       news.between(300, 320).forEach(one -> answers.add(Set.copyOf(news.readersOf(one, account))));
       answers.add(personal.arrival(chat, account, 20, 5));
+      var scope = StreamScope.joined(account, List.of("room1"));
+      answers.add(personal.arrival(chat, scope, 20, 5));
+      var feed = new EventFeed<>(chat, ChatFixture.AT_ONCE, EventFeed.Limits.DEFAULT, e -> e);
+      answers.add(feed.poll(100, 200, scope).join());
       answers.add(personal.partner(account, name.toUpperCase(Locale.ROOT)));
       for (OptionalLong reader :
           List.of(OptionalLong.empty(), OptionalLong.of(accounts.getFirst()))) {

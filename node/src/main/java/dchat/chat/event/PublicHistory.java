@@ -173,10 +173,11 @@ public final class PublicHistory {
   private static List<Event> merged(
       Page<ChatEvent> stored, Page<Event> own, long upTo, int maxEvents) {
     long end = Math.min(end(stored), upTo);
-    List<Event> all = Stream.concat(stored.items().stream(), own.items().stream())
-        .filter(event -> event.index() <= end)
-        .sorted(Comparator.comparingLong(Event::index))
-        .toList();
+    List<Event> all =
+        Stream.concat(stored.items().stream(), own.items().stream())
+            .filter(event -> event.index() <= end)
+            .sorted(Comparator.comparingLong(Event::index))
+            .toList();
     long last = all.size() > maxEvents ? all.get(maxEvents - 1).index() : end;
     return all.stream().takeWhile(event -> event.index() <= last).toList();
   }
