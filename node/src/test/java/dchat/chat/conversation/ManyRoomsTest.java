@@ -114,6 +114,8 @@ class ManyRoomsTest {
   private static void timeStreamsOfJoinedRooms(ChatFixture node, People people, int seen) {
     var history = new ConversationHistory(node.queries);
     long account = people.account("member2");
+    // The first session has expired after a million messages.
+    people.signIn("member2", account);
     IntSupplier snapshot =
         () ->
             history
