@@ -14,15 +14,19 @@ import dchat.chat.command.Mentions;
 import dchat.chat.command.RoomCommand;
 import dchat.chat.event.EventFeed.Batch;
 import dchat.chat.event.EventFeed.Limits;
+import dchat.chat.message.ConversationHistory;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,6 +147,34 @@ class ScopedFeedTest {
     assertThat(rendered)
         .map(event -> ((ChatEvent) event).details().mentioned().cause().isPresent())
         .containsExactly(true, false);
+  }
+
+  @Test
+  void the_snapshot_has_the_newest_lines_of_many_joined_rooms() {
+    int rooms = 80;
+    int lines = 60;
+    int linesPerRoom = 2;
+    node.commit(
+        IntStream.range(0, rooms)
+            .mapToObj(room -> people.create("olga", "room" + room))
+            .toArray(LogCommand[]::new));
+    node.commit(join("room0", false));
+    var random = new Random(1);
+    List<String> written = random.ints(300, 0, rooms).mapToObj(room -> "room" + room).toList();
+    long before = node.chat.lastAppliedIndex();
+    node.commit(written.stream().map(this::post).toArray(LogCommand[]::new));
+
+    List<Long> expected = new ArrayList<>();
+    for (int i = written.size() - 1; expected.size() < lines; i--) {
+      int newer = Collections.frequency(written.subList(i + 1, written.size()), written.get(i));
+      if (newer < linesPerRoom && !written.get(i).equals("room0")) {
+        expected.addFirst(before + 1 + i);
+      }
+    }
+    var history = new ConversationHistory(node.queries);
+    assertThat(history.arrival(node.queries, scope, lines, linesPerRoom).snapshot().lines())
+        .map(ChatEvent::index)
+        .isEqualTo(expected);
   }
 
   private EventFeed<Long> feed(EventFeed.Threads threads) {
