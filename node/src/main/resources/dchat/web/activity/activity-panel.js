@@ -9,7 +9,7 @@
 
 import { shownName, titleOf } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
-import { clean, dayWords, momentOf, timeOf } from '../messages/text.js';
+import { dayWords, momentOf, oneLine, timeOf } from '../messages/text.js';
 import { Pages } from '../page/forms.js';
 import { Component, h } from '../preact.js';
 import { conversationOf, keyIn } from '../state/conversation.js';
@@ -85,7 +85,7 @@ function row({ index, cause, read, message }, model, actions) {
       at && h('time', { dateTime: at, title: momentOf(at) }, `${dayWords(at, model.now)}, ${timeOf(at)}`),
     ),
     h('span', null, h('b', null, h('bdi', null, author)), ' ', CAUSES[cause] ?? CAUSES.mention),
-    cause === 'reply' && quote?.text && h('span', { class: 'asked', dir: 'auto' }, clean(quote.text)),
-    text && h('span', { class: 'said', dir: 'auto' }, clean(text).slice(0, 300)),
+    cause === 'reply' && quote?.text && h('span', { class: 'asked', dir: 'auto' }, oneLine(quote.text)),
+    text && h('span', { class: 'said', dir: 'auto' }, oneLine(text)),
   );
 }
