@@ -213,6 +213,8 @@ function dispatch(message) {
     keeper.follow(before, model);
     push.follow(before, model);
     connection.widen();
+    // A marker that waits would also pass a mention that an edit adds after the reader has left.
+    if (Object.values(before.panes).some(({ id, chat }) => model.panes[id]?.chat !== chat)) world.markers.send();
     if (model.preferencesAt > before.preferencesAt) load(api.saved());
     if (isTimeToOffer(before, model)) model = { ...model, offersNotifications: true };
     // On a slow device, the next key comes before the next frame, and it already belongs to the new dialog or conversation.

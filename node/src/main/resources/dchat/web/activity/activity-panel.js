@@ -72,7 +72,11 @@ function row({ index, cause, read, message }, model, actions) {
     if (cause === 'added') actions.open(chat.key);
     else actions.jump(message);
   }
-  const author = shownName(model, message.from ?? message.user, Boolean(message.from || message.member || cause === 'added'));
+  const author = shownName(
+    model,
+    message.from ?? message.user,
+    Boolean(message.from || message.member || cause === 'added'),
+  );
   const { at, quote, text } = message;
   return h(
     'button',

@@ -29,23 +29,32 @@ export class Dialog extends Component {
     }
     // What had the focus may be gone, for example after signing in. On a phone, this would open the keyboard.
     queueMicrotask(() => {
-      if (document.activeElement === document.body && matchMedia('(hover: hover)').matches) document.getElementById(inputId(MAIN))?.focus();
+      if (document.activeElement === document.body && matchMedia('(hover: hover)').matches)
+        document.getElementById(inputId(MAIN))?.focus();
     });
   }
 
   render() {
     const { children, actions, problem } = this.props;
-    return h('dialog', {
-      ref: (/** @type {HTMLDialogElement | null} */ box) => { this.box = box; },
-      // The browser reports "close" only with its next frame. By then, the reader may have opened this dialog again.
-      onCancel: (/** @type {Event} */ event) => event.target === this.box && actions.dialog(null),
-      // Also called after the dialog was removed, when the next one may be open.
-      onClose: () => this.box && actions.dialog(null),
-      // Somebody who selects a text may let go of the mouse outside.
-      onPointerDown: (/** @type {Event} */ event) => { this.outside = event.target === this.box; },
-      onClick: (/** @type {Event} */ event) => this.outside && event.target === this.box && actions.dialog(null),
-    }, h('div', { class: 'inside' }, children),
+    return h(
+      'dialog',
+      {
+        ref: (/** @type {HTMLDialogElement | null} */ box) => {
+          this.box = box;
+        },
+        // The browser reports "close" only with its next frame. By then, the reader may have opened this dialog again.
+        onCancel: (/** @type {Event} */ event) => event.target === this.box && actions.dialog(null),
+        // Also called after the dialog was removed, when the next one may be open.
+        onClose: () => this.box && actions.dialog(null),
+        // Somebody who selects a text may let go of the mouse outside.
+        onPointerDown: (/** @type {Event} */ event) => {
+          this.outside = event.target === this.box;
+        },
+        onClick: (/** @type {Event} */ event) => this.outside && event.target === this.box && actions.dialog(null),
+      },
+      h('div', { class: 'inside' }, children),
       problem && h('p', { class: 'trouble', role: 'alert' }, problem),
-      h('button', { class: 'quiet dismiss', 'aria-label': 'Close dialog', onClick: () => actions.dialog(null) }, '×'));
+      h('button', { class: 'quiet dismiss', 'aria-label': 'Close dialog', onClick: () => actions.dialog(null) }, '×'),
+    );
   }
 }

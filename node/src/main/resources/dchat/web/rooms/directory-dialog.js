@@ -90,12 +90,7 @@ class Directory extends Component {
         more > 0 && h('li', { class: 'faint' }, `${more} more. Type to find them.`),
       ),
       model.personal && isModerator(model) && h('small', null, 'People start in the default rooms.'),
-      h(
-        'p',
-        { class: 'buttons' },
-        button('Create a room', 'new-room'),
-        button('Archived rooms', 'archived-rooms'),
-      ),
+      h('p', { class: 'buttons' }, button('Create a room', 'new-room'), button('Archived rooms', 'archived-rooms')),
     );
   }
 }
