@@ -41,6 +41,7 @@ final class PlainOutput {
   private final Set<Line> printedNotes = Collections.newSetFromMap(new IdentityHashMap<>());
   private final SequencedSet<Long> printedLines = new LinkedHashSet<>();
   private Link.Health health = Link.Health.CONNECTING;
+  private Mode lastMode = new Mode.Typing();
   private boolean announcesUnread;
 
   PlainOutput(PrintWriter out, Timeline timeline, boolean marksMentions) {
@@ -100,10 +101,19 @@ final class PlainOutput {
    */
   void printUnread(Model model) {
     Conversation room = model.chat().currentRoom();
+    Mode mode = model.pane().mode();
+    if (mode instanceof Mode.Picking(long index)
+        && !mode.equals(lastMode)
+        && !printedLines.isEmpty()
+        && printedLines.getLast() != index) {
+      // The reader has asked for this message, so it is printed even for the second time.
+      printedLines.remove(index);
+    }
+    lastMode = mode;
     boolean hasJumped =
         room.newSince().isPresent()
             || model.pane().scroll().back() > 0
-            || model.pane().mode() instanceof Mode.Picking;
+            || mode instanceof Mode.Picking;
     List<Line> lines =
         hasJumped
             ? Viewport.of(timeline, model).shown().stream()
