@@ -147,7 +147,9 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
     if (older && (all.size() < rows || first().isEmpty())) {
       return Optional.of(before());
     }
-    return !live && atEnd ? last().map(line -> new Part.After(line.index())) : Optional.empty();
+    return !live && atEnd
+        ? Optional.of(new Part.After(last().map(Line::index).orElse(0L)))
+        : Optional.empty();
   }
 
   Lines asked(Part part) {

@@ -523,7 +523,8 @@ class UpdatePropertyTest {
   private static void checkUnbroken(RandomCluster cluster, Conversation talk, long seed) {
     List<Line> shown = talk.lines().stream().filter(Line::isSaid).toList();
     long first = talk.loaded().older() && !shown.isEmpty() ? shown.getFirst().index() : 0;
-    long last = talk.loaded().live() ? Long.MAX_VALUE : shown.getLast().index();
+    long last =
+        talk.loaded().live() ? Long.MAX_VALUE : talk.loaded().last().map(Line::index).orElse(0L);
     boolean known = !talk.loaded().older() || !shown.isEmpty();
     List<String> said =
         cluster.log(talk.id()).stream()
