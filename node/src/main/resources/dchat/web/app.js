@@ -6,7 +6,7 @@ import { accounts } from './accounts/accounts.js';
 import { Connection } from './api/connection.js';
 import { effects } from './state/effects.js';
 import { titleOf } from './accounts/directory.js';
-import { download, forget, forgetUnused, prepared, upload } from './files/files.js';
+import { download, forget, forgetUnused, photos, prepared, upload } from './files/files.js';
 import { isComposing } from './page/forms.js';
 import { Keeper } from './storage/keeper.js';
 import { Markers } from './messages/markers.js';
@@ -14,15 +14,13 @@ import { calls, firstModel, hasUnread, isModerator, whoOf } from './state/model.
 import { Nodes } from './api/nodes.js';
 import { isSeen } from './notifications/notify.js';
 import { Outbox, newId } from './composer/outbox.js';
-import { portrait } from './files/photos.js';
 import { pushes } from './notifications/push.js';
 import { Reach } from './api/reach.js';
 import { keep, onKept, recall } from './storage/storage.js';
 import { onWritten, read, write } from './storage/store.js';
 import { update } from './state/update.js';
-import { loadTheRest } from './page/lazy.js';
+import { later, loadTheRest } from './page/lazy.js';
 import { App } from './page/view.js';
-import { Watcher } from './cluster/watcher.js';
 import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
 import { GENERAL, conversationOf, directKey, keyIn, roomKey } from './state/conversation.js';
 import { MAIN, inputId } from './state/panes.js';
@@ -69,7 +67,8 @@ const world = {
 };
 const keeper = new Keeper(world, { read, write });
 const run = effects(world);
-const watcher = new Watcher(world);
+const watcher = later(() => import('./cluster/watcher.js').then(({ Watcher }) => new Watcher(world)));
+let watching = false;
 const { ask, read: load, change, submit } = requests(world);
 const push = pushes(world);
 const connection = new Connection(world, () => {
@@ -175,7 +174,7 @@ const shared = {
   },
   /** Gives the reader's account a picture. @param {File} file */
   async setPicture(file) {
-    const content = await portrait(file);
+    const content = await photos().then(({ portrait }) => portrait(file), () => null);
     const ready = content ? await prepared(content) : `This browser can’t read ${file.name} as a picture.`;
     if (typeof ready === 'string') return actions.set({ problem: ready });
     const { ok, reason } = await upload(nodes, ready, () => model.me?.token, () => {});
@@ -196,7 +195,7 @@ const shared = {
     setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
   },
   member: () => Boolean(model.me?.token),
-  demo: (deed) => watcher.askDemo(deed),
+  demo: (deed) => watcher().then((loaded) => loaded.askDemo(deed)),
 };
 const actions = actionsIn(MAIN);
 acceptFiles((files, pane) => actionsIn(pane).attachHere(files));
@@ -256,7 +255,10 @@ function paint() {
   document.title = `${calls(model) ? `(${calls(model)}) ` : hasUnread(model) ? '· ' : ''}${title} – DChat`;
   showRoute();
   if (model.started) loadTheRest();
-  watcher.watch(model.panel === 'cluster');
+  if (watching === (model.panel === 'cluster')) return;
+  watching = !watching;
+  // If it can't be loaded, the panel can't either, and says so.
+  watcher().then((loaded) => loaded.watch(watching), () => {});
 }
 
 setInterval(() => {

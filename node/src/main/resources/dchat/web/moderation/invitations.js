@@ -5,9 +5,7 @@ import { h } from '../preact.js';
 import { Pages, choice, form, readFrom, submitTo } from '../page/forms.js';
 import { dayIn, timeOf } from '../messages/text.js';
 import { api } from '../api/calls.js';
-
-/** The address under which the chat invites people. @param {{code: string, link?: string}} invitation */
-export const linkOf = ({ code, link }) => link ?? `${location.origin}/#invite=${code}`;
+import { linkOf } from './moderation-actions.js';
 
 const FIRST = api.invitations({ limit: 20 });
 

@@ -6,8 +6,10 @@ import { includes, liftedWords, restrictionWords, subjectOf } from './restrictio
 import { api } from '../api/calls.js';
 import { OBSOLETE } from '../api/client.js';
 import { requests } from '../page/requests.js';
-import { linkOf } from './invitations.js';
 /** @import { Restriction } from './restrictions.js' */
+
+/** The address under which the chat invites people. @param {{code: string, link?: string}} invitation */
+export const linkOf = ({ code, link }) => link ?? `${location.origin}/#invite=${code}`;
 
 /** @param {import('../page/requests.js').World} world */
 export function moderationActions(world) {

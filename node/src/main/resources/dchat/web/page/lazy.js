@@ -13,6 +13,21 @@ export function loadTheRest() {
 }
 
 /**
+ * Returns a function that gives what `load` has loaded. That runs once: when it is needed, or after the first screen.
+ *
+ * @template T
+ * @param {() => Promise<T>} load
+ */
+export function later(load) {
+  /** @type {Promise<T> | undefined} */
+  let loading;
+  const get = () => (loading ??= load());
+  // Whoever needs it learns of a failure.
+  waiting.push(() => get().catch(() => {}));
+  return get;
+}
+
+/**
  * Returns a component whose script isn't part of the first screen.
  *
  * @param {() => Promise<any>} script imports the script
@@ -21,13 +36,12 @@ export function loadTheRest() {
 export function lazy(script, name) {
   /** @type {any} */
   let part = null;
-  const load = async () => {
+  const load = later(async () => {
     part = await script().then(
       (found) => found[name],
       () => Missing,
     );
-  };
-  waiting.push(load);
+  });
   return class extends Component {
     componentDidMount() {
       if (!part) load().then(() => this.forceUpdate());
