@@ -3,6 +3,7 @@ package dchat.client.browser;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dchat.client.browser.DemoInBrowser.lines;
 import static dchat.client.browser.DemoInBrowser.say;
+import static dchat.client.fake.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -157,7 +158,12 @@ class BrowserIT {
     Page ann = demo.guest("emil", demo.page("general"));
     say(ann, "is anybody here?");
     assertThat(lines(ann).last()).hasText("is anybody here?");
-    ann.waitForFunction("navigator.serviceWorker.controller !== null");
+    // The page's security policy forbids the polling of waitForFunction.
+    eventually(
+        DemoInBrowser.TIMEOUT,
+        () ->
+            assertThat(ann.evaluate("navigator.serviceWorker.controller !== null"))
+                .isEqualTo(true));
     home.kill();
     ann.reload();
     assertThat(lines(ann).last()).hasText("is anybody here?");
