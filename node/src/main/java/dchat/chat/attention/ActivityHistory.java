@@ -9,12 +9,14 @@ import dchat.chat.conversation.Visibility;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.EventRows;
 import dchat.chat.event.PublicHistory;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jdbi.v3.core.Handle;
 
 /**
@@ -69,30 +71,40 @@ public final class ActivityHistory {
   public Activity activity(long account, long before, int limit, boolean onlyUnread) {
     return reading.inTransaction(
         handle -> {
-          Page<Row> page =
-              PublicHistory.readPage(
-                  handle
-                      .createQuery(
-                          "SELECT y.log_index, y.cause, "
-                              + IS_UNREAD
-                              + ", y.message, c.name FROM "
-                              + ITEMS
-                              + (onlyUnread ? " AND " + IS_UNREAD : "")
-                              + " AND y.log_index < :before ORDER BY y.log_index DESC LIMIT :max")
-                      .bind("me", account)
-                      .bind("before", before),
-                  limit,
-                  row ->
-                      new Row(
-                          row.getLong(1),
-                          Cause.ofCode(row.getString(2)),
-                          row.getBoolean(3),
-                          row.getLong(4),
-                          row.getString(5)),
-                  row -> 0);
+          // The index has read and unread items apart.
+          List<Row> newest =
+              (onlyUnread ? Stream.of(IS_UNREAD) : Stream.of("y.is_read = 0", "y.is_read = 1"))
+                  .flatMap(which -> rows(handle, which, account, before, limit + 1).stream())
+                  .sorted(Comparator.comparingLong(Row::index).reversed())
+                  .toList();
+          Page<Row> page = Page.of(newest, limit);
           return new Activity(
               items(handle, account, page.items()), page.more(), countUnread(handle, account));
         });
+  }
+
+  private static List<Row> rows(Handle handle, String which, long account, long before, int max) {
+    return handle
+        .createQuery(
+            "SELECT y.log_index, y.cause, "
+                + IS_UNREAD
+                + ", y.message, c.name FROM "
+                + ITEMS
+                + " AND "
+                + which
+                + " AND y.log_index < :before ORDER BY y.log_index DESC LIMIT :max")
+        .bind("me", account)
+        .bind("before", before)
+        .bind("max", max)
+        .map(
+            (row, context) ->
+                new Row(
+                    row.getLong(1),
+                    Cause.ofCode(row.getString(2)),
+                    row.getBoolean(3),
+                    row.getLong(4),
+                    row.getString(5)))
+        .list();
   }
 
   private static List<Item> items(Handle handle, long account, List<Row> rows) {

@@ -23,8 +23,8 @@ CREATE TABLE chat_activity (
   PRIMARY KEY (message, account)
 ) STRICT, WITHOUT ROWID;
 
-CREATE INDEX chat_activity_by_account ON chat_activity (account, log_index);
-CREATE INDEX chat_activity_unread ON chat_activity (account, conversation, message) WHERE is_read = 0;
+-- One index serves pages and badges, because each index costs @channel a page of the database per person.
+CREATE INDEX chat_activity_by_account ON chat_activity (account, is_read, log_index, conversation);
 
 -- NULL means the default.
 CREATE TABLE chat_subscription (
