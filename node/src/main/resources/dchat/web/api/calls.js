@@ -13,7 +13,8 @@ const [get, put, post, patch, remove] = ['GET', 'PUT', 'POST', 'PATCH', 'DELETE'
 );
 
 /** Nodes of earlier versions refuse a time zone, so only a search with a date has one. @param {string} search */
-const zoneFor = (search) => (/\b(before|after|on|during):/i.test(search) ? Intl.DateTimeFormat().resolvedOptions().timeZone : '');
+const zoneFor = (search) =>
+  /\b(before|after|on|during):/i.test(search) ? Intl.DateTimeFormat().resolvedOptions().timeZone : '';
 
 /** @satisfies {Record<string, (chat: Key, ...values: any[]) => Call>} */
 const IN_CONVERSATIONS = {

@@ -21,8 +21,18 @@
 export const MAIN = 'main';
 
 /** @param {string} id @param {Key} chat @returns {Pane} */
-export const newPane = (id, chat, visit = 0) =>
-  ({ id, chat, visit, atEnd: true, jump: null, start: null, screen: null, held: false, noted: null, called: false });
+export const newPane = (id, chat, visit = 0) => ({
+  id,
+  chat,
+  visit,
+  atEnd: true,
+  jump: null,
+  start: null,
+  screen: null,
+  held: false,
+  noted: null,
+  called: false,
+});
 
 /** @param {Model} model @param {string} id @param {Partial<Pane>} change @returns {Model} */
 export function withPane(model, id, change) {
