@@ -340,7 +340,7 @@ public final class PersonHistory {
       @Override
       String query(boolean complete) {
         return "SELECT message AS \"index\" FROM chat_saved WHERE account = :account ORDER BY"
-                   + " message";
+            + " message";
       }
     },
     /** Devices that get notifications while the chat is closed there, without their addresses. */

@@ -88,8 +88,8 @@ public record SubscriptionTables(Statements sql) {
       throws SQLException {
     return sql.update(
             ("INSERT INTO chat_subscription (conversation, account, %1$s) VALUES (?, ?, ?) ON"
-                 + " CONFLICT (conversation, account) DO UPDATE SET %1$s = excluded.%1$s WHERE"
-                 + " chat_subscription.%1$s IS DISTINCT FROM excluded.%1$s")
+                    + " CONFLICT (conversation, account) DO UPDATE SET %1$s = excluded.%1$s WHERE"
+                    + " chat_subscription.%1$s IS DISTINCT FROM excluded.%1$s")
                 .formatted(column),
             conversation,
             account,
