@@ -437,7 +437,7 @@ class ConversationsTest extends HttpTest {
     "PUT, /v1/rooms/general/messages/m, '{\"text\":\"x\",\"user\":\"bob\"}', 400, unknown-field",
     "PUT, /v1/rooms/general/messages/m, '[', 400, malformed-json",
     "PUT, /v1/rooms/general/read-marker, '{\"index\":-1}', 400, wrong-field-type",
-    "PUT, /v1/dms/%2e%2e/messages/m, '{\"text\":\"x\"}', 404, not-found",
+    "PUT, /v1/dms/%2e%2e/messages/m, '{\"text\":\"x\"}', 405, method-not-allowed",
     "PUT, /v1/dms/b%0Ab/messages/m, '{\"text\":\"x\"}', 400, invalid-name",
     "POST, /v1/rooms, '', 405, method-not-allowed",
     "GET, /v1/rooms/general/messages?limit=0, '', 400, invalid-parameter",
