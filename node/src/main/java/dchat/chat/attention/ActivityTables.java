@@ -155,11 +155,12 @@ public record ActivityTables(Statements sql) {
   /** A room is public again, and its older messages have lost the edits of its private time. */
   public void undoPrivateEdits(Room room) throws SQLException {
     String edited =
-        " WHERE EXISTS (SELECT 1 FROM chat_conversation c JOIN chat_event e ON e.conversation ="
-            + " c.id WHERE c.id = ? AND e.log_index = %1$s.message AND e.log_index < c.private_from"
-            + " AND %1$s.log_index > c.private_from)";
-    sql.update("DELETE FROM chat_mention" + edited.formatted("chat_mention"), room.createdIndex());
-    sql.update(
-        "DELETE FROM chat_activity" + edited.formatted("chat_activity"), room.createdIndex());
+        " WHERE message IN (SELECT e.log_index FROM chat_conversation c JOIN chat_event e ON"
+            + " e.conversation = c.id WHERE c.id = ? AND e.type = 'chat' AND e.log_index <"
+            + " c.private_from) AND log_index > (SELECT private_from FROM chat_conversation WHERE"
+            + " id = ?)";
+    long id = room.createdIndex();
+    sql.update("DELETE FROM chat_mention" + edited, id, id);
+    sql.update("DELETE FROM chat_activity" + edited, id, id);
   }
 }
