@@ -146,7 +146,7 @@ paths:
         "200":
           description: >-
             Server-sent events. The data of each is JSON: Snapshot, Event, ReadMarker, RoleChange, PeopleChange,
-            SessionsChange, AccessChange, Typing, ClusterState, SessionEnded or StreamEnd
+            PreferencesChange, SessionsChange, AccessChange, Typing, ClusterState, SessionEnded or StreamEnd
           content: {text/event-stream: {schema: {type: string}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/cluster:
@@ -3497,6 +3497,10 @@ components:
       type: object
       required: [index, type]
       properties: {index: {type: integer, format: int64}, type: {const: people}}
+    PreferencesChange:
+      type: object
+      required: [index, type]
+      properties: {index: {type: integer, format: int64}, type: {const: preferences}}
     SessionsChange:
       type: object
       required: [index, type]

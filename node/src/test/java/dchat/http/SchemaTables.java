@@ -29,6 +29,7 @@ final class SchemaTables {
           "ReadMarker",
           "RoleChange",
           "PeopleChange",
+          "PreferencesChange",
           "SessionsChange",
           "AccessChange",
           "Typing",
