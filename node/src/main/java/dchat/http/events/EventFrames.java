@@ -8,6 +8,7 @@ import dchat.chat.event.Event;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.event.PublicHistory.Snapshot;
 import dchat.chat.message.ConversationHistory;
+import dchat.http.message.ChatJson;
 import dchat.http.message.Json;
 import dchat.http.message.Problem;
 import dchat.presence.Typing;
@@ -28,8 +29,8 @@ public final class EventFrames {
       case PersonalEvent personal ->
           frame(
               Optional.of(personal.index()),
-              Json.typeOf(personal),
-              Json.write(json -> Json.writePersonal(json, personal)));
+              ChatJson.typeOf(personal),
+              Json.write(json -> ChatJson.writePersonal(json, personal)));
     };
   }
 
@@ -50,7 +51,7 @@ public final class EventFrames {
     return frame(
         Optional.of(event.index()),
         event.wireType(),
-        Json.write(json -> Json.writeEvent(json, event)));
+        Json.write(json -> ChatJson.writeEvent(json, event)));
   }
 
   /**
@@ -77,18 +78,18 @@ public final class EventFrames {
               json.writeArrayFieldStart("rooms");
               for (Room room : snapshot.rooms()) {
                 json.writeStartObject();
-                Json.writeRoom(json, chat.withSettings(room, reader));
+                ChatJson.writeRoom(json, chat.withSettings(room, reader));
                 json.writeEndObject();
               }
               json.writeEndArray();
               json.writeArrayFieldStart("lines");
               for (ChatEvent line : snapshot.lines()) {
-                Json.writeEvent(json, line);
+                ChatJson.writeEvent(json, line);
               }
               json.writeEndArray();
               if (unread.isPresent()) {
                 json.writeFieldName("unread");
-                Json.writeUnread(json, unread.get());
+                ChatJson.writeUnread(json, unread.get());
               }
               json.writeEndObject();
             }));

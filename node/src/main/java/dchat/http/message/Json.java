@@ -8,55 +8,29 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.JsonSerializer;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
-import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.POJONode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import dchat.chat.attention.Attention;
-import dchat.chat.attention.Mentioned;
-import dchat.chat.command.SharedFile;
-import dchat.chat.conversation.Room;
-import dchat.chat.event.ChatEvent;
-import dchat.chat.event.PersonalEvent;
-import dchat.chat.message.ConversationHistory;
-import dchat.chat.message.ConversationHistory.DirectUnread;
-import dchat.chat.message.ConversationHistory.Unread;
-import dchat.chat.message.MessageDetails;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/**
- * Reads and writes the API's JSON. Answers are records or trees. Events, rooms and unread counts
- * are written without a tree, because the event stream sends many of them. {@link
- * ObjectNode#putPOJO} adds them to an answer.
- */
+/** Reads and writes the API's JSON. Answers are records or trees; see also {@link ChatJson}. */
 public final class Json {
   /** No automatic separators, because the callers write their own. */
-  private static final ObjectMapper MAPPER =
+  static final ObjectMapper MAPPER =
       JsonMapper.builder(new JsonFactoryBuilder().rootValueSeparator("").build())
           .addModule(new Jdk8Module())
-          .addModule(
-              new SimpleModule()
-                  .addSerializer(ChatEvent.class, serializer(Json::writeEvent))
-                  .addSerializer(PersonalEvent.class, serializer(Json::writePersonal))
-                  .addSerializer(ListedRoom.class, serializer(Json::writeListed))
-                  .addSerializer(Unread.class, serializer(Json::writeUnread))
-                  .addSerializer(DirectUnread.class, serializer(Json::writeDirect)))
+          .addModule(ChatJson.module())
           .build();
 
   private static final ObjectReader STRICT =
@@ -69,24 +43,7 @@ public final class Json {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-  /** A room in a list. Guests have no unread count, and don't join rooms. */
-  public record ListedRoom(Room room, OptionalInt unread, Optional<Boolean> joined) {}
-
-  private interface Format<T> {
-    void write(JsonGenerator json, T value) throws IOException;
-  }
-
   private Json() {}
-
-  private static <T> JsonSerializer<T> serializer(Format<T> format) {
-    return new JsonSerializer<>() {
-      @Override
-      public void serialize(T value, JsonGenerator json, SerializerProvider provider)
-          throws IOException {
-        format.write(json, value);
-      }
-    };
-  }
 
   public static JsonFactory factory() {
     return MAPPER.getFactory();
@@ -149,293 +106,6 @@ public final class Json {
       throw new UncheckedIOException("can't happen in memory", e);
     }
     return bytes.toByteArray();
-  }
-
-  public static void writeEvent(JsonGenerator json, ChatEvent event) throws IOException {
-    json.writeStartObject();
-    json.writeNumberField("index", event.index());
-    json.writeStringField("type", event.wireType());
-    if (event.isDirect()) {
-      json.writeStringField("from", event.user());
-      json.writeStringField("to", event.where().name());
-      writeNames(json, "participants", event.where().participants(event.user()));
-    } else {
-      json.writeStringField("user", event.user());
-    }
-    switch (event.type()) {
-      case CHAT -> {
-        json.writeStringField("text", event.text().orElse(""));
-        if (event.text().isEmpty()) {
-          json.writeBooleanField("deleted", true);
-        }
-        if (event.isDirect()) {
-          json.writeStringField("id", event.id());
-        }
-        writeDetails(json, event.details());
-        writeMentioned(json, event.details().mentioned());
-      }
-      case MESSAGE_EDIT -> {
-        writeEdit(json, event.changedMessage(), event.text());
-        writeMentioned(json, event.details().mentioned());
-      }
-      case MESSAGE_CHANGE -> writeChange(json, event.changedMessage(), event.text());
-      case REACTION_ADD, REACTION_DELETE ->
-          writeReaction(json, event.changedMessage(), event.text());
-      case ROOM_TOPIC -> json.writeStringField("topic", event.text().orElse(""));
-      case MESSAGE_DELETE -> json.writeStringField("message", event.text().orElse(""));
-      case ROOM_CHANGE -> writeFields(json, event.text().orElse("{}"));
-      case ROOM_ADD, ROOM_DELETE -> {}
-    }
-    if (event.isDirect()) {
-      json.writeStringField("at", time(event.atMillis()));
-      json.writeEndObject();
-      return;
-    }
-    json.writeStringField("room", event.room());
-    json.writeStringField("id", event.id());
-    json.writeStringField("at", time(event.atMillis()));
-    switch (event.standing()) {
-      case GUEST -> {}
-      case MEMBER -> json.writeBooleanField("member", true);
-      case GONE -> json.writeBooleanField("gone", true);
-    }
-    json.writeEndObject();
-  }
-
-  /** Writes the fields of a JSON object. */
-  private static void writeFields(JsonGenerator json, String object) throws IOException {
-    for (Map.Entry<String, JsonNode> field : MAPPER.readTree(object).properties()) {
-      json.writeObjectField(field.getKey(), field.getValue());
-    }
-  }
-
-  /** Omits an empty list. */
-  private static void writeNames(JsonGenerator json, String field, List<String> names)
-      throws IOException {
-    if (!names.isEmpty()) {
-      json.writeArrayFieldStart(field);
-      for (String name : names) {
-        json.writeString(name);
-      }
-      json.writeEndArray();
-    }
-  }
-
-  /** Omits empty fields. */
-  private static void writeDetails(JsonGenerator json, MessageDetails details) throws IOException {
-    if (!details.files().isEmpty()) {
-      writeFiles(json, details.files());
-    }
-    if (details.about().isPresent()) {
-      MessageDetails.Quote quote = details.about().get();
-      json.writeStringField("replyTo", quote.id());
-      json.writeObjectFieldStart("quote");
-      json.writeStringField("user", quote.user());
-      if (quote.text().isPresent()) {
-        json.writeStringField("text", quote.text().get());
-      }
-      json.writeEndObject();
-    }
-    if (details.editedAtMillis().isPresent()) {
-      json.writeStringField("editedAt", time(details.editedAtMillis().getAsLong()));
-    }
-    for (String mark : details.marks()) {
-      json.writeBooleanField(mark, true);
-    }
-    if (!details.reactions().isEmpty()) {
-      json.writeObjectFieldStart("reactions");
-      for (Map.Entry<String, List<String>> reaction : details.reactions().entrySet()) {
-        writeNames(json, reaction.getKey(), reaction.getValue());
-      }
-      json.writeEndObject();
-    }
-  }
-
-  private static void writeMentioned(JsonGenerator json, Mentioned mentioned) throws IOException {
-    writeNames(json, "mentions", mentioned.names());
-    if (mentioned.cause().isPresent()) {
-      json.writeStringField("cause", mentioned.cause().get().code());
-    }
-  }
-
-  private static void writeFiles(JsonGenerator json, List<SharedFile> files) throws IOException {
-    json.writeArrayFieldStart("files");
-    for (SharedFile file : files) {
-      json.writeStartObject();
-      json.writeStringField("id", file.id());
-      json.writeStringField("name", file.name());
-      json.writeStringField("type", file.type());
-      json.writeNumberField("size", file.size());
-      if (file.width() > 0 && file.height() > 0) {
-        json.writeNumberField("width", file.width());
-        json.writeNumberField("height", file.height());
-      }
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-  }
-
-  private static void writeEdit(JsonGenerator json, String message, Optional<String> text)
-      throws IOException {
-    json.writeStringField("message", message);
-    json.writeStringField("text", text.orElse(""));
-    if (text.isEmpty()) {
-      json.writeBooleanField("deleted", true);
-    }
-  }
-
-  private static void writeChange(JsonGenerator json, String message, Optional<String> changes)
-      throws IOException {
-    json.writeStringField("message", message);
-    json.writeFieldName("changes");
-    json.writeRawValue(changes.orElse("{}"));
-  }
-
-  private static void writeReaction(JsonGenerator json, String message, Optional<String> emoji)
-      throws IOException {
-    json.writeStringField("message", message);
-    json.writeStringField("emoji", emoji.orElse(""));
-  }
-
-  public static void writePersonal(JsonGenerator json, PersonalEvent event) throws IOException {
-    if (event instanceof PersonalEvent.Addressed(ChatEvent inRoom, var accounts, var toOthers)) {
-      writeEvent(json, inRoom);
-      return;
-    }
-    json.writeStartObject();
-    json.writeNumberField("index", event.index());
-    json.writeStringField("type", typeOf(event));
-    switch (event) {
-      case PersonalEvent.MarkerMoved moved -> {
-        json.writeStringField(
-            moved.conversation().room().isPresent() ? "room" : "user", moved.conversation().name());
-        json.writeNumberField("marker", moved.marker());
-        if (moved.back()) {
-          json.writeBooleanField("back", true);
-        }
-      }
-      case PersonalEvent.RoleChanged changed ->
-          json.writeStringField("role", changed.role().code());
-      default -> {}
-    }
-    json.writeEndObject();
-  }
-
-  public static String typeOf(PersonalEvent event) {
-    return switch (event) {
-      case PersonalEvent.MarkerMoved moved -> "read";
-      case PersonalEvent.PreferencesChanged changed -> "preferences";
-      case PersonalEvent.RoleChanged changed -> "role";
-      case PersonalEvent.SessionsChanged changed -> "session";
-      case PersonalEvent.PeopleChanged changed -> "people";
-      case PersonalEvent.AccessChanged changed -> "access";
-      case PersonalEvent.Addressed addressed -> addressed.event().wireType();
-      case PersonalEvent.RoomHidden hidden -> throw neverSent(hidden);
-      case PersonalEvent.HistoryChanged changed -> throw neverSent(changed);
-      case PersonalEvent.Audited audited -> throw neverSent(audited);
-    };
-  }
-
-  private static IllegalArgumentException neverSent(PersonalEvent event) {
-    return new IllegalArgumentException(
-        event.getClass().getSimpleName() + " is never sent to clients");
-  }
-
-  /** Writes unread counts by conversation. */
-  public static void writeUnread(JsonGenerator json, Unread unread) throws IOException {
-    json.writeStartObject();
-    json.writeNumberField("cursor", unread.cursor());
-    if (unread.pausedUntilMillis().isPresent()) {
-      json.writeStringField("pausedUntil", time(unread.pausedUntilMillis().get()));
-    }
-    json.writeArrayFieldStart("rooms");
-    for (ConversationHistory.RoomUnread room : unread.rooms()) {
-      json.writeStartObject();
-      json.writeStringField("room", room.room().name());
-      writeCount(json, room.unread());
-      json.writeNumberField("marker", room.marker());
-      json.writeBooleanField("joined", room.attention().joined());
-      writeAttention(json, room.attention());
-      json.writeEndObject();
-    }
-    json.writeEndArray();
-    json.writeArrayFieldStart("dms");
-    for (DirectUnread direct : unread.directs()) {
-      writeDirect(json, direct);
-    }
-    json.writeEndArray();
-    json.writeEndObject();
-  }
-
-  private static void writeDirect(JsonGenerator json, DirectUnread direct) throws IOException {
-    json.writeStartObject();
-    json.writeStringField("user", direct.with().name());
-    writeNames(json, "participants", direct.participants());
-    if (direct.gone()) {
-      json.writeBooleanField("gone", true);
-    }
-    json.writeNumberField("lastIndex", direct.lastIndex());
-    writeCount(json, direct.unread());
-    json.writeNumberField("marker", direct.marker());
-    writeAttention(json, direct.attention());
-    json.writeEndObject();
-  }
-
-  private static void writeAttention(JsonGenerator json, Attention attention) throws IOException {
-    json.writeNumberField("mentions", attention.mentions());
-    if (attention.mentions() > 0) {
-      json.writeNumberField("firstMention", attention.firstMention());
-    }
-    json.writeStringField("level", attention.level());
-    if (attention.starred()) {
-      json.writeBooleanField("starred", true);
-    }
-  }
-
-  /** Marks a count that has reached its limit, because there may be more. */
-  private static void writeCount(JsonGenerator json, int unread) throws IOException {
-    json.writeNumberField("unread", unread);
-    if (unread == ConversationHistory.MAX_UNREAD) {
-      json.writeBooleanField("orMore", true);
-    }
-  }
-
-  public static void writeRoom(JsonGenerator json, Room room) throws IOException {
-    json.writeStringField("name", room.name());
-    json.writeStringField("createdAt", time(room.createdAtMillis()));
-    json.writeStringField("topic", room.topic());
-    if (room.owner().isPresent()) {
-      Room.Owner owner = room.owner().get();
-      json.writeStringField("owner", (owner.account().isPresent() ? "" : "~") + owner.name());
-    }
-    if (room.isPrivate()) {
-      json.writeBooleanField("private", true);
-    }
-    if (room.isArchived()) {
-      json.writeBooleanField("archived", true);
-    }
-    if (!room.isPrivate() && !room.isDefault()) {
-      json.writeBooleanField("default", false);
-    }
-    writeNames(json, "formerNames", room.formerNames());
-    if (room.settings().slowModeSeconds() > 0) {
-      json.writeNumberField("slowMode", room.settings().slowModeSeconds());
-    }
-    if (room.settings().retention().isPresent()) {
-      json.writeStringField("retention", room.settings().retention().get());
-    }
-  }
-
-  private static void writeListed(JsonGenerator json, ListedRoom listed) throws IOException {
-    json.writeStartObject();
-    writeRoom(json, listed.room());
-    if (listed.joined().isPresent()) {
-      json.writeBooleanField("joined", listed.joined().get());
-    }
-    if (listed.unread().isPresent()) {
-      writeCount(json, listed.unread().getAsInt());
-    }
-    json.writeEndObject();
   }
 
   public static HttpResponse response(Record body) {

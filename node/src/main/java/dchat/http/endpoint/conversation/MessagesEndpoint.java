@@ -12,6 +12,7 @@ import dchat.http.api.Consistency;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
+import dchat.http.message.ChatJson;
 import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
 import dchat.service.Caller;
@@ -126,7 +127,7 @@ public final class MessagesEndpoint extends Endpoint {
               String separator = first ? "" : ",";
               for (ChatEvent event : page.items()) {
                 json.writeRaw(separator);
-                Json.writeEvent(json, event);
+                ChatJson.writeEvent(json, event);
                 json.writeRaw('\n');
                 separator = ",";
               }
