@@ -269,7 +269,7 @@ public final class Keys {
         .orElseGet(
             () ->
                 Outgoing.say(
-                    skipToNow(taken(model, text)),
+                    toNow(taken(model, text)),
                     newId.get(),
                     model.chat().current(),
                     Emoji.written(Slash.message(text))));

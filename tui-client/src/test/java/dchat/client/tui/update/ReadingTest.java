@@ -66,6 +66,16 @@ class ReadingTest {
   }
 
   @Test
+  void sending_a_message_leaves_the_unseen_ones_unread() {
+    awayAfterLine(0, 120);
+    ann.connect().enter("/room ops");
+    long seen = ann.marker(OPS);
+    ann.enter("I am back");
+    assertThat(c.screen()).contains("I am back", "unread above");
+    assertThat(ann.marker(OPS)).isEqualTo(seen);
+  }
+
+  @Test
   void a_jump_from_activity_reads_that_item_and_leaves_the_marker() {
     awayAfterLine(5, 200);
     ann.mention("ops", "@ann first");
