@@ -67,7 +67,7 @@ class ActivityPropertyTest {
   void activity_and_badges_are_those_of_the_model(long seed, @TempDir Path folder) {
     random = new Random(seed);
     try (var first = new ChatFixture(folder.resolve("a"));
-        var follower = new ChatFixture(folder.resolve("b"))) {
+        var follower = follower(folder.resolve("b"), seed)) {
       populate(follower);
       leader = first;
       people = populate(leader);
@@ -81,6 +81,10 @@ class ActivityPropertyTest {
       }
     }
     assertThat(PEOPLE.stream().flatMap(person -> model.activity(person).stream())).isNotEmpty();
+  }
+
+  ChatFixture follower(Path folder, long seed) {
+    return new ChatFixture(folder);
   }
 
   private static People populate(ChatFixture node) {
