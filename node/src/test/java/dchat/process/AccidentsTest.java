@@ -229,7 +229,7 @@ class AccidentsTest {
         .collect(Collectors.toSet());
   }
 
-  /** Runs the commands that the logs name. */
+  /** Runs the commands that the logs name, unless a later line has made them obsolete. */
   private void doAsLogged() {
     for (NodeProcess node : cluster.nodes()) {
       String log = node.log(1000);
@@ -241,6 +241,7 @@ class AccidentsTest {
       ADD.matcher(log)
           .results()
           .filter(command -> !done.contains(command.group()))
+          .filter(command -> log.indexOf("is a member of the cluster again", command.end()) < 0)
           .filter(command -> add(command.group(1), command.group(2)))
           .forEach(command -> done.add(command.group()));
     }
@@ -287,6 +288,15 @@ class AccidentsTest {
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }
+    owner.ifPresent(this::dropAdviceToJoin);
     owner.ifPresent(cluster::start);
+  }
+
+  /** Two chats may claim each other's nodes. Once one is given up, nobody can join it. */
+  private void dropAdviceToJoin(NodeProcess recovered) {
+    cluster.nodes().stream()
+        .flatMap(node -> RECOVER.matcher(node.log(1000)).results())
+        .filter(command -> command.group(2).endsWith(":" + recovered.uri("/").getPort()))
+        .forEach(command -> done.add(command.group()));
   }
 }
