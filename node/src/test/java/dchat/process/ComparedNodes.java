@@ -26,17 +26,10 @@ final class ComparedNodes {
 
   /** The fields that 0.3.0 lacks. Any other field that only one node sends is a difference. */
   private static final Set<String> NEW_FIELDS =
-      Set.of(
-          "matches",
-          "mentions",
-          "cause",
-          "firstMention",
-          "joined",
-          "level",
-          "groups",
-          "new-rooms",
-          "subscriptions",
-          "savedMessages");
+      Set.of("matches", "joined", "level", "groups", "new-rooms", "subscriptions", "savedMessages");
+
+  /** Messages from before the upgrade mention nobody, so a migrated node has fewer of these. */
+  private static final Set<String> ACTIVITY_FIELDS = Set.of("mentions", "firstMention", "cause");
 
   record Answer(int status, JsonNode body) {
     boolean isSuccess() {
@@ -251,6 +244,7 @@ final class ComparedNodes {
       got.fieldNames().forEachRemaining(fields::add);
       fields.removeAll(NEW_FIELDS);
       wanted.fieldNames().forEachRemaining(fields::add);
+      fields.removeAll(ACTIVITY_FIELDS);
       for (String field : fields) {
         JsonNode inWanted = wanted.path(field);
         Optional<String> inner = difference(path + "/" + field, inWanted, got.path(field));
