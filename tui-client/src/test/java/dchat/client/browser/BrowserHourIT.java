@@ -254,6 +254,9 @@ class BrowserHourIT {
   }
 
   private void deleteRoomWhileOthersType(Page ann, Page ben) {
+    // After dchat setup, others would have to find the room in the directory.
+    chat.administer(
+        "PATCH", "/v1/policy", JsonNodeFactory.instance.objectNode().put("new-rooms", "everybody"));
     press(ann, "New room");
     ann.getByLabel("Name").fill("plans");
     press(ann, "Create room");
