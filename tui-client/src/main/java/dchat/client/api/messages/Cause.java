@@ -13,6 +13,8 @@ public enum Cause {
   GROUP,
   HERE,
   CHANNEL,
+  /** It is a reply in a thread that the reader follows. */
+  THREAD,
   /** Somebody has added the reader to a private room. */
   ADDED;
 

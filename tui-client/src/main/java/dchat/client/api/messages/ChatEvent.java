@@ -1,6 +1,8 @@
 package dchat.client.api.messages;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.threads.ThreadRoot;
+import dchat.client.api.threads.ThreadSummary;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -145,6 +147,21 @@ public record ChatEvent(
   /** Returns why this message reaches the reader; of an edit, why the edited message does. */
   public Optional<Cause> cause() {
     return details.mentions().cause();
+  }
+
+  /** Returns the root of the thread, if this is a reply or the deletion of one. */
+  public Optional<ThreadRoot> root() {
+    return details.threading().root();
+  }
+
+  /** Returns the summary of the thread, if this is a root or the deletion of one that stays. */
+  public Optional<ThreadSummary> summary() {
+    return details.threading().summary();
+  }
+
+  /** Returns whether this is a reply that stays out of its conversation's messages. */
+  public boolean isOnlyInThread() {
+    return type == Type.CHAT && root().isPresent() && !details.is(MessageDetails.ALSO_IN_ROOM);
   }
 
   /** Returns whether this is a deleted message. */

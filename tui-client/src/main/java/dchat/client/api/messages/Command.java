@@ -2,6 +2,7 @@ package dchat.client.api.messages;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
+import dchat.client.api.threads.ThreadRef;
 import dchat.client.api.transport.Request;
 import java.util.HashMap;
 import java.util.List;
@@ -27,6 +28,7 @@ public sealed interface Command {
    * @param text may be empty if there are files
    * @param replyTo the id of the message that this one answers
    * @param files stored before
+   * @param thread empty unless it is a reply in a thread
    */
   record Say(
       String id,
@@ -34,7 +36,8 @@ public sealed interface Command {
       ConversationId conversation,
       String text,
       Optional<String> replyTo,
-      List<SharedFile> files)
+      List<SharedFile> files,
+      Optional<ThreadRef> thread)
       implements Command {
     public Say {
       files = List.copyOf(files);
@@ -43,6 +46,22 @@ public sealed interface Command {
     /** Returns the text, or the names of the files if there is none. */
     public String shown() {
       return text.isEmpty() ? SharedFile.names(files) : text;
+    }
+
+    /** Returns the same message in this thread, or in none. */
+    public Say in(Optional<ThreadRef> other) {
+      return new Say(id, user, conversation, text, replyTo, files, other);
+    }
+
+    /** Creates a message outside threads. */
+    public Say(
+        String id,
+        String user,
+        ConversationId conversation,
+        String text,
+        Optional<String> replyTo,
+        List<SharedFile> files) {
+      this(id, user, conversation, text, replyTo, files, Optional.empty());
     }
 
     /** Creates a message without files. */

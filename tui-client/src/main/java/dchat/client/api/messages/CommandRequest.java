@@ -1,6 +1,7 @@
 package dchat.client.api.messages;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.client.api.threads.ThreadRef;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Request;
 
@@ -23,6 +24,8 @@ public final class CommandRequest {
   private static Request say(Command.Say say) {
     ObjectNode fields = Json.object().put("text", say.text());
     say.replyTo().ifPresent(id -> fields.put("replyTo", id));
+    say.thread().ifPresent(thread -> fields.put("thread", thread.id()));
+    say.thread().filter(ThreadRef::alsoInRoom).ifPresent(also -> fields.put("alsoInRoom", true));
     say.files().forEach(file -> fields.withArrayProperty("files").add(file.id()));
     return say.conversation().isDirect() || !say.files().isEmpty()
         ? Request.command("PUT", say.conversation().path(say.id())).json(fields)

@@ -16,6 +16,7 @@ import dchat.client.api.events.Records;
 import dchat.client.api.events.Scope;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.rooms.Room;
+import dchat.client.api.threads.ThreadPage;
 import dchat.client.api.transport.Binding;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -166,17 +168,44 @@ public final class Library {
         listener);
   }
 
-  /** Reads a part of a conversation. */
+  /** Reads a part of a conversation, with all replies in threads. */
   public Outcome<MessagePage> read(ConversationId conversation, Part part) {
-    String path = conversation.path() + "/messages?limit=" + PAGE_LINES;
-    return switch (part) {
-      case Part.Newest() -> page(askForMessages(path), false);
-      case Part.Before(long index) -> page(askForMessages(path + "&before=" + index), false);
-      case Part.After(long index) -> page(askForMessages(path + "&after=" + index), true);
-      case Part.Around(long index) -> around(conversation, index);
-      case Part.Flagged(String flag) ->
-          page(Paging.messages(path + "&" + flag + "=true", this::askForMessages), false);
-    };
+    return pages(conversation.path() + "/messages?limit=" + PAGE_LINES, part, (body, page) -> page);
+  }
+
+  /**
+   * Reads a part of a conversation without the replies that are only in a thread. {@link
+   * Part.Flagged} has those, too, because a pinned reply belongs among the pins.
+   */
+  public Outcome<MessagePage> readCollapsed(ConversationId conversation, Part part) {
+    if (part instanceof Part.Flagged) {
+      return read(conversation, part);
+    }
+    String path = conversation.path() + "/messages?threads=collapsed&limit=" + PAGE_LINES;
+    Outcome<MessagePage> collapsed = pages(path, part, (body, page) -> page);
+    // A node of version 0.3.0 has no threads, and refuses the parameter.
+    return collapsed.isRejected("invalid-parameter") ? read(conversation, part) : collapsed;
+  }
+
+  /**
+   * Reads a part of a thread.
+   *
+   * @param id any message of the conversation; a reply stands for its root
+   * @param part any but {@link Part.Flagged}
+   */
+  public Outcome<ThreadPage> replies(ConversationId conversation, String id, Part part) {
+    return pages(
+            conversation.path(id) + "/replies?limit=" + PAGE_LINES,
+            part,
+            (body, page) ->
+                cluster
+                    .event(body.path("root"))
+                    .map(root -> new ThreadPage(root, page, body.path("marker").asLong())))
+        .flatMap(
+            found ->
+                found
+                    .<Outcome<ThreadPage>>map(Outcome.Done::new)
+                    .orElseGet(() -> new Outcome.Unavailable<>("the node sent no thread")));
   }
 
   /** Reads the newest messages of a conversation as the node sends them. */
@@ -185,17 +214,39 @@ public final class Library {
         .map(reply -> reply.body().path("messages").valueStream().toList());
   }
 
-  private Outcome<MessagePage> around(ConversationId conversation, long index) {
-    return read(conversation, new Part.Before(index + 1))
-        .flatMap(earlier -> read(conversation, new Part.After(index)).map(earlier::followedBy));
+  /**
+   * Reads a part of a list of messages.
+   *
+   * @param result receives the last answer and all messages
+   */
+  private <T> Outcome<T> pages(
+      String path, Part part, BiFunction<JsonNode, MessagePage, T> result) {
+    return switch (part) {
+      case Part.Newest() -> page(askForMessages(path), false, result);
+      case Part.Before(long index) ->
+          page(askForMessages(path + "&before=" + index), false, result);
+      case Part.After(long index) -> page(askForMessages(path + "&after=" + index), true, result);
+      case Part.Around(long index) ->
+          pages(path, new Part.Before(index + 1), (body, page) -> page)
+              .flatMap(
+                  earlier ->
+                      pages(
+                          path,
+                          new Part.After(index),
+                          (body, later) -> result.apply(body, earlier.followedBy(later))));
+      case Part.Flagged(String flag) ->
+          page(Paging.messages(path + "&" + flag + "=true", this::askForMessages), false, result);
+    };
   }
 
-  private Outcome<MessagePage> page(Outcome<Reply> outcome, boolean after) {
+  private <T> Outcome<T> page(
+      Outcome<Reply> outcome, boolean after, BiFunction<JsonNode, MessagePage, T> result) {
     return outcome.map(
         reply -> {
           // Whether there are more in the requested direction.
           boolean more = reply.body().path("more").asBoolean();
-          return new MessagePage(messages(reply.body()), after || more, after && more);
+          return result.apply(
+              reply.body(), new MessagePage(messages(reply.body()), after || more, after && more));
         });
   }
 

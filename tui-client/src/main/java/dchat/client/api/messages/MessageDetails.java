@@ -1,6 +1,7 @@
 package dchat.client.api.messages;
 
 import dchat.client.api.files.SharedFile;
+import dchat.client.api.threads.Threading;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -17,22 +18,43 @@ import java.util.Optional;
  * @param flags what is true or false about it, by its name in the API
  * @param files in the order in which people see them
  * @param mentions whom it addresses
+ * @param threading its place in a thread
  */
 public record MessageDetails(
     Optional<Quote> answered,
     Map<String, List<String>> reactions,
     Map<String, Boolean> flags,
     List<SharedFile> files,
-    Mentions mentions) {
+    Mentions mentions,
+    Threading threading) {
   public static final MessageDetails NONE =
       new MessageDetails(Optional.empty(), Map.of(), Map.of(), List.of(), Mentions.NONE);
 
   /** The author has changed the text. */
   public static final String EDITED = "edited";
 
+  /** The reply appears in its conversation, too. */
+  public static final String ALSO_IN_ROOM = "alsoInRoom";
+
+  /** The reader follows this root's thread. Live events never have this flag. */
+  public static final String FOLLOWING = "following";
+
+  /** This root has replies that the reader hasn't seen. Live events never have this flag. */
+  public static final String NEW_REPLIES = "newReplies";
+
   public MessageDetails {
     flags = Map.copyOf(flags);
     files = List.copyOf(files);
+  }
+
+  /** Creates the details of a message outside threads. */
+  public MessageDetails(
+      Optional<Quote> answered,
+      Map<String, List<String>> reactions,
+      Map<String, Boolean> flags,
+      List<SharedFile> files,
+      Mentions mentions) {
+    this(answered, reactions, flags, files, mentions, Threading.NONE);
   }
 
   /**
@@ -49,7 +71,12 @@ public record MessageDetails(
 
   /** Returns these details with another beginning of the earlier message. */
   public MessageDetails answering(Quote quote) {
-    return new MessageDetails(Optional.of(quote), reactions, flags, files, mentions);
+    return new MessageDetails(Optional.of(quote), reactions, flags, files, mentions, threading);
+  }
+
+  /** Returns these details with another place in a thread. */
+  public MessageDetails in(Threading place) {
+    return new MessageDetails(answered, reactions, flags, files, mentions, place);
   }
 
   /** Returns whether something is true about the message, such as {@code pinned}. */
@@ -59,14 +86,15 @@ public record MessageDetails(
 
   /** Returns these details after an edit, which replaces the mentions. */
   public MessageDetails afterEdit(Mentions now) {
-    return new MessageDetails(answered, reactions, flags, files, now).flagged(Map.of(EDITED, true));
+    return new MessageDetails(answered, reactions, flags, files, now, threading)
+        .flagged(Map.of(EDITED, true));
   }
 
   /** Returns these details after some flags have changed. */
   public MessageDetails flagged(Map<String, Boolean> changes) {
     Map<String, Boolean> changed = new HashMap<>(flags);
     changed.putAll(changes);
-    return new MessageDetails(answered, reactions, changed, files, mentions);
+    return new MessageDetails(answered, reactions, changed, files, mentions, threading);
   }
 
   /** Returns these details after the message {@code id} was edited or deleted. */
@@ -78,7 +106,8 @@ public record MessageDetails(
             reactions,
             flags,
             files,
-            mentions)
+            mentions,
+            threading)
         : this;
   }
 
@@ -96,7 +125,7 @@ public record MessageDetails(
       changed.put(emoji, List.copyOf(names));
     }
     return new MessageDetails(
-        answered, Collections.unmodifiableMap(changed), flags, files, mentions);
+        answered, Collections.unmodifiableMap(changed), flags, files, mentions, threading);
   }
 
   /** Returns whether {@code user} has reacted with this emoji. */

@@ -2,10 +2,12 @@ package dchat.client.api.rooms;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ConversationId;
+import dchat.client.api.threads.UnreadThread;
 import dchat.client.api.transport.Json;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,9 +18,20 @@ import java.util.OptionalLong;
  * @param cursor the log index at which this was true
  * @param entries may leave out rooms that the user hasn't joined
  * @param pausedUntil empty unless notifications are paused
+ * @param threads those with something unread, the latest reply first
+ * @param activity the number of unread items of Activity; empty if the node doesn't count them
  */
 public record Unread(
-    long cursor, Map<ConversationId, Entry> entries, Optional<Instant> pausedUntil) {
+    long cursor,
+    Map<ConversationId, Entry> entries,
+    Optional<Instant> pausedUntil,
+    List<UnreadThread> threads,
+    OptionalLong activity) {
+  /** Creates the answer of a node without threads. */
+  public Unread(long cursor, Map<ConversationId, Entry> entries, Optional<Instant> pausedUntil) {
+    this(cursor, entries, pausedUntil, List.of(), OptionalLong.empty());
+  }
+
   /**
    * One conversation.
    *
@@ -55,7 +68,9 @@ public record Unread(
     return new Unread(
         node.path("cursor").asLong(),
         Collections.unmodifiableMap(entries),
-        Json.optionalInstant(node, "pausedUntil"));
+        Json.optionalInstant(node, "pausedUntil"),
+        node.path("threads").valueStream().map(UnreadThread::of).toList(),
+        Json.number(node, "activity"));
   }
 
   private static Entry entry(JsonNode node) {

@@ -122,6 +122,9 @@ sealed interface Answer {
     if (status == 408 || status == 425 || status == 429 || code.equals(CHANGE_UNDER_WAY)) {
       return new Busy(status, retryAfter(response), problem.detail("too many requests"));
     }
+    if (code.equals("unknown-field") && Json.raw(problem.body(), "field").equals("thread")) {
+      return rejected(code, "This version of DChat has no threads. Upgrade its nodes first.");
+    }
     var refusal =
         new Outcome.Rejected<Reply>(code, problem.detail("refused with status " + status));
     return problem

@@ -84,7 +84,12 @@ public final class Json {
         new Mentions(texts(node.path("mentions")), optional(node, "cause").map(Cause::named));
     MessageDetails details =
         new MessageDetails(
-            answered, Collections.unmodifiableMap(reactions), flags, files, mentions);
+            answered,
+            Collections.unmodifiableMap(reactions),
+            flags,
+            files,
+            mentions,
+            ThreadJson.threading(node));
     return details.equals(MessageDetails.NONE) ? MessageDetails.NONE : details;
   }
 

@@ -93,6 +93,7 @@ public final class ActivityPage {
           case GROUP -> " mentioned your group in ";
           case HERE -> " wrote @here in ";
           case CHANNEL -> " wrote to everybody in ";
+          case THREAD -> " replied in a thread in ";
           case ADDED -> " added you to ";
         };
     return author + deed + names.label(message.conversation(), width / 2);
