@@ -103,7 +103,7 @@ public record SubscriptionTables(Statements sql) {
     return sql.exists(
         "SELECT 1 FROM chat_event, chat_account a WHERE log_index = ? AND a.id = ? AND text IS NOT"
             + " NULL AND "
-            + Visibility.READABLE.replace(":me", "a.id"),
+            + Visibility.readableBy("a.id"),
         message,
         account);
   }
@@ -130,7 +130,7 @@ public record SubscriptionTables(Statements sql) {
     sql.update(
         "DELETE FROM chat_saved WHERE account = ? AND NOT EXISTS (SELECT 1 FROM chat_event WHERE"
             + " chat_event.log_index = chat_saved.message AND "
-            + Visibility.READABLE.replace(":me", "chat_saved.account")
+            + Visibility.readableBy("chat_saved.account")
             + ")",
         account);
     return sql.first(

@@ -13,7 +13,7 @@ public final class Subscriptions {
    * @param account such as {@code :me}
    */
   public static String joined(String account) {
-    String admitted = Visibility.AM_ADMITTED.replace(":me", account);
+    String admitted = Visibility.admitted(account);
     return "CASE WHEN c.kind = 'public' THEN coalesce(%s = 1, c.is_default = 1 OR %s) ELSE %s END"
         .formatted(column("joined", account), admitted, admitted);
   }

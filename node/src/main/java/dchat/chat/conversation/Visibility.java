@@ -6,17 +6,16 @@ import org.jdbi.v3.core.Handle;
 
 /**
  * Decides who may read what. Every query on behalf of a reader includes one of these conditions,
- * with the reader's account bound to {@code :me}, or 0 for a guest.
+ * with the reader's account bound to {@code :me}, or 0 for a guest. The methods that take a reader
+ * return the same conditions for another SQL expression, such as {@code p.account}.
  */
 public final class Visibility {
 
   /** Whether the reader is admitted to the conversation {@code c}. */
-  public static final String AM_ADMITTED =
-      "EXISTS (SELECT 1 FROM chat_membership mine WHERE mine.conversation = c.id AND mine.account ="
-          + " :me AND mine.admitted = 1)";
+  public static final String AM_ADMITTED = admitted(":me");
 
   /** Whether the reader may know that the conversation {@code c} exists, or has existed. */
-  public static final String KNOWN = "(c.kind = 'public' OR " + AM_ADMITTED + ")";
+  public static final String KNOWN = knownTo(":me");
 
   /** The same, but fast if a query has no other condition. */
   public static final String ALL_KNOWN =
@@ -28,11 +27,7 @@ public final class Visibility {
    * and the deletion are visible, and only if it was public. What was written while a room was
    * private stays with those who were admitted.
    */
-  public static final String READABLE =
-      "(chat_event.conversation IS NULL OR EXISTS (SELECT 1 FROM chat_conversation c WHERE c.id ="
-          + " chat_event.conversation AND "
-          + readable("chat_event.log_index")
-          + "))";
+  public static final String READABLE = readableBy(":me");
 
   /** The same, but nothing of direct conversations. */
   public static final String READABLE_IN_ROOMS =
@@ -66,14 +61,40 @@ public final class Visibility {
 
   private Visibility() {}
 
+  /** Returns {@link #AM_ADMITTED} for this reader. */
+  public static String admitted(String reader) {
+    return "EXISTS (SELECT 1 FROM chat_membership mine WHERE mine.conversation = c.id AND"
+        + " mine.account = "
+        + reader
+        + " AND mine.admitted = 1)";
+  }
+
+  /** Returns {@link #KNOWN} for this reader. */
+  public static String knownTo(String reader) {
+    return "(c.kind = 'public' OR " + admitted(reader) + ")";
+  }
+
+  /** Returns {@link #READABLE} for this reader. */
+  public static String readableBy(String reader) {
+    return "(chat_event.conversation IS NULL OR EXISTS (SELECT 1 FROM chat_conversation c WHERE"
+        + " c.id = chat_event.conversation AND "
+        + readable("chat_event.log_index", reader)
+        + "))";
+  }
+
   /** Returns whether the reader may read the event at this index of the conversation {@code c}. */
   public static String readable(String index) {
+    return readable(index, ":me");
+  }
+
+  /** The same for this reader. */
+  public static String readable(String index, String reader) {
     return "CASE WHEN c.state = 'deleted' THEN c.kind = 'public' AND "
         + index
         + " IN (c.id, c.deleted_index) ELSE c.kind = 'public' AND "
         + index
         + " NOT BETWEEN c.private_from AND c.private_until OR "
-        + AM_ADMITTED
+        + admitted(reader)
         + " END";
   }
 

@@ -65,7 +65,7 @@ public final class NewsQueries {
               PushHistory.DEVICE,
               Subscriptions.level("p.account"),
               Subscriptions.joined("p.account"),
-              Visibility.readable(":message").replaceAll(":me\\b", "p.account"));
+              Visibility.readable(":message", "p.account"));
 
   private static final String IN_AUDIENCE =
       """
