@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.account.Account;
 import dchat.chat.account.PeopleQueries;
+import dchat.chat.account.PersonDetails;
 import dchat.chat.account.PersonHistory;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AsMember;
@@ -134,7 +135,7 @@ class DatabasesAgreeTest {
           answers.add(
               Set.copyOf(people.reactionsOf(person, reader, Optional.empty(), 500).items()));
           answers.add(people.auditOf(person, reader, 0, 50));
-          for (PersonHistory.Details kind : PersonHistory.Details.values()) {
+          for (PersonDetails kind : PersonDetails.values()) {
             answers.add(people.details(kind, person, reader, 0, 50).toString());
           }
         }

@@ -9,9 +9,9 @@ import static org.apache.pekko.http.javadsl.server.Directives.put;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.Account;
 import dchat.chat.account.PeopleQueries;
+import dchat.chat.account.PersonDetails;
 import dchat.chat.account.PersonHistory;
 import dchat.chat.account.PersonHistory.Detail;
-import dchat.chat.account.PersonHistory.Details;
 import dchat.chat.account.PersonHistory.Person;
 import dchat.chat.account.PersonHistory.Reaction;
 import dchat.chat.account.PersonHistory.Written;
@@ -201,7 +201,7 @@ public final class PersonEndpoints extends Endpoint {
                     history.auditOf(
                         person, reader, last.map(AuditEntry::index).orElse(0L), AT_A_TIME),
                 AuditEndpoint::json);
-    for (Details kind : Details.values()) {
+    for (PersonDetails kind : PersonDetails.values()) {
       answer.<Detail>with(
           kind.field(),
           last ->

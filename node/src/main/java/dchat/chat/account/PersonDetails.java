@@ -1,0 +1,167 @@
+package dchat.chat.account;
+
+import static dchat.chat.account.PersonHistory.BY_PERSON;
+import static dchat.chat.account.PersonHistory.visible;
+
+import dchat.chat.conversation.Conversations;
+import dchat.chat.conversation.Visibility;
+
+/** The short lists in a person's export, each with its query. */
+public enum PersonDetails {
+  /** What messages said before they were edited. */
+  EARLIER_TEXTS("earlierTexts", true) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT message AS \"message\", at AS \"replacedAt\", replaced AS \"text\""
+          + " FROM chat_edit WHERE message IN (SELECT log_index FROM chat_event WHERE"
+          + BY_PERSON
+          + visible(complete)
+          + ")"
+          + " ORDER BY message, log_index";
+    }
+  },
+  /** Files that the person has sent. */
+  FILES("files", false) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT id AS \"id\", at AS \"at\", message AS \"message\", name AS \"name\","
+          + " type AS \"type\", size AS \"size\" FROM chat_file"
+          + " WHERE account = :account AND message > 0 ORDER BY log_index";
+    }
+  },
+  /** Topics that the person has set. */
+  TOPICS("topics", true) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT at AS \"at\", "
+          + Conversations.ROOM_THEN
+          + " AS \"room\", text AS \"topic\" FROM chat_event"
+          + " WHERE type = 'room_topic' AND"
+          + BY_PERSON
+          + visible(complete)
+          + " ORDER BY log_index";
+    }
+  },
+  /** Rooms that belong to the person, and private rooms that the person can see. */
+  ROOMS("rooms", true) {
+    @Override
+    String query(boolean complete) {
+      String owns =
+          "(c.owner = :account OR c.owner IS NULL AND e.log_index IS NOT NULL AND"
+              + BY_PERSON
+              + ")";
+      return "SELECT c.name AS \"room\", CASE WHEN "
+          + owns
+          + " THEN 'owner' ELSE 'member' END AS \"as\" FROM chat_conversation c"
+          + " LEFT JOIN chat_event e ON e.log_index = c.id AND e.type = 'room_add' WHERE "
+          + Conversations.IS_ROOM
+          + " AND ("
+          + owns
+          + " OR EXISTS (SELECT 1 FROM chat_membership m WHERE m.conversation = c.id AND"
+          + " m.account = :account AND m.admitted = 1))"
+          + (complete ? "" : " AND " + Visibility.KNOWN)
+          + " ORDER BY c.name";
+    }
+  },
+  /** Open reports that the person has sent. */
+  REPORTS("reports", false) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT at AS \"at\", message_id AS \"message\", reason AS \"reason\""
+          + " FROM chat_report WHERE reporter = :account ORDER BY log_index";
+    }
+  },
+  /** Bans and mutes of the person. */
+  RESTRICTIONS("restrictions", false) {
+    @Override
+    String query(boolean complete) {
+      // A person who is banned from a private room doesn't learn its later names.
+      return "SELECT kind AS \"kind\", coalesce((SELECT max("
+          + Conversations.formerName("c.id", "c.id")
+          + ") FROM chat_conversation c WHERE c.name = room AND c.kind = 'private'), room) AS"
+          + " \"room\", reason AS \"reason\", until_at AS \"untilAt\" FROM chat_restriction WHERE"
+          + " subject = 'account' AND account = :account OR subject = 'guest' AND :account = 0"
+          + " AND lower(value) = lower(:name) ORDER BY id";
+    }
+  },
+  /** Valid invitations that the person has made, without their codes. */
+  INVITATIONS("invitations", false) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT made_at AS \"at\", uses_left AS \"uses\", expires_at AS \"expiresAt\""
+          + " FROM chat_invitation WHERE made_by = :name AND :account > 0 ORDER BY made_at, code";
+    }
+  },
+  /** How far the person has read. */
+  READ_MARKERS("readMarkers", false) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT CASE WHEN c.id < 0 THEN "
+          + PARTNERS
+          + " ELSE coalesce("
+          + Conversations.formerName("c.id", "m.marker_index")
+          + ", c.name) END AS \"in\", marker AS \"index\" FROM chat_membership m JOIN"
+          + " chat_conversation c ON c.id = m.conversation WHERE account = :account AND"
+          + " marker_index > 0 UNION ALL SELECT room, marker FROM chat_detached_marker WHERE"
+          + " account = :account ORDER BY 1";
+    }
+  },
+  SUBSCRIPTIONS("subscriptions", false) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT CASE WHEN c.id < 0 THEN "
+          + PARTNERS
+          + " ELSE c.name END AS \"in\", CASE s.joined WHEN 1 THEN 'joined' WHEN 0 THEN 'left'"
+          + " END AS \"state\", CASE s.starred WHEN 1 THEN 'star' END AS \"mark\", s.level AS"
+          + " \"level\" FROM chat_subscription s JOIN chat_conversation c ON c.id ="
+          + " s.conversation WHERE s.account = :account AND "
+          + Visibility.knownTo(":account")
+          + " ORDER BY c.id";
+    }
+  },
+  SAVED("savedMessages", false) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT message AS \"index\" FROM chat_saved WHERE account = :account ORDER BY"
+          + " message";
+    }
+  },
+  /** Devices that get notifications while the chat is closed there, without their addresses. */
+  NOTIFIED_DEVICES("notifiedDevices", false) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT s.device AS \"device\", p.at AS \"at\", p.muted AS \"muted\""
+          + " FROM chat_push p LEFT JOIN chat_session s ON s.session = p.session"
+          + " WHERE p.account = :account ORDER BY p.session";
+    }
+  };
+
+  /** The name of the direct conversation {@code c} for the person. */
+  private static final String PARTNERS =
+      "'@' || coalesce((SELECT string_agg(a.name, ',' ORDER BY lower(a.name)) FROM"
+          + " chat_membership p JOIN chat_account a ON a.id = p.account WHERE p.conversation ="
+          + " c.id AND a.id <> :account), :name)";
+
+  private final String field;
+  private final boolean forEveryReader;
+
+  PersonDetails(String field, boolean forEveryReader) {
+    this.field = field;
+    this.forEveryReader = forEveryReader;
+  }
+
+  /** Returns the name of the list in the export. */
+  public String field() {
+    return field;
+  }
+
+  /** Returns whether others who may export the person's data get this list, too. */
+  boolean isForEveryReader() {
+    return forEveryReader;
+  }
+
+  /**
+   * @param complete whether to include what the reader can't see elsewhere
+   */
+  abstract String query(boolean complete);
+}
