@@ -111,6 +111,6 @@ public class RuleSet {
   }
 
   protected ErasureRules erasures(CommandBatch batch, AccountRules accounts, PolicyRules policy) {
-    return new ErasureRules(batch, accounts, policy, new ErasureTables(batch.tables().sql()));
+    return new ErasureRules(batch, accounts, policy, ErasureTables.of(batch.tables().sql()));
   }
 }

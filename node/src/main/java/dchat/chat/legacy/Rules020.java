@@ -28,7 +28,6 @@ import dchat.chat.moderation.PolicyRules;
 import dchat.chat.moderation.ReportRules;
 import dchat.chat.moderation.RestrictionRules;
 import dchat.chat.retention.ErasureRules;
-import dchat.chat.retention.ErasureTables;
 import dchat.chat.retention.Retention;
 import dchat.storage.Statements;
 import java.sql.SQLException;
@@ -264,8 +263,8 @@ public final class Rules020 extends Rules030 {
   /** A clean-up erases only deleted rooms and the old messages of one room. */
   @Override
   protected ErasureRules erasures(CommandBatch batch, AccountRules accounts, PolicyRules policy) {
-    var tables = new Erasure(batch.tables().sql());
-    return new ErasureRules(batch, accounts, policy, tables) {
+    var erasure = new Erasure020(batch.tables().sql());
+    return new ErasureRules(batch, accounts, policy, erasure.tables()) {
       @Override
       public void count(long passedMillis, Moment now) {}
 
@@ -284,18 +283,18 @@ public final class Rules020 extends Rules030 {
 
       @Override
       protected boolean eraseWhatIsDue(Moment now) throws SQLException {
-        return eraseRoom(now, now.atMillis()) || eraseOldMessages(batch, tables, now);
+        return eraseRoom(now, now.atMillis()) || eraseOldMessages(batch, erasure, now);
       }
     };
   }
 
-  private static boolean eraseOldMessages(CommandBatch batch, Erasure tables, Moment now)
+  private static boolean eraseOldMessages(CommandBatch batch, Erasure020 erasure, Moment now)
       throws SQLException {
     for (Room room : batch.roomsByAge()) {
       OptionalInt days = batch.retention().days(room, batch.policy());
       OptionalLong last =
           days.isPresent()
-              ? tables.eraseBefore(room, now.atMillis() - days.getAsInt() * DAY_MILLIS)
+              ? erasure.eraseBefore(room, now.atMillis() - days.getAsInt() * DAY_MILLIS)
               : OptionalLong.empty();
       if (last.isPresent()) {
         batch.tell(new PersonalEvent.HistoryChanged(now.index(), last.getAsLong()));
@@ -303,58 +302,5 @@ public final class Rules020 extends Rules030 {
       }
     }
     return false;
-  }
-
-  /**
-   * Leaves topics, notices, references and names behind. The first clean-up of 0.3.0 sweeps them
-   * up.
-   */
-  private static final class Erasure extends ErasureTables {
-
-    Erasure(Statements sql) {
-      super(sql);
-    }
-
-    @Override
-    protected void eraseTopics(long account) {}
-
-    @Override
-    protected void eraseTraces(long account) {}
-
-    @Override
-    protected void eraseNotices(long room) {}
-
-    @Override
-    protected void eraseReferences(String messages, Object... values) {}
-
-    @Override
-    protected int partOfRoom() {
-      return STEP;
-    }
-
-    /**
-     * Erases messages in a room from before this time.
-     *
-     * @return the index of the last one, or empty if there was none
-     */
-    OptionalLong eraseBefore(Room room, long millis) throws SQLException {
-      String old =
-          "log_index IN (SELECT log_index FROM (SELECT log_index, at, type FROM chat_event"
-              + " WHERE conversation = ? AND log_index > ? ORDER BY log_index LIMIT "
-              + STEP
-              + ") AS oldest WHERE at < ? AND type NOT LIKE 'room%')";
-      Object[] values = {room.createdIndex(), room.createdIndex(), millis};
-      long last =
-          sql.first(
-                  "SELECT max(log_index) FROM chat_event WHERE " + old,
-                  row -> row.getLong(1),
-                  values)
-              .orElseThrow();
-      if (last == 0) {
-        return OptionalLong.empty();
-      }
-      eraseEvents(old, values);
-      return OptionalLong.of(last);
-    }
   }
 }

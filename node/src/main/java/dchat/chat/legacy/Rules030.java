@@ -66,7 +66,7 @@ public class Rules030 extends RuleSet {
   /** Erasure goes by the clock. */
   @Override
   protected ErasureRules erasures(CommandBatch batch, AccountRules accounts, PolicyRules policy) {
-    return new ErasureRules(batch, accounts, policy, new ErasureTables(batch.tables().sql())) {
+    return new ErasureRules(batch, accounts, policy, ErasureTables.of(batch.tables().sql())) {
       @Override
       public void count(long passedMillis, Moment now) {}
     };

@@ -47,7 +47,10 @@ public class ErasureRules {
   private static final int MAX_ACCOUNTS = 50;
 
   private final CommandBatch batch;
-  private final ErasureTables tables;
+  private final ErasureTaskTables tasks;
+  private final PersonErasureTables people;
+  private final RoomErasureTables rooms;
+  private final ExpiryTables expiry;
   private final FileTables files;
   private final DeletedRoomTables deletedRooms;
   private final LogTime time;
@@ -62,7 +65,10 @@ public class ErasureRules {
     this.batch = batch;
     this.accountRules = accountRules;
     this.policyRules = policyRules;
-    this.tables = tables;
+    tasks = new ErasureTaskTables(batch.tables().sql());
+    people = tables.people();
+    rooms = tables.rooms();
+    expiry = tables.expiry();
     files = batch.tables().files();
     deletedRooms = batch.tables().deletedRooms();
     time = new LogTime(batch.tables().sql());
@@ -97,9 +103,9 @@ public class ErasureRules {
       return new Accepted(now.index(), false);
     }
     forgetRestrictions(command.account());
-    tables.erase(command.account());
+    people.erase(command.account());
     if (command.messages()) {
-      tables.eraseMessagesLater(command.account(), now.index());
+      tasks.eraseMessagesLater(command.account(), now.index());
     }
     batch.audit(
         actor,
@@ -110,7 +116,7 @@ public class ErasureRules {
   }
 
   public ChatResult erase(Actor actor, EraseGuest command, Moment now) throws SQLException {
-    tables.eraseGuestLater(command.name(), now.index());
+    tasks.eraseGuestLater(command.name(), now.index());
     batch.audit(actor, AuditLog.Act.of("erase-guest", "~" + command.name()), now);
     return new Accepted(now.index(), false);
   }
@@ -121,7 +127,7 @@ public class ErasureRules {
 
   /** People can ask for the erasure of what they wrote after they have deleted the account. */
   protected boolean isFormer(EraseAccount command) throws SQLException {
-    return command.messages() && tables.isFormer(command.account());
+    return command.messages() && people.isFormer(command.account());
   }
 
   private void forgetRestrictions(long account) {
@@ -166,7 +172,7 @@ public class ErasureRules {
     if (confirmed.isEmpty()) {
       // The first clean-up of this version.
       timeWentBack(now);
-      tables.sweepLater(now.index());
+      tasks.sweepLater(now.index());
       return true;
     }
     long dueAt = confirmed.getAsLong();
@@ -174,7 +180,7 @@ public class ErasureRules {
     return eraseRoom(now, dueAt)
         || eraseOldMessages(now, dueAt)
         || eraseOldDirectMessages(now, dueAt)
-        || tables.shortenAuditLog(dueAt - AUDIT_MILLIS)
+        || expiry.shortenAuditLog(dueAt - AUDIT_MILLIS)
         || forgetWhatHasEnded(dueAt)
         || eraseOldFiles(now, dueAt)
         || files.proceed(dueAt - DAY_MILLIS);
@@ -191,12 +197,26 @@ public class ErasureRules {
   }
 
   private boolean eraseMessages(Moment now) throws SQLException {
-    Optional<ErasureTables.Task> task = tables.firstTask();
-    if (task.isPresent() && tables.proceed(task.get())) {
+    Optional<ErasureTaskTables.Task> task = tasks.first();
+    if (task.isPresent()) {
+      proceed(task.get(), now);
+    }
+    return task.isPresent();
+  }
+
+  private void proceed(ErasureTaskTables.Task task, Moment now) throws SQLException {
+    long upTo = task.nextStop();
+    if (task.account() == 0) {
+      new LeftoverTables(batch.tables().sql()).sweep(task.doneIndex(), upTo);
+      tasks.finish(task, upTo);
+      return;
+    }
+    people.eraseMessages(task, upTo);
+    if (tasks.finish(task, upTo)) {
+      people.eraseName(task);
       reloadNames();
       batch.historyChanged(now);
     }
-    return task.isPresent();
   }
 
   /** The name is erased, too, so nothing in memory may contain it any longer. */
@@ -212,7 +232,7 @@ public class ErasureRules {
       return false;
     }
     DeletedRoomTables.Deleted room = due.get();
-    if (tables.eraseRoom(room)) {
+    if (rooms.erase(room)) {
       forgetName(room.name());
     }
     batch.tell(new PersonalEvent.HistoryChanged(now.index(), room.deletedIndex()));
@@ -237,11 +257,11 @@ public class ErasureRules {
         continue;
       }
       if (oldest.isEmpty()) {
-        oldest = tables.oldestByRoom();
+        oldest = expiry.oldestByRoom();
       }
       long before = dueAt - days.getAsInt() * DAY_MILLIS;
       if (oldest.get(room.name()) < before) {
-        ErasureTables.Erased erased = tables.eraseOldest(room, before, rest);
+        ExpiryTables.Erased erased = expiry.eraseOldest(room, before, rest);
         rest -= erased.events();
         last = Math.max(last, erased.last());
       }
@@ -256,7 +276,7 @@ public class ErasureRules {
     OptionalInt days = batch.retention().days(batch.policy());
     OptionalLong last =
         days.isPresent()
-            ? tables.eraseOldestDirect(dueAt - days.getAsInt() * DAY_MILLIS)
+            ? expiry.eraseOldestDirect(dueAt - days.getAsInt() * DAY_MILLIS)
             : OptionalLong.empty();
     last.ifPresent(index -> batch.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
     return last.isPresent();
@@ -271,7 +291,7 @@ public class ErasureRules {
     batch.tables().moderation().forgetWhatHasEnded(dueAt);
     batch.tables().codes().deleteExpired(dueAt);
     new ProfileTables(batch.tables().sql()).forgetExpired(dueAt);
-    tables.freeNamesDeletedBefore(dueAt - Accounts.RESERVED_AFTER_DELETION_MILLIS);
+    people.freeNamesDeletedBefore(dueAt - Accounts.RESERVED_AFTER_DELETION_MILLIS);
     List<Account> expired =
         batch
             .accounts()

@@ -1,0 +1,57 @@
+package dchat.chat.retention;
+
+import dchat.chat.file.FileTables;
+import dchat.storage.Statements;
+import java.sql.SQLException;
+import java.util.List;
+
+/** Erases events permanently, together with the rows that belong to them. */
+public class EventErasureTables {
+  /** Reports from earlier versions contain no message, so they are useless without it. */
+  static final String REPORT_IS_EMPTY = " AND id NOT IN (SELECT report FROM chat_reported)";
+
+  private final Statements sql;
+
+  public EventErasureTables(Statements sql) {
+    this.sql = sql;
+  }
+
+  /** Erases the rows of {@code chat_event} that meet a condition, and returns their number. */
+  public int erase(String condition, Object... values) throws SQLException {
+    eraseChanges("SELECT log_index FROM chat_event WHERE " + condition, values);
+    return sql.update("DELETE FROM chat_event WHERE " + condition, values);
+  }
+
+  /**
+   * Erases files, replaced texts, reactions and marks of these messages, and what refers to them.
+   */
+  private void eraseChanges(String messages, Object... values) throws SQLException {
+    FileTables.eraseOf(sql, messages, values);
+    delete(
+        List.of(
+            "chat_edit.message",
+            "chat_reaction.message",
+            "chat_mark.target",
+            "chat_mention.message",
+            "chat_activity.message",
+            "chat_saved.message"),
+        messages,
+        values);
+    eraseReferences(messages, values);
+  }
+
+  protected void eraseReferences(String messages, Object... values) throws SQLException {
+    sql.update(
+        "DELETE FROM chat_report WHERE message_index IN (" + messages + ")" + REPORT_IS_EMPTY,
+        values);
+    delete(List.of("chat_reference.message", "chat_reference.log_index"), messages, values);
+  }
+
+  private void delete(List<String> columns, String messages, Object... values) throws SQLException {
+    for (String column : columns) {
+      String[] names = column.split("\\.");
+      sql.update(
+          "DELETE FROM " + names[0] + " WHERE " + names[1] + " IN (" + messages + ")", values);
+    }
+  }
+}

@@ -1,0 +1,152 @@
+package dchat.chat.retention;
+
+import dchat.chat.account.Accounts;
+import dchat.chat.conversation.Conversations;
+import dchat.chat.conversation.DirectTables;
+import dchat.chat.conversation.MembershipTables;
+import dchat.chat.file.FileTables;
+import dchat.chat.retention.ErasureTaskTables.Task;
+import dchat.storage.Statements;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/** Erases what is stored about an account or a guest. */
+public class PersonErasureTables {
+  private static final String NAME = "(SELECT name FROM chat_account WHERE id = ?)";
+
+  private static final String BY_GUEST = "account IS NULL AND lower(author) = lower(?)";
+
+  private static final String IN_RANGE =
+      " AND log_index > ? AND log_index <= ? AND type NOT LIKE 'room%'";
+
+  private final Statements sql;
+  private final EventErasureTables events;
+
+  public PersonErasureTables(Statements sql, EventErasureTables events) {
+    this.sql = sql;
+    this.events = events;
+  }
+
+  /** Erases what is stored about a person besides messages. */
+  void erase(long account) throws SQLException {
+    for (String table : List.of("chat_reset", "chat_session", "chat_push", "chat_reaction")) {
+      sql.update("DELETE FROM " + table + " WHERE account = ?", account);
+    }
+    sql.update(
+        "DELETE FROM chat_reported WHERE report IN (SELECT id FROM chat_report WHERE reporter = ?)",
+        account);
+    sql.update("DELETE FROM chat_report WHERE reporter = ?", account);
+    sql.update("DELETE FROM chat_restriction WHERE subject = 'account' AND account = ?", account);
+    sql.update(
+        "UPDATE chat_audit SET actor = ?, address = '' WHERE account = ?",
+        "account " + account,
+        account);
+    sql.update(
+        "UPDATE chat_audit SET target = ?, reason = '' WHERE subject = ?",
+        "account " + account,
+        account);
+    FileTables.erasePicture(sql, account);
+  }
+
+  /** Erases the person's messages from where the task has stopped, up to this index. */
+  void eraseMessages(Task task, long upTo) throws SQLException {
+    if (task.guest().isPresent()) {
+      events.erase(BY_GUEST + IN_RANGE, task.guest().get(), task.doneIndex(), upTo);
+      return;
+    }
+    if (task.doneIndex() == 0) {
+      eraseTopics(task.account());
+    }
+    events.erase("account = ?" + IN_RANGE, task.account(), task.doneIndex(), upTo);
+    new DirectTables(sql).eraseEmpty();
+  }
+
+  /** Replaces the person's name in everything that stays. This is a task's last step. */
+  void eraseName(Task task) throws SQLException {
+    if (task.guest().isPresent()) {
+      sql.update(
+          "UPDATE chat_event SET author = ? WHERE log_index <= ? AND " + BY_GUEST,
+          "guest-" + task.index(),
+          task.index(),
+          task.guest().get());
+      return;
+    }
+    long account = task.account();
+    FileTables.eraseUnsent(sql, account);
+    eraseTraces(account);
+    for (String name :
+        List.of(
+            "chat_invitation SET made_by = ? WHERE made_by = " + NAME,
+            "chat_audit SET reason = 'invited by ' || ? WHERE action = 'register'"
+                + " AND reason = 'invited by ' || "
+                + NAME,
+            "chat_room_notice SET author = ? WHERE author = " + NAME,
+            "chat_event SET author = ? WHERE account = ?",
+            "chat_reported SET author = ? WHERE account = ?",
+            "chat_account SET name = ? WHERE id = ?")) {
+      sql.update("UPDATE " + name, "account-" + account, account);
+    }
+  }
+
+  protected void eraseTraces(long account) throws SQLException {
+    new MembershipTables(sql).removeFromRooms(account);
+    eraseNameInRooms(account);
+    reserveName(account);
+  }
+
+  /** Erases topics that this account has set, including those that rooms still have. */
+  protected void eraseTopics(long account) throws SQLException {
+    String topics = "chat_event WHERE type = 'room_topic' AND account = ?";
+    sql.update(
+        "UPDATE chat_conversation SET topic = '' WHERE (name, topic) IN (SELECT %s, text FROM %s)"
+            .formatted(Conversations.ROOM_NOW, topics),
+        account);
+    sql.update("DELETE FROM " + topics, account);
+  }
+
+  /**
+   * Some events of rooms have the name of their author, but not the account. Only events from the
+   * account's lifetime belong to it, because others may have used the name before and after.
+   */
+  private void eraseNameInRooms(long account) throws SQLException {
+    sql.update(
+        "UPDATE chat_event SET author = ? WHERE account IS NULL AND type LIKE 'room%'"
+            + " AND log_index > ? AND author = "
+            + NAME
+            + " AND at <= (SELECT deleted_at FROM chat_account WHERE id = ?)",
+        "account-" + account,
+        account,
+        account,
+        account);
+  }
+
+  /** Others would mistake a new user of the name for the erased person. */
+  private void reserveName(long account) throws SQLException {
+    record Former(String name, long deletedAt) {}
+    Optional<Former> former =
+        sql.first(
+            "SELECT name, deleted_at FROM chat_account WHERE id = ?",
+            row -> new Former(row.getString(1), row.getLong(2)),
+            account);
+    if (former.isPresent()) {
+      sql.update(
+          "INSERT INTO chat_reserved_name (hash, deleted_at) VALUES (?, ?)"
+              + " ON CONFLICT (hash) DO UPDATE SET deleted_at = excluded.deleted_at",
+          Accounts.hash(former.get().name()),
+          former.get().deletedAt());
+    }
+  }
+
+  void freeNamesDeletedBefore(long millis) throws SQLException {
+    sql.update("DELETE FROM chat_reserved_name WHERE deleted_at < ?", millis);
+  }
+
+  /** Returns whether a deleted account still has its name. */
+  boolean isFormer(long account) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM chat_account WHERE id = ? AND deleted_at IS NOT NULL AND name <> ?",
+        account,
+        "account-" + account);
+  }
+}
