@@ -1,6 +1,9 @@
 package dchat.raft;
 
+import dchat.raft.cluster.Member;
+import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -20,6 +23,8 @@ final class OtherChats {
 
   /** The leader of another chat that counts this node as a member. */
   private Optional<NodeId> claimant = Optional.empty();
+
+  private boolean hasAdvisedToJoin;
 
   /**
    * @param dataFolder names this node's data in messages
@@ -64,15 +69,8 @@ final class OtherChats {
   private void report(PeerMessage message, String history) {
     NodeId peer = message.from();
     boolean isNews = !history.equals(histories.put(peer, history));
-    if (message instanceof PeerMessage.AppendEntries append && claimant.isEmpty()) {
-      claimant = Optional.of(peer);
-      log.error(
-          "{}. To bring this node's messages into that chat and to join it, stop {}, then run:"
-              + " dchat recover --data {} --node {}",
-          claimOf(peer),
-          replica.self(),
-          dataFolder,
-          append.clientUrl());
+    if (message instanceof PeerMessage.AppendEntries append && !hasAdvisedToJoin) {
+      claimedBy(peer, append.clientUrl());
     } else if (isNews) {
       log.warn(
           "{} has another chat than {}, so they ignore each other. If they belong together, stop"
@@ -83,10 +81,46 @@ final class OtherChats {
     }
   }
 
+  private void claimedBy(NodeId leader, String clientUrl) {
+    boolean isFirst = claimant.isEmpty();
+    claimant = Optional.of(leader);
+    if (!hasToJoinThisChat(leader)) {
+      hasAdvisedToJoin = true;
+      log.error(
+          "{}. To bring this node's messages into that chat and to join it, stop {}, then run:"
+              + " dchat recover --data {} --node {}",
+          claimOf(leader),
+          replica.self(),
+          dataFolder,
+          clientUrl);
+    } else if (isFirst) {
+      log.error(
+          "{}. But {} is a voter of this node's chat, which may still have a majority. Keep this"
+              + " node's data for now, and read the log of {}.",
+          claimOf(leader),
+          leader,
+          leader);
+    }
+  }
+
+  /**
+   * Breaks the tie between two chats that claim each other's nodes, because giving up both would
+   * leave neither with a majority. A chat that can elect a leader tells its own voters to join it,
+   * so it must not join them. A node that was added to a chat which it ignores never becomes a
+   * voter there. The rule uses the membership, because a leader may be missing just for a moment.
+   */
+  private boolean hasToJoinThisChat(NodeId peer) {
+    Membership members = replica.membership();
+    List<NodeId> remaining =
+        members.voters().stream().map(Member::id).filter(id -> !histories.containsKey(id)).toList();
+    return members.isVoter(peer) && members.isMajority(remaining);
+  }
+
   /** An administrator may have brought the other node into this chat. */
   private void joined(NodeId peer) {
     histories.remove(peer);
     claimant = claimant.filter(other -> !other.equals(peer));
+    hasAdvisedToJoin &= claimant.isPresent();
   }
 
   /**

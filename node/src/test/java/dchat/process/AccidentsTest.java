@@ -288,15 +288,6 @@ class AccidentsTest {
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }
-    owner.ifPresent(this::dropAdviceToJoin);
     owner.ifPresent(cluster::start);
-  }
-
-  /** Two chats may claim each other's nodes. Once one is given up, nobody can join it. */
-  private void dropAdviceToJoin(NodeProcess recovered) {
-    cluster.nodes().stream()
-        .flatMap(node -> RECOVER.matcher(node.log(1000)).results())
-        .filter(command -> command.group(2).endsWith(":" + recovered.uri("/").getPort()))
-        .forEach(command -> done.add(command.group()));
   }
 }
