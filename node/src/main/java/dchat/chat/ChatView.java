@@ -3,6 +3,7 @@ package dchat.chat;
 import dchat.chat.conversation.Room;
 import dchat.chat.moderation.Moderation;
 import dchat.chat.retention.CountedTime;
+import dchat.raft.log.LogEntry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -67,7 +68,6 @@ public record ChatView(
   public Optional<String> clusterId() {
     return appliedIndex == 0
         ? Optional.empty()
-        : Optional.of(
-            Long.toString(rooms.get(Room.GENERAL).createdAtMillis(), Character.MAX_RADIX));
+        : Optional.of(LogEntry.historyId(rooms.get(Room.GENERAL).createdAtMillis()));
   }
 }

@@ -23,6 +23,9 @@ public interface StateMachine {
    * Returns an id that distinguishes the history of this state from all others, even from those of
    * clusters with the same name. It never changes after the first entry. Empty before that. May be
    * called on any thread.
+   *
+   * <p>As long as any log contains the first entry, this must be {@link LogEntry#historyId} of its
+   * timestamp. A leader that has applied nothing names that id, and nodes with another ignore it.
    */
   default Optional<String> historyId() {
     return Optional.empty();

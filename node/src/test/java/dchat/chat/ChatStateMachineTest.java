@@ -24,7 +24,9 @@ import dchat.chat.command.Once;
 import dchat.chat.command.RoomCommand.RestoreRoom;
 import dchat.chat.conversation.Room;
 import dchat.chat.event.ChatEvent;
+import dchat.raft.cluster.Membership;
 import dchat.raft.log.LogEntry;
+import dchat.raft.log.RaftLog;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.util.Arrays;
@@ -61,6 +63,18 @@ class ChatStateMachineTest {
         .containsExactly(
             new ChatEvent(
                 1, ChatEvent.Type.CHAT, "1", "ann", "general", Optional.of("hello"), T0 + 1));
+  }
+
+  @Test
+  void the_history_has_the_id_that_the_log_gives_it() {
+    var log = new RaftLog(Membership.of());
+    List<LogEntry> entries = List.of(noOp(1), noOp(2));
+    log.append(entries);
+
+    node.chat.apply(entries);
+    assertThat(node.chat.historyId()).isPresent().isEqualTo(log.historyId());
+    node.reopen();
+    assertThat(node.chat.historyId()).isEqualTo(log.historyId());
   }
 
   @Test

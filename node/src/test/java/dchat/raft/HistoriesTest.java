@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes of different chats, nodes that have lost their data, and disks that were set back. */
 class HistoriesTest extends ReplicaTest {
+  /** The history that begins with an entry of {@link ReplicaFixture#entry}. */
+  static final String HISTORY = LogEntry.historyId(entry(1, 1).timestampMillis());
 
   static PeerMessage.Header header(NodeId from, long term, String history, String disk) {
     return new PeerMessage.Header(
@@ -56,7 +58,7 @@ class HistoriesTest extends ReplicaTest {
   /** Returns a replica that has committed and applied two entries of leader A's term 1. */
   private ReplicaFixture replicaWithHistory() {
     var replica = replica(0);
-    replica.tell(append(header(A, 1, "history", "a1"), 2, BEGINNING, entry(1, 1), entry(2, 1)));
+    replica.tell(append(header(A, 1, HISTORY, "a1"), 2, BEGINNING, entry(1, 1), entry(2, 1)));
     replica.makeDurable();
     replica.awaitStatus(status -> status.appliedIndex() == 2);
     return replica;
@@ -72,7 +74,7 @@ class HistoriesTest extends ReplicaTest {
     assertThat(replica.settle().status().trouble()).hasValueSatisfying(w -> w.contains("b"));
     assertThat(replica.expect(PeerMessage.PreVoteReply.class, B).header().history())
         .as("so that the other side learns about it")
-        .hasValue("history");
+        .hasValue(HISTORY);
   }
 
   /** In the first election of a chat, two nodes may lead one after the other. */
@@ -92,7 +94,7 @@ class HistoriesTest extends ReplicaTest {
     replica.tell(append(header(B, 9, "other", "b1"), 5, BEGINNING, entry(1, 9)));
     assertThat(replica.settle().status().trouble()).isPresent();
 
-    replica.tell(new PeerMessage.PreVoteRequest(header(B, 1, "history", "b2"), 2, 2, 1));
+    replica.tell(new PeerMessage.PreVoteRequest(header(B, 1, HISTORY, "b2"), 2, 2, 1));
 
     assertThat(replica.settle().status().trouble()).isEmpty();
   }
@@ -101,7 +103,7 @@ class HistoriesTest extends ReplicaTest {
   void a_node_without_data_does_not_begin_a_chat_where_others_have_data() {
     var replica = replica(0);
 
-    replica.tell(new PeerMessage.PreVoteRequest(header(A, 3, "history", "a1"), 4, 7, 3));
+    replica.tell(new PeerMessage.PreVoteRequest(header(A, 3, HISTORY, "a1"), 4, 7, 3));
     replica.tell(new PeerMessage.PreVoteRequest(header(B, 0, "", "b1"), 1, 0, 0));
 
     assertThat(replica.expect(PeerMessage.PreVoteReply.class, B).granted()).isFalse();
@@ -117,7 +119,7 @@ class HistoriesTest extends ReplicaTest {
     replica.tell(new PeerMessage.PreVoteReply(header(B, 1, "", "b1"), 2, true));
     assertThat(replica.settle().status().role()).isEqualTo(RaftStatus.Role.PRE_CANDIDATE);
 
-    replica.tell(new PeerMessage.PreVoteReply(header(B, 1, "history", "b1"), 2, true));
+    replica.tell(new PeerMessage.PreVoteReply(header(B, 1, HISTORY, "b1"), 2, true));
     assertThat(replica.settle().status().role()).isEqualTo(RaftStatus.Role.CANDIDATE);
   }
 
@@ -134,7 +136,7 @@ class HistoriesTest extends ReplicaTest {
   @Test
   void a_node_without_data_keeps_asking_for_the_chat() {
     var replica = replica(0);
-    replica.tell(new PeerMessage.PreVoteRequest(header(A, 3, "history", "a1"), 4, 7, 3));
+    replica.tell(new PeerMessage.PreVoteRequest(header(A, 3, HISTORY, "a1"), 4, 7, 3));
     replica.settle();
     replica.askedForData.clear();
 
@@ -175,7 +177,7 @@ class HistoriesTest extends ReplicaTest {
 
   @Test
   void a_leader_that_lacks_committed_entries_is_not_followed() {
-    assertStops(append(header(B, 5, "history", "b1"), 1, entry(1, 1)));
+    assertStops(append(header(B, 5, HISTORY, "b1"), 1, entry(1, 1)));
   }
 
   @Test
@@ -209,6 +211,20 @@ class HistoriesTest extends ReplicaTest {
         .isEmpty();
   }
 
+  /** The first leader may fail after it has told only one follower that the entry is committed. */
+  @Test
+  void a_leader_that_has_not_applied_the_first_entry_is_followed_by_a_node_that_has() {
+    var follower = replicaWithHistory();
+    var leader = replica(1, entry(1, 1), entry(2, 1));
+    long term = leader.becomeLeader();
+    String named =
+        leader.expect(PeerMessage.AppendEntries.class, A).header().history().orElseThrow();
+
+    follower.tell(append(header(B, term, named, "b1"), 0, entry(2, 1), entry(3, term)));
+
+    assertThat(follower.settle().status().leader().map(Member::id)).hasValue(B);
+  }
+
   @Test
   void a_voter_whose_log_does_not_contain_its_disk_yet_can_vote() {
     Membership recorded =
@@ -234,26 +250,26 @@ class HistoriesTest extends ReplicaTest {
     var replica = replica(0);
     assertThat(replica.settle().status().admitted()).isFalse();
 
-    replica.tell(append(header(A, 1, "history", "a1"), 1, BEGINNING, first, second));
+    replica.tell(append(header(A, 1, HISTORY, "a1"), 1, BEGINNING, first, second));
     replica.makeDurable();
     replica.awaitStatus(status -> status.appliedIndex() == 1);
     assertThat(replica.settle().status().admitted()).isFalse();
 
-    replica.tell(append(header(A, 1, "history", "a1"), 2, second));
+    replica.tell(append(header(A, 1, HISTORY, "a1"), 2, second));
     replica.awaitStatus(RaftStatus::admitted);
   }
 
   @Test
   void an_entry_with_the_same_index_and_term_but_other_content_is_not_the_same() {
-    assertStops(append(header(B, 5, "history", "b1"), 3, entry(2, 1, "set back"), entry(3, 5)));
-    assertStops(append(header(B, 5, "history", "b1"), 2, entry(1, 1), entry(2, 1, "set back")));
+    assertStops(append(header(B, 5, HISTORY, "b1"), 3, entry(2, 1, "set back"), entry(3, 5)));
+    assertStops(append(header(B, 5, HISTORY, "b1"), 2, entry(1, 1), entry(2, 1, "set back")));
   }
 
   @Test
   void a_contradicting_leader_that_has_committed_nothing_is_ignored() {
     var replica = replicaWithHistory();
 
-    replica.tell(append(header(B, 5, "history", "b1"), 2, entry(2, 1, "set back"), entry(3, 5)));
+    replica.tell(append(header(B, 5, HISTORY, "b1"), 2, entry(2, 1, "set back"), entry(3, 5)));
 
     assertThat(replica.settle().status().leader()).isEmpty();
     assertThat(replica.settle().status().term()).isEqualTo(5);
@@ -283,7 +299,7 @@ class HistoriesTest extends ReplicaTest {
 
     replica.tell(
         new PeerMessage.InstallSnapshot(
-            header(B, 5, "history", "b1"),
+            header(B, 5, HISTORY, "b1"),
             new SnapshotMeta(2, 4, 0, ReplicaFixture.membershipOf(SELF, A, B), 0),
             1,
             0,

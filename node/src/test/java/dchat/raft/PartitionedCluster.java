@@ -177,7 +177,10 @@ final class PartitionedCluster {
     assertThat(condition.getAsBoolean()).as("%s; statuses %s", what, statuses).isTrue();
   }
 
-  /** Waits for a leader that is followed by every node it can reach. */
+  /**
+   * Waits for a leader that is followed by every node of the group, and until they are admitted.
+   * Before that, a node's vote may not count, so the cluster may not survive its leader.
+   */
   NodeId awaitLeaderAmong(List<NodeId> group) {
     advanceUntil("a leader among " + group, () -> leaderAmong(group) != null);
     return leaderAmong(group);
@@ -198,6 +201,7 @@ final class PartitionedCluster {
   private boolean follows(NodeId id, NodeId leader, long term) {
     RaftStatus status = statuses.get(id);
     return status != null
+        && status.admitted()
         && status.term() == term
         && status.leader().filter(m -> m.id().equals(leader)).isPresent();
   }

@@ -33,7 +33,7 @@ final class RecordingStateMachine implements StateMachine {
 
   @Override
   public Optional<String> historyId() {
-    return applied.isEmpty() ? Optional.empty() : Optional.of("history");
+    return applied.stream().findFirst().map(first -> LogEntry.historyId(first.timestampMillis()));
   }
 
   @Override

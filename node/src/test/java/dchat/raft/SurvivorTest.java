@@ -1,5 +1,6 @@
 package dchat.raft;
 
+import static dchat.raft.HistoriesTest.HISTORY;
 import static dchat.raft.HistoriesTest.header;
 import static dchat.raft.ReplicaFixture.entry;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,7 +52,7 @@ class SurvivorTest extends ReplicaTest {
       assertThat(replica.settle().status().trouble().orElseThrow()).contains("a, b", ADVICE);
       assertThat(log.containing(ADVICE)).hasSize(1);
     }
-    replica.tell(refusal(B, "history", "b1"));
+    replica.tell(refusal(B, HISTORY, "b1"));
     assertThat(replica.settle().status().trouble()).isEmpty();
   }
 
@@ -84,8 +85,8 @@ class SurvivorTest extends ReplicaTest {
   void disks_that_were_replaced_while_it_was_away_are_not_lost() {
     var replica = survivor();
 
-    replica.tell(refusal(A, "history", "a2"));
-    replica.tell(refusal(B, "history", "b2"));
+    replica.tell(refusal(A, HISTORY, "a2"));
+    replica.tell(refusal(B, HISTORY, "b2"));
 
     assertThat(replica.settle().status().trouble()).isEmpty();
   }
@@ -94,7 +95,7 @@ class SurvivorTest extends ReplicaTest {
   void an_empty_node_records_that_there_is_a_chat() {
     var replica = replica(0);
 
-    replica.tell(new PeerMessage.PreVoteRequest(header(A, 3, "history", "a1"), 4, 7, 3));
+    replica.tell(new PeerMessage.PreVoteRequest(header(A, 3, HISTORY, "a1"), 4, 7, 3));
 
     assertThat(replica.makeDurable().events()).containsExactly(new JournalEvent.HeardOfChat(A));
   }

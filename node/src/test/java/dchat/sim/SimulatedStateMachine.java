@@ -97,7 +97,7 @@ final class SimulatedStateMachine implements StateMachine {
     List<byte[]> results = new ArrayList<>();
     for (LogEntry entry : entries) {
       if (entry.index() == 1) {
-        history = Optional.of(Long.toString(entry.timestampMillis(), Character.MAX_RADIX));
+        history = Optional.of(LogEntry.historyId(entry.timestampMillis()));
       }
       positions.put(
           entry.index(), new Position(entry.index(), entry.term(), entry.timestampMillis()));

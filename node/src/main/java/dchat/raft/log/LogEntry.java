@@ -29,6 +29,11 @@ public record LogEntry(long index, long term, long timestampMillis, Kind kind, b
     CONFIGURATION
   }
 
+  /** Returns the id of the history whose first entry has this timestamp. */
+  public static String historyId(long firstTimestampMillis) {
+    return Long.toString(firstTimestampMillis, Character.MAX_RADIX);
+  }
+
   /**
    * Returns a checksum of the contents, never 0. Together with index and term it tells whether two
    * entries are the same even where disks have been set back.

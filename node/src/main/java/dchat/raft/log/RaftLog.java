@@ -114,7 +114,7 @@ public final class RaftLog {
   public Optional<String> historyId() {
     return baseIndex > 0 || entries.isEmpty()
         ? Optional.empty()
-        : Optional.of(Long.toString(entries.getFirst().timestampMillis(), Character.MAX_RADIX));
+        : Optional.of(LogEntry.historyId(entries.getFirst().timestampMillis()));
   }
 
   /**
