@@ -110,7 +110,7 @@ class ArchitectureTest {
           .that()
           .resideOutsideOfPackages("dchat.raft..", "dchat.node")
           .and()
-          .doNotHaveFullyQualifiedName("dchat.service.Consensus")
+          .haveNameNotMatching("dchat\\.service\\.(Consensus|ClusterAdmin|RaftClient)")
           .should()
           .dependOnClassesThat()
           .areAssignableTo(RaftActor.Command.class);

@@ -3,6 +3,7 @@ package dchat.node;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.VerificationCommand.ReportHashes;
 import dchat.chat.command.VerificationCommand.Verify;
+import dchat.service.ClusterAdmin;
 import dchat.service.Consensus;
 import dchat.service.Outcome;
 import dchat.verification.VerificationLog;
@@ -34,6 +35,6 @@ record VerificationCommands(CompletionStage<Consensus> consensus) implements Ver
 
   @Override
   public void requireSnapshots() {
-    consensus.thenAccept(Consensus::discardLogStart);
+    consensus.thenApply(Consensus::cluster).thenAccept(ClusterAdmin::discardLogStart);
   }
 }

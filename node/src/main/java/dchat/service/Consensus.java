@@ -4,7 +4,6 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.CommandCodec;
 import dchat.chat.command.LogCommand;
 import dchat.raft.RaftActor;
-import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import java.time.Duration;
 import java.util.Collections;
@@ -13,22 +12,17 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
 /**
- * Gives front ends access to consensus: commits commands, waits until reads are fresh, and changes
- * the cluster. No other class sends messages to {@link RaftActor}, except those that start and stop
- * it.
+ * Gives front ends access to the replicated chat: commits commands, and waits until reads are
+ * fresh. {@link #cluster()} changes the cluster itself.
  *
  * <p>Every command passes {@link CommandCheck}. If that refuses one, nothing is proposed, and the
  * future fails with a {@link Refusal}.
@@ -37,15 +31,11 @@ public final class Consensus {
   private static final CompletionStage<Done> NOW =
       CompletableFuture.completedFuture(Done.getInstance());
 
-  /** An election takes a few hundred milliseconds, so a retry usually succeeds. */
-  private static final Duration ASK_AGAIN_AFTER = Duration.ofMillis(50);
-
   /** The RaftActor has its own, shorter timeout, and its answer gives a better reason. */
   private static final Duration READ_MARGIN = Duration.ofSeconds(1);
 
-  private final ActorSystem<?> system;
-  private final ActorRef<RaftActor.Command> raft;
-  private final Supplier<RaftStatus> status;
+  private final RaftClient raft;
+  private final ClusterAdmin cluster;
   private final LongSupplier appliedIndex;
   private final Duration proposeTimeout;
   private final Duration readTimeout;
@@ -71,9 +61,9 @@ public final class Consensus {
       MentionResolver mentions) {
     this.mentions = mentions;
     this.foundation = foundation;
-    this.system = system;
-    this.raft = raft;
-    this.status = status;
+    // Clients expect an answer soon, so that they can ask another node.
+    this.raft = new RaftClient(system, raft, status, readTimeout.dividedBy(2));
+    this.cluster = new ClusterAdmin(this.raft, proposeTimeout);
     this.appliedIndex = appliedIndex;
     this.proposeTimeout = proposeTimeout;
     this.readTimeout = readTimeout;
@@ -142,7 +132,7 @@ public final class Consensus {
     } catch (Refusal refusal) {
       return CompletableFuture.failedFuture(refusal);
     }
-    return this.<RaftActor.ProposeReply, Outcome>ask(
+    return raft.<RaftActor.ProposeReply, Outcome>ask(
         replyTo -> new RaftActor.Propose(encoded, forward, replyTo),
         proposeTimeout,
         (reply, failure) -> failure == null ? outcome(reply) : unknown(failure));
@@ -177,7 +167,7 @@ public final class Consensus {
     } catch (Refusal refusal) {
       return CompletableFuture.failedFuture(refusal);
     }
-    return this.<RaftActor.ProposeAllReply, List<Outcome>>ask(
+    return raft.<RaftActor.ProposeAllReply, List<Outcome>>ask(
         replyTo -> new RaftActor.ProposeAll(encoded, forward, replyTo),
         proposeTimeout,
         (reply, failure) ->
@@ -194,10 +184,10 @@ public final class Consensus {
    * @return {@link Outcome.NotLeader} if there is still none
    */
   public CompletionStage<Outcome> submitAnywhere(LogCommand command) {
-    return whileElecting(
+    return raft.whileElecting(
             () -> submit(command, true),
             outcome -> outcome instanceof Outcome.NotLeader,
-            electionDeadline())
+            raft.electionDeadline())
         .thenCompose(this::appliedHere);
   }
 
@@ -213,39 +203,12 @@ public final class Consensus {
    * Completes when this node has applied the command.
    */
   public CompletionStage<Outcome> submitUntilKnown(LogCommand command) {
-    return whileElecting(
+    return raft.whileElecting(
             () -> submit(command, true),
             outcome ->
                 !(outcome instanceof Outcome.Applied || outcome instanceof Outcome.UpgradeUnderWay),
             System.nanoTime() + proposeTimeout.toNanos())
         .thenCompose(this::appliedHere);
-  }
-
-  private long electionDeadline() {
-    // Clients expect an answer soon, so that they can ask another node.
-    return System.nanoTime() + readTimeout.toNanos() / 2;
-  }
-
-  /** Asks again as long as nothing was done because there is no leader. */
-  private <T> CompletionStage<T> whileElecting(
-      Supplier<CompletionStage<T>> request, Predicate<T> hadNoLeader, long deadlineNanos) {
-    return request
-        .get()
-        .thenCompose(
-            answer ->
-                hadNoLeader.test(answer) && deadlineNanos - System.nanoTime() > 0
-                    ? awaitLeader(deadlineNanos)
-                        .thenCompose(led -> whileElecting(request, hadNoLeader, deadlineNanos))
-                    : CompletableFuture.completedFuture(answer));
-  }
-
-  private CompletionStage<Done> awaitLeader(long deadlineNanos) {
-    return NOW.thenComposeAsync(
-        later ->
-            status().leader().isPresent() || deadlineNanos - System.nanoTime() <= 0
-                ? NOW
-                : awaitLeader(deadlineNanos),
-        afterAPause());
   }
 
   /** Proposes a command without waiting for the outcome. Only for commands that may get lost. */
@@ -302,7 +265,7 @@ public final class Consensus {
                       && refused.why() == RaftActor.ReadRefusal.NOT_CONFIRMED
                       && deadlineNanos - System.nanoTime() > 0;
               return again
-                  ? NOW.thenComposeAsync(now -> awaitLatest(deadlineNanos), afterAPause())
+                  ? NOW.thenComposeAsync(now -> awaitLatest(deadlineNanos), raft.afterAPause())
                   : readable(reply);
             });
   }
@@ -332,7 +295,7 @@ public final class Consensus {
 
   private CompletionStage<RaftActor.ReadReply> askToRead(
       Function<ActorRef<RaftActor.ReadReply>, RaftActor.Command> question) {
-    return this.<RaftActor.ReadReply, RaftActor.ReadReply>ask(
+    return raft.<RaftActor.ReadReply, RaftActor.ReadReply>ask(
         question,
         readTimeout.plus(READ_MARGIN),
         (reply, failure) ->
@@ -368,94 +331,15 @@ public final class Consensus {
     };
   }
 
-  private Executor afterAPause() {
-    return CompletableFuture.delayedExecutor(
-        ASK_AGAIN_AFTER.toMillis(), TimeUnit.MILLISECONDS, system.executionContext());
-  }
-
   // --- the cluster
 
   /** Returns what this node currently knows about the cluster. Cheap. */
   public RaftStatus status() {
-    return status.get();
+    return raft.status();
   }
 
-  /** Asks consensus for the cluster's state. Empty if it doesn't answer within this time. */
-  public CompletionStage<Optional<RaftActor.ClusterView>> clusterView(Duration within) {
-    return this.<RaftActor.ClusterView, Optional<RaftActor.ClusterView>>ask(
-        RaftActor.GetClusterView::new, within, (view, failure) -> Optional.ofNullable(view));
-  }
-
-  /**
-   * Adds a member. Safe to repeat.
-   *
-   * @param observer whether it never votes; others become voters when they have caught up
-   * @param withoutData whether the node itself reports that its journal is empty
-   * @throws Refusal if an address is too long for the log
-   */
-  public CompletionStage<RaftActor.AdminReply> addMember(
-      NodeId id,
-      String raftAddress,
-      Optional<String> clientUrl,
-      boolean observer,
-      boolean withoutData) {
-    CommandCheck.string("raft", raftAddress);
-    clientUrl.ifPresent(url -> CommandCheck.string("http", url));
-    return change(
-        replyTo ->
-            new RaftActor.AddMember(id, raftAddress, clientUrl, observer, withoutData, replyTo));
-  }
-
-  /** Makes peers without data get a snapshot from this node instead of its whole log. */
-  public void discardLogStart() {
-    raft.tell(new RaftActor.DiscardLogStart());
-  }
-
-  /** Removes a member, which may be the leader itself. Safe to repeat. */
-  public CompletionStage<RaftActor.AdminReply> removeMember(NodeId id) {
-    return change(replyTo -> new RaftActor.RemoveMember(id, replyTo));
-  }
-
-  /**
-   * Transfers leadership.
-   *
-   * @param to the successor; if empty, the most up-to-date voter
-   */
-  public CompletionStage<RaftActor.AdminReply> transferLeadership(Optional<NodeId> to) {
-    return change(replyTo -> new RaftActor.TransferLeadership(to, replyTo));
-  }
-
-  private CompletionStage<RaftActor.AdminReply> change(
-      Function<ActorRef<RaftActor.AdminReply>, RaftActor.Command> request) {
-    return whileElecting(
-        () -> changeNow(request),
-        reply -> reply instanceof RaftActor.NotLeader(var leader) && leader.isEmpty(),
-        electionDeadline());
-  }
-
-  private CompletionStage<RaftActor.AdminReply> changeNow(
-      Function<ActorRef<RaftActor.AdminReply>, RaftActor.Command> request) {
-    return this.<RaftActor.AdminReply, RaftActor.AdminReply>ask(
-        request,
-        proposeTimeout,
-        (reply, failure) ->
-            failure == null
-                ? reply
-                : new RaftActor.Refused(
-                    RaftActor.Refusal.OUTCOME_UNKNOWN,
-                    "there was no answer for " + proposeTimeout.toMillis() + " ms"));
-  }
-
-  /**
-   * @param result converts the reply or the failure
-   */
-  private <R, T> CompletionStage<T> ask(
-      Function<ActorRef<R>, RaftActor.Command> request,
-      Duration timeout,
-      BiFunction<R, Throwable, T> result) {
-    return AskPattern.ask(raft, request::apply, timeout, system.scheduler())
-        // Without this executor, replies would run in the JDK's common pool, and each would start a
-        // thread there.
-        .handleAsync(result, system.executionContext());
+  /** Returns the access to the cluster's members and its leadership. */
+  public ClusterAdmin cluster() {
+    return cluster;
   }
 }

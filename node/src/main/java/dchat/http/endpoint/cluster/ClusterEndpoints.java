@@ -82,7 +82,7 @@ public final class ClusterEndpoints extends Endpoint {
     QueryParameters parameters = request.parameters(Consistency.PARAMETER);
     return consistency
         .await(request, parameters)
-        .thenCompose(fresh -> consensus.clusterView(VIEW_TIMEOUT))
+        .thenCompose(fresh -> consensus.cluster().view(VIEW_TIMEOUT))
         .thenApply(
             view -> Json.response(view.map(this::describe).orElseGet(this::describeSilence)));
   }

@@ -141,7 +141,8 @@ public final class HealthEndpoints extends Endpoint {
    */
   private CompletionStage<HttpResponse> live(RaftStatus status) {
     return consensus
-        .clusterView(settings.liveWithin())
+        .cluster()
+        .view(settings.liveWithin())
         .thenApply(
             view ->
                 view.isPresent()

@@ -63,16 +63,18 @@ public final class MembershipEndpoints extends Endpoint {
         .fields("raft", "http", "observer", "withoutData")
         .thenCompose(
             fields ->
-                consensus.addMember(
-                    id,
-                    raftAddress(fields.required("raft")),
-                    fields.optional("http").map(MembershipEndpoints::url),
-                    fields.flag("observer"),
-                    fields.flag("withoutData")));
+                consensus
+                    .cluster()
+                    .addMember(
+                        id,
+                        raftAddress(fields.required("raft")),
+                        fields.optional("http").map(MembershipEndpoints::url),
+                        fields.flag("observer"),
+                        fields.flag("withoutData")));
   }
 
   private CompletionStage<RaftActor.AdminReply> remove(Request request, NodeId id) {
-    return request.optionalFields().thenCompose(none -> consensus.removeMember(id));
+    return request.optionalFields().thenCompose(none -> consensus.cluster().removeMember(id));
   }
 
   /** Without a body, the leader chooses its successor. */
@@ -80,7 +82,8 @@ public final class MembershipEndpoints extends Endpoint {
     return request
         .optionalFields("to")
         .thenApply(fields -> fields.optional("to"))
-        .thenCompose(to -> consensus.transferLeadership(to.map(id -> memberId("to", id))));
+        .thenCompose(
+            to -> consensus.cluster().transferLeadership(to.map(id -> memberId("to", id))));
   }
 
   private CompletionStage<HttpResponse> response(Request request, RaftActor.AdminReply reply) {
@@ -99,7 +102,8 @@ public final class MembershipEndpoints extends Endpoint {
   /** Asks consensus for the members, because the status may not show the change yet. */
   private CompletionStage<HttpResponse> changed(String what, Optional<NodeId> leader) {
     return consensus
-        .clusterView(ClusterEndpoints.VIEW_TIMEOUT)
+        .cluster()
+        .view(ClusterEndpoints.VIEW_TIMEOUT)
         .thenApply(
             view ->
                 describe(

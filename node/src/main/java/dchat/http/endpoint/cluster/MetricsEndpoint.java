@@ -48,7 +48,8 @@ public final class MetricsEndpoint extends Endpoint {
   private CompletionStage<HttpResponse> metrics(Request request) {
     request.parameters();
     return consensus
-        .clusterView(ClusterEndpoints.VIEW_TIMEOUT)
+        .cluster()
+        .view(ClusterEndpoints.VIEW_TIMEOUT)
         .thenApply(
             view -> page(view.orElseGet(() -> new ClusterView(consensus.status(), List.of()))));
   }
