@@ -30,7 +30,7 @@ public final class PlainFormat {
   public static String line(ChatEvent event) {
     String user = Sanitizer.line(event.user());
     String room = Sanitizer.line(event.conversation().label());
-    String time = TIME.format(event.at()) + " " + room + " ";
+    String time = TIME.format(event.at()) + " " + room + " " + thread(event);
     if (event.type() != ChatEvent.Type.CHAT) {
       return time + "-- " + user + " " + Sanitizer.line(event.deed());
     }
@@ -39,6 +39,14 @@ public final class PlainFormat {
         + (event.standing() == ChatEvent.Standing.GONE ? " (gone)" : "")
         + ": "
         + (event.isTakenBack() ? "(deleted)" : Sanitizer.line(text(event)));
+  }
+
+  /**
+   * Names the thread of a reply by its root's id, followed by a space. Returns an empty string for
+   * other events. It stands before the author, where no text can imitate it.
+   */
+  public static String thread(ChatEvent event) {
+    return event.root().map(root -> "[thread " + Sanitizer.line(root.id()) + "] ").orElse("");
   }
 
   /** Returns what was written, and the files. */

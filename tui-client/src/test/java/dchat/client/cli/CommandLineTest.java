@@ -108,7 +108,8 @@ class CommandLineTest {
   void options_may_stand_before_and_after_a_message() {
     assertThat(posted("--name", "bob", "two", "words", "--id", "a", "-o", "json", "--timeout=5"))
         .isEqualTo("two words");
-    assertThat(out).hasToString("{\"index\":1,\"replayed\":false}" + System.lineSeparator());
+    assertThat(out)
+        .hasToString("{\"index\":1,\"replayed\":false,\"id\":\"a\"}" + System.lineSeparator());
     assertThat(cluster.log()).first().returns("bob", ChatEvent::user).returns("a", ChatEvent::id);
     assertThat(dchat("send", "general", "--help")).isZero();
     assertThat(dchat("send", "--nmae", "bob", "general", "x")).isEqualTo(2);
@@ -494,6 +495,7 @@ class CommandLineTest {
     assertThat(out.toString()).startsWith("{\"node\":\"node0\"").contains("\"members\":[");
     out.getBuffer().setLength(0);
     assertThat(dchat("send", "general", "x", "--output=json", "--node", nodes())).isZero();
-    assertThat(out.toString().strip()).isEqualTo("{\"index\":1,\"replayed\":false}");
+    assertThat(out.toString().strip())
+        .isEqualTo("{\"index\":1,\"replayed\":false,\"id\":\"%s\"}", cluster.log().getFirst().id());
   }
 }

@@ -3,9 +3,11 @@ package dchat.client.api.messages;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.transport.Addresses;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The link to a message, which also opens it in a browser.
@@ -14,6 +16,7 @@ import java.util.regex.Pattern;
  */
 public record MessageLink(Optional<URI> base, long index) {
   private static final Pattern LINK = Pattern.compile("(?:(\\S+)#/message/)?(\\d{1,18})");
+  private static final List<String> THIS_MACHINE = List.of("localhost", "127.0.0.1");
 
   /** Returns the link to a message of this client's cluster. */
   public static MessageLink of(ClusterClient client, long index) {
@@ -36,7 +39,14 @@ public record MessageLink(Optional<URI> base, long index) {
 
   /** Returns whether it may belong to another cluster, where its index means another message. */
   public boolean isForeignTo(ClusterClient client) {
-    return base.filter(url -> !client.addresses().knows(url)).isPresent();
+    return base.filter(url -> spellings(url).noneMatch(client.addresses()::knows)).isPresent();
+  }
+
+  /** People open this machine in a browser under either name. */
+  private static Stream<URI> spellings(URI url) {
+    return THIS_MACHINE.contains(url.getHost())
+        ? THIS_MACHINE.stream().map(host -> URI.create(url.toString().replace(url.getHost(), host)))
+        : Stream.of(url);
   }
 
   @Override

@@ -11,6 +11,10 @@ public final class ThreadCalls {
   /** How many threads one call reads. */
   public static final int PAGE = 50;
 
+  /** Explains why a node of version 0.3.0 refuses a reply or a route. */
+  public static final String NO_THREADS =
+      "This version of DChat has no threads. Upgrade its nodes first.";
+
   private ThreadCalls() {}
 
   /**

@@ -2,6 +2,7 @@ package dchat.client.api.transport;
 
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
+import dchat.client.api.threads.ThreadCalls;
 import dchat.client.unicode.Sanitizer;
 import java.net.URI;
 import java.net.http.HttpResponse;
@@ -123,7 +124,7 @@ sealed interface Answer {
       return new Busy(status, retryAfter(response), problem.detail("too many requests"));
     }
     if (code.equals("unknown-field") && Json.raw(problem.body(), "field").equals("thread")) {
-      return rejected(code, "This version of DChat has no threads. Upgrade its nodes first.");
+      return rejected(code, ThreadCalls.NO_THREADS);
     }
     var refusal =
         new Outcome.Rejected<Reply>(code, problem.detail("refused with status " + status));

@@ -68,6 +68,9 @@ public final class FilesOption {
    * @throws IOException with a sentence for the user
    */
   public List<LocalFile> open() throws IOException {
+    if (keepsLocation && !isGiven()) {
+      throw new ParameterException(spec.commandLine(), "--keep-location needs --file");
+    }
     if (files.stream().filter(FilesOption::isInput).count() > 1) {
       throw new ParameterException(spec.commandLine(), "standard input can be only one file");
     }

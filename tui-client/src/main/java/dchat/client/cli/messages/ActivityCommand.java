@@ -6,6 +6,7 @@ import dchat.client.api.rooms.Activity;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.cli.common.ApiOptions;
 import dchat.client.text.Formats;
+import dchat.client.text.PlainFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Option;
     name = "activity",
     description = {
       "List the messages that mention you or reply to you, newest first.",
+      "Each thread that you follow is there with its newest reply.",
       "A * marks unread ones. Listing them doesn't mark them as read."
     },
     footer = {
@@ -64,12 +66,13 @@ public final class ActivityCommand implements Callable<Integer> {
 
   private static String line(Activity.Item item) {
     ChatEvent message = item.message();
-    return "%s %s  %-7s  %s %s%s"
+    return "%s %s  %-7s  %s %s%s%s"
         .formatted(
             item.read() ? " " : "*",
             Formats.time(message.at()),
             item.cause().wireName(),
             message.conversation().label(),
+            PlainFormat.thread(message),
             message.user(),
             message.type() == ChatEvent.Type.CHAT ? ": " + message.text() : " added you");
   }

@@ -83,15 +83,21 @@ final class MessageWords implements IParameterPreprocessor {
   }
 
   /**
-   * Returns whether an option with its value is there. Flags such as {@code --help} don't count,
+   * Returns whether a complete option is there. {@code --help} and {@code --version} don't count,
    * and of the short options only {@code -o json}, because messages about other programs end like
    * that.
    */
   private static boolean isSetting(List<String> words, int at, CommandSpec spec) {
     return switch (optionAt(words, at, spec)) {
       case 2 -> words.get(at).startsWith("--") || OutputOption.isFormat(words.get(at + 1));
-      case 1 -> words.get(at).startsWith("--") && words.get(at).contains("=");
+      case 1 ->
+          words.get(at).startsWith("--")
+              && (words.get(at).contains("=") || isFlag(spec.optionsMap().get(words.get(at))));
       default -> false;
     };
+  }
+
+  private static boolean isFlag(OptionSpec option) {
+    return option.arity().max() == 0 && !option.usageHelp() && !option.versionHelp();
   }
 }

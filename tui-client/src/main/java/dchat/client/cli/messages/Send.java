@@ -1,5 +1,6 @@
 package dchat.client.cli.messages;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
@@ -8,6 +9,8 @@ import dchat.client.api.Session;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command.Say;
 import dchat.client.api.messages.TimeOrderedIds;
+import dchat.client.api.threads.ThreadLookup;
+import dchat.client.api.threads.ThreadRef;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ConversationConverter;
 import dchat.client.cli.common.ExitCode;
@@ -22,6 +25,8 @@ import dchat.client.local.NameFile;
 import dchat.client.text.PipedText;
 import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -54,6 +59,8 @@ import picocli.CommandLine.Spec;
       "  dchat send ops --file log.txt see line 40",
       "  mysqldump shop | dchat send ops --file shop.sql=-",
       "  dchat send ops -- \"$SUBJECT\"",
+      "  id=$(dchat send ops -o json deploying 2.1 | jq -r .id)",
+      "  dchat send ops --thread \"$id\" --also-in-room 2.1 is live",
       "",
       "If the outcome is unknown (exit code 3), send the message again with the --id",
       "that is printed. It won't be posted twice."
@@ -95,6 +102,19 @@ public final class Send implements Callable<Integer> {
       description = "The message's id. The same id is never posted twice.")
   private Optional<String> id = Optional.empty();
 
+  @Option(
+      names = "--thread",
+      paramLabel = "MESSAGE",
+      converter = ThreadName.Converter.class,
+      description = {
+        "Reply in the thread of this message: its id, or its link.",
+        "With -o json, send prints the id of its own message."
+      })
+  private Optional<ThreadName> thread = Optional.empty();
+
+  @Option(names = "--also-in-room", description = "Show the reply in the room, too.")
+  private boolean alsoInRoom;
+
   @Mixin private TimeoutOption timeout;
   @Mixin private OutputOption output;
 
@@ -103,8 +123,19 @@ public final class Send implements Callable<Integer> {
     Duration patience = timeout.value();
     Optional<String> given = name.given();
     files.refusePattern(words);
+    if (alsoInRoom && thread.isEmpty()) {
+      throw wrong("--also-in-room needs --thread");
+    }
     String text = text();
-    List<LocalFile> attached = files.open();
+    int code = post(text, given, patience);
+    if (code != ExitCode.OK && isPiped()) {
+      keep(text);
+    }
+    return code;
+  }
+
+  private int post(String text, Optional<String> given, Duration patience)
+      throws IOException, InterruptedException {
     try (ClusterClient client = nodes.connect()) {
       client.use(NameOption.session(given, client));
       Say line =
@@ -118,19 +149,52 @@ public final class Send implements Callable<Integer> {
                   .orElseGet(NameFile::ofSystemUser),
               conversation,
               text);
-      if (!attached.isEmpty()) {
-        return tell(send(client, line, attached, patience), line);
-      }
-      Outcome<Reply> outcome = client.send(line, patience, new ProgressNotes(spec));
-      boolean tooLong = outcome.isRejected("text-too-long", "body-too-large");
-      if (!tooLong || client.session().isEmpty()) {
-        return tell(outcome, line);
-      }
-      Answers.complain(spec, "too long for a message, so it is sent as the file " + LocalFile.TEXT);
-      Say withoutText = new Say(line.id(), line.user(), line.conversation(), "");
-      return tell(
-          send(client, withoutText, List.of(LocalFile.ofText(text, "the message")), patience),
-          line);
+      return switch (place(new ThreadLookup(client, patience), line)) {
+        case Outcome.Done(Say placed) -> tell(send(client, placed, patience), line);
+        case Outcome.Failed<Say> failed -> explain(failed, line);
+      };
+    }
+  }
+
+  /** Puts the message into its thread, if it has one. */
+  private Outcome<Say> place(ThreadLookup lookup, Say line) {
+    if (thread.isEmpty()) {
+      return new Outcome.Done<>(line);
+    }
+    Outcome<ThreadName.Found> found = thread.get().find(lookup, Optional.of(conversation));
+    if (files.isGiven()) {
+      // Fail before a file is read from a pipe, which can't be repeated, and before a long upload.
+      found = found.flatMap(one -> lookup.repliesAfter(conversation, one.id(), 0).map(page -> one));
+    }
+    return found.map(one -> line.in(Optional.of(new ThreadRef(one.id(), alsoInRoom))));
+  }
+
+  private Outcome<Reply> send(ClusterClient client, Say line, Duration patience)
+      throws IOException, InterruptedException {
+    List<LocalFile> attached = files.open();
+    if (!attached.isEmpty()) {
+      return send(client, line, attached, patience);
+    }
+    Outcome<Reply> outcome = client.send(line, patience, new ProgressNotes(spec));
+    boolean tooLong = outcome.isRejected("text-too-long", "body-too-large");
+    if (!tooLong || client.session().isEmpty()) {
+      return outcome;
+    }
+    Answers.complain(spec, "too long for a message, so it is sent as the file " + LocalFile.TEXT);
+    Say withoutText = new Say(line.id(), line.user(), line.conversation(), "").in(line.thread());
+    return send(
+        client, withoutText, List.of(LocalFile.ofText(line.text(), "the message")), patience);
+  }
+
+  /** Keeps a text that came through a pipe, because its writer has no other copy. */
+  private void keep(String text) {
+    try {
+      // Only the user can read a temporary file.
+      Path kept = Files.writeString(Files.createTempFile("dchat-unsent-", ".txt"), text + "\n");
+      Answers.note(spec, "the text is kept in " + kept);
+    } catch (IOException e) {
+      Answers.note(spec, "the text was:");
+      text.lines().forEach(line -> Answers.note(spec, line));
     }
   }
 
@@ -147,13 +211,23 @@ public final class Send implements Callable<Integer> {
         ? last
         : client.send(
             new Say(
-                line.id(), line.user(), line.conversation(), line.text(), Optional.empty(), stored),
+                line.id(),
+                line.user(),
+                line.conversation(),
+                line.text(),
+                Optional.empty(),
+                stored,
+                line.thread()),
             patience,
             new ProgressNotes(spec));
   }
 
+  private boolean isPiped() {
+    return words.equals(List.of("-"));
+  }
+
   private String text() throws IOException {
-    boolean piped = words.equals(List.of("-"));
+    boolean piped = isPiped();
     if (words.isEmpty() && files.isGiven()) {
       return "";
     }
@@ -193,21 +267,35 @@ public final class Send implements Callable<Integer> {
           Answers.succeed(
               spec,
               output.isJson()
-                  ? "{\"index\":%d,\"replayed\":%b}".formatted(done.index(), done.replayed())
+                  ? JsonNodeFactory.instance
+                      .objectNode()
+                      .put("index", done.index())
+                      .put("replayed", done.replayed())
+                      .put("id", line.id())
+                      .toString()
                   : "committed " + done.index() + (done.replayed() ? " (already)" : ""));
-      case Outcome.Rejected(String code, String detail) -> {
+      case Outcome.Failed<Reply> failed -> explain(failed, line);
+    };
+  }
+
+  private int explain(Outcome.Failed<?> failure, Say line) {
+    return switch (failure) {
+      case Outcome.Rejected<?>(String code, String detail) -> {
         Answers.complain(spec, "rejected: " + detail + " (" + code + ")");
         if (SIGN_IN_FIRST.contains(code)) {
           Answers.note(spec, "sign in with 'dchat login " + line.user() + "'");
         }
+        if ("unknown-thread".equals(code)) {
+          thread.flatMap(ThreadName::hint).ifPresent(hint -> Answers.note(spec, hint));
+        }
         yield ExitCode.REJECTED;
       }
-      case Outcome.Unknown(String detail) -> {
+      case Outcome.Unknown<?>(String detail) -> {
         Answers.complain(spec, "outcome unknown: " + detail);
         Answers.note(spec, "to make sure, send the message again with --id " + quoted(line.id()));
         yield ExitCode.UNKNOWN;
       }
-      case Outcome.Unavailable(String detail) ->
+      case Outcome.Unavailable<?>(String detail) ->
           Answers.fail(spec, "not sent: " + detail, ExitCode.NO_LEADER);
     };
   }

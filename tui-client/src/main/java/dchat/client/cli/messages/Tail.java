@@ -8,12 +8,14 @@ import dchat.client.api.events.EventStream;
 import dchat.client.api.events.PastEvents;
 import dchat.client.api.events.Records;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.threads.ThreadLookup;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.ConversationConverter;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.NodesOption;
 import dchat.client.cli.common.OutputOption;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -39,13 +41,16 @@ import picocli.CommandLine.Spec;
       "Without --after or --all, starts with the last few messages.",
       "Private rooms are included after 'dchat login'. Direct messages need --direct or --room"
           + " @NAME.",
-      "With -o json, each line is one event of the API.",
+      "A reply has [thread ID] before its author. 'dchat send --thread ID' answers there.",
+      "With -o json, each line is one event of the API, and a reply has the field thread.",
       "",
       "Examples:",
       "  dchat tail --room ops",
+      "  dchat tail --room ops --thread \"$id\" --all --no-follow",
       "  dchat tail --all --no-follow -o json | jq -r .text"
     })
 public final class Tail implements Callable<Integer> {
+  private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(5);
 
   @Spec private CommandSpec spec;
   @Mixin private NodesOption nodes;
@@ -61,6 +66,13 @@ public final class Tail implements Callable<Integer> {
         "Follows a room that is renamed, and accepts a former name."
       })
   private Optional<ConversationId> conversation = Optional.empty();
+
+  @Option(
+      names = "--thread",
+      paramLabel = "MESSAGE",
+      converter = ThreadName.Converter.class,
+      description = "Only the thread of this message: its link, or its id together with --room.")
+  private Optional<ThreadName> thread = Optional.empty();
 
   @Option(names = "--direct", description = "Print your direct messages, too.")
   private boolean direct;
@@ -91,6 +103,9 @@ public final class Tail implements Callable<Integer> {
     if (from.after.filter(index -> index < 0).isPresent()) {
       throw new ParameterException(spec.commandLine(), "--after must be 0 or more");
     }
+    if (conversation.isEmpty() && thread.filter(ThreadName.Id.class::isInstance).isPresent()) {
+      throw new ParameterException(spec.commandLine(), "--thread with an id needs --room");
+    }
     OptionalLong start =
         from.all
             ? OptionalLong.of(0)
@@ -101,17 +116,48 @@ public final class Tail implements Callable<Integer> {
           && (direct || conversation.filter(ConversationId::isDirect).isPresent())) {
         return Answers.fail(spec, "direct messages need 'dchat login'", ExitCode.REJECTED);
       }
-      var printer =
-          new TailPrinter(
-              spec, client, conversation, direct, output.isJson(), readerGone::countDown);
-      return start.isEmpty() && !noFollow
-          ? follow(client, start, printer)
-          : catchUp(client, start, printer);
+      return thread.isPresent()
+          ? printThread(client, start, thread.get())
+          : print(client, start, conversation, Optional.empty());
     } catch (ClosedPipe e) {
       return ExitCode.OK;
     } finally {
       spec.commandLine().getOut().flush();
     }
+  }
+
+  private int printThread(ClusterClient client, OptionalLong start, ThreadName name)
+      throws IOException, InterruptedException {
+    var lookup = new ThreadLookup(client, LOOKUP_TIMEOUT);
+    return switch (name.find(lookup, conversation)
+        .flatMap(found -> new ThreadTracker(lookup, found).catchUp())) {
+      case Outcome.Done(ThreadTracker only) ->
+          print(
+              client,
+              start.stream().map(after -> Math.max(after, only.start())).findAny(),
+              Optional.of(only.conversation()),
+              Optional.of(only));
+      case Outcome.Rejected(String code, String detail) -> {
+        Answers.refused(spec, code, detail);
+        name.hint().ifPresent(hint -> Answers.note(spec, hint));
+        yield ExitCode.REJECTED;
+      }
+      case Outcome.Failed<?> failed ->
+          Answers.fail(spec, "can't read the thread: " + failed.detail(), ExitCode.NO_LEADER);
+    };
+  }
+
+  private int print(
+      ClusterClient client,
+      OptionalLong start,
+      Optional<ConversationId> where,
+      Optional<ThreadTracker> only)
+      throws IOException, InterruptedException {
+    var printer =
+        new TailPrinter(spec, client, where, only, direct, output.isJson(), readerGone::countDown);
+    return start.isEmpty() && !noFollow
+        ? follow(client, start, printer)
+        : catchUp(client, start, printer);
   }
 
   /** Prints the history before following, so that a chat that can't be read gives an exit code. */

@@ -22,6 +22,7 @@ final class TailPrinter implements Records {
   private final ClusterClient client;
   private final Optional<ConversationId> conversation;
   private final Optional<RoomTracker> room;
+  private final Optional<ThreadTracker> thread;
   private final boolean direct;
   private final boolean json;
   private final Runnable onClosed;
@@ -30,6 +31,7 @@ final class TailPrinter implements Records {
 
   /**
    * @param conversation the only conversation to print
+   * @param thread the only thread of that conversation to print
    * @param direct whether to print direct messages if no conversation is given
    * @param onClosed called when nobody reads the output any more
    */
@@ -37,6 +39,7 @@ final class TailPrinter implements Records {
       CommandSpec spec,
       ClusterClient client,
       Optional<ConversationId> conversation,
+      Optional<ThreadTracker> thread,
       boolean direct,
       boolean json,
       Runnable onClosed) {
@@ -47,6 +50,7 @@ final class TailPrinter implements Records {
         conversation
             .filter(only -> !only.isDirect())
             .map(only -> new RoomTracker(client, only.name()));
+    this.thread = thread;
     this.direct = direct;
     this.json = json;
     this.onClosed = onClosed;
@@ -61,9 +65,22 @@ final class TailPrinter implements Records {
   @Override
   public void past(List<JsonNode> lines) {
     room.ifPresent(RoomTracker::startAtPresent);
+    if (thread.isPresent()) {
+      printNewest(thread.get(), lines);
+      return;
+    }
     List<JsonNode> recent =
         newest().orElseGet(() -> lines.stream().filter(this::isWanted).toList());
     recent.stream().skip(Math.max(0, recent.size() - RECENT_LINES)).forEach(this::print);
+  }
+
+  private void printNewest(ThreadTracker only, List<JsonNode> lines) {
+    if (only.catchUp() instanceof Outcome.Failed<?> failed) {
+      Answers.complain(spec, "can't read the newest replies: " + failed.detail());
+    }
+    only.newest().forEach(this::print);
+    // The node that sent the thread may be behind the one that sent the snapshot.
+    lines.stream().filter(this::isWanted).forEach(this::print);
   }
 
   @Override
@@ -98,6 +115,10 @@ final class TailPrinter implements Records {
   }
 
   private boolean isWanted(JsonNode event) {
+    return isInConversation(event) && thread.map(only -> only.accept(event)).orElse(true);
+  }
+
+  private boolean isInConversation(JsonNode event) {
     if (event.has("room")) {
       return conversation.isEmpty() || room.isPresent() && room.get().accept(event);
     }

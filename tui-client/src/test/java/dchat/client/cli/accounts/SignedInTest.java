@@ -204,6 +204,22 @@ class SignedInTest {
   }
 
   @Test
+  void a_file_goes_into_its_thread_and_a_refused_text_from_a_pipe_is_kept() throws Exception {
+    FakeNode node = cluster.node(0);
+    node.respond("/v1/rooms/ops/messages", "{\"index\":7}");
+    assertThat(dchatReading("log", "send", "ops", "--file", "b.txt=-", "--thread", "r"))
+        .startsWith("committed 7");
+    assertThat(node.requests().getLast().body()).contains("\"thread\":\"r\"", "\"files\"");
+
+    node.setBehavior(new FakeNode.Behavior.Refuses(404, "unknown-thread", "No such message."));
+    String output = dchatReading("Use%\n 93%\n", "send", "ops", "--thread", "r", "-");
+    assertThat(output).startsWith("dchat: rejected: No such message. (unknown-thread)");
+    Path kept = Path.of(output.strip().replaceFirst("(?s).*the text is kept in ", ""));
+    assertThat(kept).hasContent("Use%\n 93%\n");
+    Files.delete(kept);
+  }
+
+  @Test
   void a_bot_signs_in_with_a_password_from_a_file_and_out_again() throws Exception {
     cluster.node(0).signInAs("bot");
     assertThat(dchatReading("\ufeffcorrect horse\r\n", "login", "bot"))
