@@ -16,6 +16,7 @@ import dchat.chat.message.MessageTables;
 import dchat.chat.moderation.ModerationTables;
 import dchat.chat.retention.LogTime;
 import dchat.chat.snapshot.SnapshotTables;
+import dchat.chat.thread.ThreadTables;
 import dchat.chat.webhook.HookTables;
 import dchat.storage.Statements;
 import java.sql.Connection;
@@ -229,6 +230,10 @@ public final class ChatTables implements AutoCloseable {
 
   public MembershipTables memberships() {
     return new MembershipTables(sql);
+  }
+
+  public ThreadTables threads() {
+    return new ThreadTables(sql);
   }
 
   public ActivityTables activity() {

@@ -253,6 +253,7 @@ public final class CommandBatch {
   /** Passes this on to readers in place of the last stored event. */
   public void replaceLast(ChatEvent event) {
     Added last = lastAdded.orElseThrow();
+    lastAdded = Optional.of(new Added(event, last.place(), last.author(), last.position()));
     events.set(last.position(), last.place().addressed(event));
   }
 

@@ -18,6 +18,7 @@ import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.FileCommand;
 import dchat.chat.command.ImportCommand;
+import dchat.chat.command.InThread;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Mentioning;
 import dchat.chat.command.Mentions;
@@ -82,9 +83,13 @@ final class Rules {
   private final SubscriptionRules subscriptions;
 
   Rules(CommandBatch batch) {
+    this(batch, batch.ruleSet().posting(batch));
+  }
+
+  private Rules(CommandBatch batch, PostingRules posting) {
     this.batch = batch;
+    this.posting = posting;
     RuleSet version = batch.ruleSet();
-    posting = version.posting(batch);
     messages = new MessageRules(batch);
     files = version.files(batch, posting);
     roomMembers = version.roomMembers(batch);
@@ -117,8 +122,9 @@ final class Rules {
   private ChatResult apply(LogCommand command, Mentions mentions, Moment now) throws SQLException {
     ChatResult result = dispatch(command, mentions, now);
     if (result instanceof Accepted(long index, boolean replayed) && !replayed) {
-      activity.applied(command, mentions, now);
-      hookCalls.posted(command, now);
+      LogCommand plain = command.withoutThread();
+      activity.applied(plain, mentions, now);
+      hookCalls.posted(plain, now);
     }
     return result;
   }
@@ -133,6 +139,9 @@ final class Rules {
       }
       case Once once -> batch.once(once, now.index(), change -> apply(change, mentions, now));
       case Mentioning mentioning -> apply(mentioning.command(), mentioning.mentions(), now);
+      case InThread reply ->
+          new Rules(batch, posting.in(reply.thread()))
+              .dispatch(reply.withoutThread(), mentions, now);
       case AttentionCommand.Personal own -> by(own, now, a -> subscriptions.apply(own, now));
       case AttentionCommand.SetDefaultRoom set -> authorized(set, now, subscriptions::setDefault);
       case AccountCommand account -> apply(account, now);

@@ -26,6 +26,7 @@ import dchat.http.endpoint.conversation.RoomEndpoints;
 import dchat.http.endpoint.conversation.RoomSettingEndpoints;
 import dchat.http.endpoint.conversation.SearchEndpoints;
 import dchat.http.endpoint.conversation.SubscriptionEndpoints;
+import dchat.http.endpoint.conversation.ThreadEndpoints;
 import dchat.http.endpoint.conversation.UnreadEndpoints;
 import dchat.http.endpoint.file.FileEndpoints;
 import dchat.http.endpoint.file.FileUsageEndpoint;
@@ -64,6 +65,7 @@ final class Routes {
       ClusterEvents clusterEvents,
       BooleanSupplier stopping) {
     var chat = new ChatEndpoint(context);
+    var threads = new ThreadEndpoints(context);
     var health = new HealthEndpoints(context, stopping);
     Route routes =
         context
@@ -82,6 +84,8 @@ final class Routes {
                     new ConversationEndpoints(context).routes(),
                     new SubscriptionEndpoints(context).routes(),
                     new ActivityEndpoints(context).routes(),
+                    threads.routes(),
+                    threads.list(),
                     new SessionEndpoints(context).routes(),
                     new PushEndpoint(context).routes(),
                     new AccountEndpoints(context).routes(),

@@ -1,10 +1,12 @@
 package dchat.service;
 
+import dchat.chat.command.InThread;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Once;
 import dchat.chat.command.Sent;
 import dchat.chat.command.SharedFile;
+import dchat.chat.command.ThreadRef;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collection;
@@ -91,6 +93,15 @@ public final class CommandCheck {
     return command.once(key);
   }
 
+  /**
+   * Returns a new message as a reply in a thread, if one is given. That encodes it, too.
+   *
+   * @throws Refusal if a string anywhere in the command can't be stored
+   */
+  public static LogCommand inThread(LogCommand message, Optional<ThreadRef> thread) {
+    return thread.<LogCommand>map(into -> new InThread(into, encoded(message))).orElse(message);
+  }
+
   private static void strings(LogCommand command) {
     check("command", command);
   }
@@ -101,6 +112,10 @@ public final class CommandCheck {
       case Once once -> {
         components(once);
         strings(once.changed());
+      }
+      case InThread reply -> {
+        components(reply);
+        strings(reply.withoutThread());
       }
       case Record record -> components(record);
       case Optional<?> optional -> optional.ifPresent(present -> check(field, present));

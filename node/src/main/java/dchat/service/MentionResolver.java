@@ -37,7 +37,7 @@ public final class MentionResolver {
    * @throws Refusal if the command must not be proposed
    */
   Optional<LogCommand> addTo(LogCommand command) {
-    LogCommand change = command instanceof Once once ? once.changed() : command;
+    LogCommand change = command instanceof Once once ? once.changed() : command.withoutThread();
     if (!change.writesMessage()) {
       return Optional.empty();
     }

@@ -9,6 +9,7 @@ import dchat.chat.conversation.Visibility;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.EventRows;
 import dchat.chat.event.PublicHistory;
+import dchat.chat.thread.UnreadThreads;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,15 @@ public final class ActivityHistory {
           + ITEMS
           + " AND "
           + IS_UNREAD
-          + " GROUP BY y.conversation";
+          + " AND y.thread IS NULL GROUP BY y.conversation";
+
+  /** Selects the root, the number of unread items and the last one's index, for {@code :me}. */
+  public static final String UNREAD_BY_THREAD =
+      "SELECT y.thread, count(*), max(y.log_index) FROM "
+          + ITEMS
+          + " AND "
+          + IS_UNREAD
+          + " AND y.thread IS NOT NULL GROUP BY y.thread";
 
   private static final String MESSAGES =
       EventRows.MESSAGES
@@ -72,27 +81,43 @@ public final class ActivityHistory {
     return reading.inTransaction(
         handle -> {
           // The index has read and unread items apart.
-          List<Row> newest =
+          Stream<String> stored =
               (onlyUnread ? Stream.of(IS_UNREAD) : Stream.of("y.is_read = 0", "y.is_read = 1"))
-                  .flatMap(which -> rows(handle, which, account, before, limit + 1).stream())
+                  .map(ActivityHistory::stored);
+          List<Row> newest =
+              Stream.concat(stored, Stream.of(threads(onlyUnread)))
+                  .flatMap(query -> rows(handle, query, account, before, limit + 1).stream())
                   .sorted(Comparator.comparingLong(Row::index).reversed())
                   .toList();
           Page<Row> page = Page.of(newest, limit);
           return new Activity(
-              items(handle, account, page.items()), page.more(), countUnread(handle, account));
+              items(handle, account, page.items()),
+              page.more(),
+              countUnread(handle, account) + UnreadThreads.countItems(handle, account));
         });
   }
 
-  private static List<Row> rows(Handle handle, String which, long account, long before, int max) {
+  private static String stored(String which) {
+    return "SELECT y.log_index, y.cause, "
+        + IS_UNREAD
+        + ", y.message, c.name FROM "
+        + ITEMS
+        + " AND "
+        + which
+        + " AND y.log_index < :before ORDER BY y.log_index DESC LIMIT :max";
+  }
+
+  /** A followed thread is one item, however many replies it gets. */
+  private static String threads(boolean onlyUnread) {
+    return "SELECT f.last_reply, 'thread', f.last_reply > f.marker, f.last_reply, c.name FROM "
+        + UnreadThreads.ITEMS
+        + (onlyUnread ? " AND f.last_reply > f.marker" : "")
+        + " AND f.last_reply < :before ORDER BY f.last_reply DESC LIMIT :max";
+  }
+
+  private static List<Row> rows(Handle handle, String query, long account, long before, int max) {
     return handle
-        .createQuery(
-            "SELECT y.log_index, y.cause, "
-                + IS_UNREAD
-                + ", y.message, c.name FROM "
-                + ITEMS
-                + " AND "
-                + which
-                + " AND y.log_index < :before ORDER BY y.log_index DESC LIMIT :max")
+        .createQuery(query)
         .bind("me", account)
         .bind("before", before)
         .bind("max", max)

@@ -8,6 +8,9 @@ import dchat.chat.command.MessageCommand;
 import dchat.chat.command.RoomCommand;
 import dchat.chat.conversation.Place;
 import dchat.chat.event.ChatEvent;
+import dchat.chat.thread.FollowerRules;
+import dchat.chat.thread.ThreadTables;
+import dchat.chat.thread.Threading;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /** The rules that fill each account's activity, and mark it as read when a read marker moves. */
 public class ActivityRules {
@@ -48,7 +52,8 @@ public class ActivityRules {
 
   private void written(CommandBatch.Added added, Mentions mentions) throws SQLException {
     ChatEvent event = added.event();
-    if (mentions.names().isEmpty() && event.details().about().isEmpty()) {
+    boolean isReply = event.details().threading() instanceof Threading.Within;
+    if (mentions.names().isEmpty() && event.details().about().isEmpty() && !isReply) {
       return;
     }
     boolean isEdit = event.type() == ChatEvent.Type.MESSAGE_EDIT;
@@ -56,17 +61,24 @@ public class ActivityRules {
         isEdit ? tables.referredBy(event.index()).orElseThrow().message() : event.index();
     Mentioned before = isEdit ? tables.of(message) : Mentioned.NOBODY;
     Place place = added.place();
-    Map<Long, Cause> reached =
-        audience(place, message, mentions, before)
-            .causes(
-                account ->
-                    account != added.author()
-                        && batch.account(account).isPresent()
-                        && place.readers().map(readers -> readers.contains(account)).orElse(true));
+    Predicate<Long> isReachable =
+        account ->
+            account != added.author()
+                && batch.account(account).isPresent()
+                && place.readers().map(readers -> readers.contains(account)).orElse(true);
+    Map<Long, Cause> reached = audience(place, message, mentions, before).causes(isReachable);
     if (!mentions.names().equals(before.names())) {
       tables.setNames(message, mentions.names(), event.index());
     }
     store(place, message, before.reached(), reached, event.index());
+    Optional<ThreadTables.Position> position =
+        isReply || isEdit ? batch.tables().threads().position(message) : Optional.empty();
+    if (position.isPresent()) {
+      new FollowerRules(batch)
+          .written(added, message, position.get().root()).stream()
+              .filter(isReachable)
+              .forEach(follower -> reached.putIfAbsent(follower, Cause.THREAD));
+    }
     batch.replaceLast(
         event.with(new Mentioned(mentions.names(), Map.copyOf(reached), Optional.empty())));
     announceRemovals(place, before.reached(), reached, event.index());

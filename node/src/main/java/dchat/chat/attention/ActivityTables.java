@@ -69,13 +69,15 @@ public record ActivityTables(Statements sql) {
   void add(List<Long> accounts, Place place, long message, Cause cause, long index)
       throws SQLException {
     update(
-        "INSERT INTO chat_activity (account, message, conversation, cause, log_index, is_read)"
-            + " SELECT id, ?, ?, ?, ?, 0 FROM chat_account WHERE id",
+        "INSERT INTO chat_activity (account, message, conversation, cause, log_index, is_read,"
+            + " thread) SELECT id, ?, ?, ?, ?, 0, (SELECT thread FROM chat_event WHERE log_index ="
+            + " ? AND thread_only = 1) FROM chat_account WHERE id",
         accounts,
         message,
         place.id(),
         cause.code(),
-        index);
+        index,
+        message);
   }
 
   void setCause(List<Long> accounts, long message, Cause cause) throws SQLException {
@@ -115,7 +117,8 @@ public record ActivityTables(Statements sql) {
   void readBetween(Place place, long account, long after, long upTo) throws SQLException {
     sql.update(
         "UPDATE chat_activity SET is_read = 1 WHERE account = ? AND conversation = ? AND is_read ="
-            + " 0 AND (log_index <= ? OR message > ? AND message <= ? OR cause = 'added')",
+            + " 0 AND thread IS NULL AND (log_index <= ? OR message > ? AND message <= ? OR cause ="
+            + " 'added')",
         account,
         place.id(),
         upTo,
@@ -137,12 +140,46 @@ public record ActivityTables(Statements sql) {
   boolean unreadFrom(Place place, long account, long message) throws SQLException {
     return sql.update(
             "UPDATE chat_activity SET is_read = 0 WHERE account = ? AND log_index >= ? AND message"
-                + " >= ? AND conversation = ? AND is_read = 1 AND cause <> 'added'",
+                + " >= ? AND conversation = ? AND is_read = 1 AND cause <> 'added' AND thread IS"
+                + " NULL",
             account,
             message,
             message,
             place.id())
         > 0;
+  }
+
+  /** Reads the items of a thread's replies up to this one. Returns false if none was unread. */
+  public boolean readThread(long account, long root, long upTo) throws SQLException {
+    return sql.update(
+            "UPDATE chat_activity SET is_read = 1 WHERE account = ? AND is_read = 0 AND log_index >"
+                + " ? AND message <= ? AND (SELECT e.thread FROM chat_event e WHERE e.log_index ="
+                + " chat_activity.message) = ?",
+            account,
+            root,
+            upTo,
+            root)
+        > 0;
+  }
+
+  /** The same for all items up to this index that are only in a thread. */
+  public boolean readThreads(long account, long upTo) throws SQLException {
+    return sql.update(
+            "UPDATE chat_activity SET is_read = 1 WHERE account = ? AND is_read = 0 AND log_index"
+                + " <= ? AND thread IS NOT NULL",
+            account,
+            upTo)
+        > 0;
+  }
+
+  public void unreadInThread(long account, long root, long from) throws SQLException {
+    sql.update(
+        "UPDATE chat_activity SET is_read = 0 WHERE account = ? AND is_read = 1 AND log_index >= ?"
+            + " AND message >= ? AND thread = ?",
+        account,
+        from,
+        from,
+        root);
   }
 
   /** Forgets a deleted message. */

@@ -9,6 +9,8 @@ public enum Cause {
   GROUP,
   HERE,
   CHANNEL,
+  /** The message is a reply in a thread that the account follows. Never stored as an item. */
+  THREAD,
   /** Somebody has added the account to a private room. */
   ADDED;
 

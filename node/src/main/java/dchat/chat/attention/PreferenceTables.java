@@ -1,6 +1,7 @@
 package dchat.chat.attention;
 
 import dchat.chat.event.PersonalEvent;
+import dchat.chat.thread.FollowerTables;
 import dchat.storage.Statements;
 import java.sql.SQLException;
 
@@ -22,5 +23,6 @@ public record PreferenceTables(Statements sql) {
     sql.update("DELETE FROM chat_subscription WHERE account = ?", account);
     sql.update("DELETE FROM chat_saved WHERE account = ?", account);
     sql.update("DELETE FROM chat_activity WHERE account = ?", account);
+    new FollowerTables(sql).forget(account);
   }
 }

@@ -24,6 +24,8 @@ import dchat.chat.event.ChatEvent;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.message.MessageTables;
 import dchat.chat.moderation.AuditLog;
+import dchat.chat.thread.FollowerRules;
+import dchat.chat.thread.ThreadTables;
 import java.sql.SQLException;
 import java.util.Optional;
 
@@ -34,17 +36,26 @@ import java.util.Optional;
 public final class SubscriptionRules {
   private final CommandBatch batch;
   private final SubscriptionTables tables;
+  private final FollowerRules followers;
 
   public SubscriptionRules(CommandBatch batch) {
     this.batch = batch;
     tables = batch.tables().subscriptions();
+    followers = new FollowerRules(batch);
   }
 
   public ChatResult apply(AttentionCommand.Personal command, Moment now) throws SQLException {
     long account = command.session().account();
     return switch (command) {
       case ReadActivity read ->
-          changed(batch.tables().activity().read(account, read.item()), account, now);
+          changed(
+              batch.tables().activity().read(account, read.item())
+                  || followers.readItem(account, read.item()),
+              account,
+              now);
+      case AttentionCommand.FollowThread follow -> followers.follow(follow, now);
+      case AttentionCommand.ReadThread read -> followers.read(read, now);
+      case AttentionCommand.ReadThreads read -> followers.readAll(read, now);
       case Join join -> in(join, now, place -> join(join, place, now));
       case Star star ->
           in(
@@ -103,6 +114,10 @@ public final class SubscriptionRules {
     if (batch.tables().messages().find(command.message(), place).isEmpty()) {
       return new Rejected(Reason.UNKNOWN_MESSAGE);
     }
+    Optional<ThreadTables.Position> position = batch.tables().threads().position(command.message());
+    if (position.isPresent() && position.get().threadOnly()) {
+      return followers.markUnread(account, position.get().root(), command.message(), now);
+    }
     boolean hasItems = batch.tables().activity().unreadFrom(place, account, command.message());
     long read =
         Math.max(
@@ -123,7 +138,7 @@ public final class SubscriptionRules {
   private ChatResult save(Save command, Place place, Moment now) throws SQLException {
     long account = command.session().account();
     Optional<MessageTables.Message> message = batch.message(command.messageId(), place, account);
-    if (message.isEmpty() || command.saved() && !tables.mayRead(message.get().index(), account)) {
+    if (message.isEmpty() || command.saved() && !mayRead(message.get(), account)) {
       return new Rejected(Reason.UNKNOWN_MESSAGE);
     }
     long index = message.get().index();
@@ -133,6 +148,11 @@ public final class SubscriptionRules {
     return tables.countSavedBesides(index, account) >= Save.MAX_SAVED
         ? new Rejected(Reason.SAVED_LIMIT)
         : changed(tables.save(index, account, now.index()), account, now);
+  }
+
+  private boolean mayRead(MessageTables.Message message, long account) throws SQLException {
+    return message.text().isPresent()
+        && batch.tables().messages().mayRead(message.index(), account);
   }
 
   public ChatResult setDefault(Actor actor, SetDefaultRoom command, Moment now)

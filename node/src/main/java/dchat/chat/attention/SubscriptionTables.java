@@ -99,15 +99,6 @@ public record SubscriptionTables(Statements sql) {
 
   // --- saved messages
 
-  boolean mayRead(long message, long account) throws SQLException {
-    return sql.exists(
-        "SELECT 1 FROM chat_event, chat_account a WHERE log_index = ? AND a.id = ? AND text IS NOT"
-            + " NULL AND "
-            + Visibility.readableBy("a.id"),
-        message,
-        account);
-  }
-
   /** Returns false if the message is saved already. */
   boolean save(long message, long account, long index) throws SQLException {
     return sql.update(

@@ -53,6 +53,21 @@ public sealed interface AttentionCommand extends LogCommand {
     public static final int MAX_SAVED = 500;
   }
 
+  /** Follows the thread of a message, or leaves it. */
+  @Stored(name = "follow_thread", format = VERIFIED_REPLICAS, array = true)
+  record FollowThread(
+      SessionRef session, Conversation conversation, String messageId, boolean following)
+      implements Personal, InConversation {}
+
+  /** Marks the thread of a message as read up to this index. */
+  @Stored(name = "read_thread", format = VERIFIED_REPLICAS, array = true)
+  record ReadThread(SessionRef session, Conversation conversation, String messageId, long marker)
+      implements Personal, InConversation {}
+
+  /** Marks all of the sender's threads as read up to this index. */
+  @Stored(name = "read_threads", format = VERIFIED_REPLICAS, array = true)
+  record ReadThreads(SessionRef session, long marker) implements Personal {}
+
   /** Decides whether everybody starts in a public room. Nobody leaves it because of that. */
   @Stored(name = "set_default_room", format = VERIFIED_REPLICAS)
   record SetDefaultRoom(Origin origin, String room, boolean everybody)

@@ -33,6 +33,8 @@ public sealed interface ChatResult {
     SESSION_ENDED("session-ended"),
     UNKNOWN_ACCOUNT("unknown-account"),
     UNKNOWN_MESSAGE("unknown-message"),
+    /** The root is unknown, unreadable, in another conversation, or deleted without replies. */
+    UNKNOWN_THREAD("unknown-thread"),
     /** Not all parts of a file are there, it belongs to someone else, or it has a message. */
     UNKNOWN_FILE("unknown-file"),
     /** There is no such webhook, or its token was renewed. */

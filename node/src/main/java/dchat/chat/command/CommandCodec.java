@@ -197,6 +197,7 @@ public final class CommandCodec {
           // Only nodes that can read the change may get it.
           case Once once -> Math.max(first, LogCommand.formatOf(once.change()));
           case Mentioning mentioning -> Math.max(first, LogCommand.formatOf(mentioning.message()));
+          case InThread reply -> Math.max(first, LogCommand.formatOf(reply.message()));
           default -> first;
         };
     var bytes = new ByteArrayOutputStream(256);

@@ -19,6 +19,7 @@ public sealed interface LogCommand extends Sent
         AsMember,
         Once,
         Mentioning,
+        InThread,
         AttentionCommand,
         AccountCommand,
         PeopleCommand,
@@ -35,6 +36,11 @@ public sealed interface LogCommand extends Sent
   /** Returns the command's encoding in the log. */
   default byte[] encoded() {
     return CommandCodec.encode(this);
+  }
+
+  /** Returns the command inside of an {@link InThread}, and any other one as it is. */
+  default LogCommand withoutThread() {
+    return this;
   }
 
   /** Returns whether somebody posts or edits a message now, as opposed to restoring an old one. */
@@ -156,6 +162,7 @@ public sealed interface LogCommand extends Sent
       case AsMember(SessionRef session, ChatCommand said) ->
           said.getClass().getSimpleName() + " of a member";
       case Mentioning mentioning -> kindOf(mentioning.message());
+      case InThread reply -> kindOf(reply.message()) + " in a thread";
       case Once once -> kindOf(once.change());
       default -> command.getClass().getSimpleName();
     };

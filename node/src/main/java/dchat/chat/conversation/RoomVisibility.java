@@ -101,6 +101,7 @@ public class RoomVisibility {
     ChatEvent back = event(ChatEvent.Type.ROOM_ADD, actor, room, now);
     tables.reveal(room, back);
     batch.tables().activity().undoPrivateEdits(room);
+    batch.tables().threads().detachPrivateReplies(room, now.index());
     batch.reloadRooms();
     batch.historyChanged(now);
     batch.tell(new PersonalEvent.Addressed(back, room.settings().members().orElseThrow(), true));

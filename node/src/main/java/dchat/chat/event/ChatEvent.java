@@ -4,6 +4,7 @@ import dchat.chat.attention.Mentioned;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.SessionRef;
 import dchat.chat.message.MessageDetails;
+import dchat.chat.thread.Threading;
 import java.util.Optional;
 
 /**
@@ -165,7 +166,7 @@ public record ChatEvent(
     if (type == Type.CHAT
         && id.equals(change.changedMessage())
         && (!isDirect() || user.equals(change.user))) {
-      if (isDirect() && newText.isEmpty()) {
+      if (isDirect() && newText.isEmpty() && !change.deletesRoot()) {
         return new ChatEvent(
             index,
             Type.MESSAGE_DELETE,
@@ -175,7 +176,7 @@ public record ChatEvent(
             Optional.of(id),
             atMillis,
             standing,
-            MessageDetails.NONE);
+            MessageDetails.NONE.with(change.details.threading()));
       }
       return with(
           newText,
@@ -183,12 +184,36 @@ public record ChatEvent(
               ? details.editedAt(change.atMillis).with(change.details.mentioned())
               : details.ofDeleted());
     }
+    return withRootAfter(change, newText).withQuoteAfter(change, newText);
+  }
+
+  private ChatEvent withRootAfter(ChatEvent change, Optional<String> newText) {
+    // In a room, a moderator may have deleted the root.
+    return details.threading() instanceof Threading.Within thread
+            && thread.hasRoot(
+                change.changedMessage(), isDirect() ? change.user : thread.quote().user())
+        ? with(thread.quoting(newText))
+        : this;
+  }
+
+  private ChatEvent withQuoteAfter(ChatEvent change, Optional<String> newText) {
     if (!details.isAbout(change.changedMessage())) {
       return this;
     }
     return type == Type.MESSAGE_EDIT
         ? with(newText, details.quoting(newText).with(change.details.mentioned()))
         : with(text, details.quoting(newText));
+  }
+
+  /** Returns whether this deletes a direct message that stays, because it has replies. */
+  public boolean deletesRoot() {
+    return type == Type.MESSAGE_DELETE
+        && details.threading() instanceof Threading.Within thread
+        && thread.hasRoot(changedMessage(), user);
+  }
+
+  public ChatEvent with(Threading threading) {
+    return with(text, details.with(threading));
   }
 
   public ChatEvent with(Mentioned mentioned) {

@@ -4,6 +4,7 @@ import dchat.chat.attention.Mentioned;
 import dchat.chat.command.Conversation;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.message.MessageDetails;
+import dchat.chat.thread.ThreadColumns;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -22,9 +23,19 @@ public final class EventRows {
       "CASE type WHEN 'message_edit' THEN (SELECT m.text FROM chat_reference r JOIN chat_event m"
           + " ON m.log_index = r.message WHERE r.log_index = chat_event.log_index) ELSE text END";
 
+  /** Whether the row is a reply that has reached {@code :me} as a follower, or its edit. */
+  static final String REACHES_FOLLOWER =
+      "CASE WHEN thread IS NOT NULL THEN "
+          + ThreadColumns.reachesMe("chat_event")
+          + " WHEN type = 'message_edit' THEN EXISTS (SELECT 1 FROM chat_reference r JOIN"
+          + " chat_event m ON m.log_index = r.message WHERE r.log_index = chat_event.log_index AND "
+          + ThreadColumns.reachesMe("m")
+          + ") ELSE FALSE END";
+
   /** For the snapshot and search results, which have the present names of rooms. */
   public static final String MESSAGES =
-      select(Conversations.ROOM_NOW, "chat_event.conversation", TEXT, MESSAGE);
+      select(
+          Conversations.ROOM_NOW, "chat_event.conversation", TEXT, MESSAGE, ThreadColumns.PERSONAL);
 
   /**
    * The same for only the messages of the conversation {@code :id}, which is looked up only once.
@@ -34,11 +45,13 @@ public final class EventRows {
           "(SELECT name FROM chat_conversation WHERE id = :id)",
           ":id",
           "text",
-          "chat_event.log_index");
+          "chat_event.log_index",
+          ThreadColumns.PERSONAL);
 
   /** For lists of events, in which a room has its new name only from its renaming on. */
   static final String EVENTS =
-      select(Conversations.ROOM_THEN, "chat_event.conversation", TEXT, MESSAGE);
+      select(
+          Conversations.ROOM_THEN, "chat_event.conversation", TEXT, MESSAGE, ThreadColumns.SHARED);
 
   /** The condition that a row comes from another chat. */
   public static final String IS_IMPORTED =
@@ -47,7 +60,8 @@ public final class EventRows {
   private EventRows() {}
 
   /** Ids, names and emoji have no space and no comma. */
-  private static String select(String room, String conversation, String text, String message) {
+  private static String select(
+      String room, String conversation, String text, String message, String thread) {
     return """
     SELECT log_index, type, id, author, %s, %s, %s,
       at, account, (SELECT deleted_at IS NULL FROM chat_account WHERE chat_account.id = account),
@@ -64,7 +78,9 @@ public final class EventRows {
       (SELECT string_agg(k.name, ',' ORDER BY k.name) FROM chat_mark k
         WHERE k.target = chat_event.log_index),
       (SELECT n.text FROM chat_mention n WHERE n.message = %s),
-      (SELECT y.cause FROM chat_activity y WHERE y.message = %s AND y.account = :me)
+      coalesce((SELECT y.cause FROM chat_activity y WHERE y.message = %s AND y.account = :me),
+        CASE WHEN %s THEN 'thread' END),
+      %s
     FROM chat_event
     """
         .formatted(
@@ -73,12 +89,19 @@ public final class EventRows {
             text,
             MessageDetails.Quote.MAX_CHARACTERS,
             message,
-            message);
+            message,
+            REACHES_FOLLOWER,
+            thread);
   }
 
   /** Reads a row of {@link #MESSAGES} or {@link #EVENTS}. */
   public static ChatEvent read(ResultSet row) throws SQLException {
-    return read(row, Conversations.read(row, 5, row.getLong(9)));
+    return read(row, conversation(row, row.getLong(9)));
+  }
+
+  /** Reads the conversation of a row, as this account names it. */
+  public static Conversation conversation(ResultSet row, long account) throws SQLException {
+    return Conversations.read(row, 5, account);
   }
 
   /**
@@ -90,7 +113,7 @@ public final class EventRows {
     return row -> {
       long author = row.getLong(9);
       if (!byAuthor.containsKey(author)) {
-        byAuthor.put(author, Conversations.read(row, 5, author));
+        byAuthor.put(author, conversation(row, author));
       }
       return read(row, byAuthor.get(author));
     };
@@ -112,7 +135,8 @@ public final class EventRows {
                 row.getString(13),
                 row.getString(14),
                 row.getString(15))
-            .with(Mentioned.stored(row.getString(16), row.getString(17))));
+            .with(Mentioned.stored(row.getString(16), row.getString(17)))
+            .with(ThreadColumns.read(row, 18, row.getLong(1))));
   }
 
   private static ChatEvent.Standing standing(ResultSet row) throws SQLException {

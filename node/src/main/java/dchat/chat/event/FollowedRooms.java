@@ -40,7 +40,8 @@ record FollowedRooms(long index, Set<Long> ids, Set<String> names) {
       "log_index IN (SELECT a.message FROM chat_activity a WHERE a.account = :me AND a.is_read IN"
           + " (0, 1) AND a.log_index > :after) OR type = 'message_edit' AND EXISTS (SELECT 1 FROM"
           + " chat_reference r JOIN chat_activity a ON a.message = r.message AND a.account = :me"
-          + " WHERE r.log_index = chat_event.log_index)";
+          + " WHERE r.log_index = chat_event.log_index) OR "
+          + EventRows.REACHES_FOLLOWER;
 
   /** Reads the rooms that an account has joined, and those of {@code also} that it may see. */
   static FollowedRooms read(Handle handle, long account, List<String> also) {

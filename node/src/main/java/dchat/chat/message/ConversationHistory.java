@@ -12,6 +12,7 @@ import dchat.chat.event.ChatEvent;
 import dchat.chat.event.EventRows;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.event.StreamScope;
+import dchat.chat.thread.UnreadThreads;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
@@ -65,15 +66,30 @@ public final class ConversationHistory {
       long cursor,
       List<RoomUnread> rooms,
       List<DirectUnread> directs,
+      UnreadThreads.Overview threads,
       Optional<Long> pausedUntilMillis) {
+
+    /** Returns the number of unread items in the account's activity. */
+    public int activity() {
+      return threads.items()
+          + rooms.stream().mapToInt(room -> room.attention().mentions()).sum()
+          + directs.stream().mapToInt(direct -> direct.attention().mentions()).sum();
+    }
+
     /** Leaves out a pause of notifications that has ended at this time. */
     public Unread at(long millis) {
-      return new Unread(cursor, rooms, directs, pausedUntilMillis.filter(until -> until > millis));
+      return new Unread(
+          cursor, rooms, directs, threads, pausedUntilMillis.filter(until -> until > millis));
     }
   }
 
   public Unread unread(long account) {
     return reading.inTransaction(handle -> UnreadCounts.of(handle, account));
+  }
+
+  /** Returns an account's direct conversations, the latest first. */
+  public List<DirectUnread> directs(long account) {
+    return reading.inTransaction(handle -> UnreadCounts.directs(handle, account));
   }
 
   /** See {@link UnreadCounts#ofJoined}. */
@@ -117,7 +133,8 @@ public final class ConversationHistory {
       AFTER
     }
 
-    private String condition() {
+    /** Returns the end of a query that has the parameters {@code :index} and {@code :max}. */
+    public String condition() {
       // The mark is a constant, never a part of a request.
       String marked =
           mark.isEmpty()
@@ -129,7 +146,7 @@ public final class ConversationHistory {
       };
     }
 
-    private <T> Page<T> newestLast(Page<T> found) {
+    public <T> Page<T> newestLast(Page<T> found) {
       return switch (direction) {
         case BEFORE -> new Page<>(found.items().reversed(), found.more());
         case AFTER -> found;
@@ -146,6 +163,23 @@ public final class ConversationHistory {
    */
   public Optional<Page<ChatEvent>> page(
       OptionalLong account, Conversation where, PageRequest request) {
+    // A deleted direct message has a row only for the sake of its thread.
+    return page(account, where, request, where.room().isPresent() ? "" : " AND text IS NOT NULL");
+  }
+
+  /** The same without the replies that are only in a thread, and with deleted roots. */
+  public Optional<Page<ChatEvent>> collapsedPage(
+      OptionalLong account, Conversation where, PageRequest request) {
+    String isShown =
+        where.room().isPresent()
+            ? ""
+            : " AND (text IS NOT NULL OR EXISTS (SELECT 1 FROM chat_thread WHERE root ="
+                  + " log_index))";
+    return page(account, where, request, " AND thread_only IS NULL" + isShown);
+  }
+
+  private Optional<Page<ChatEvent>> page(
+      OptionalLong account, Conversation where, PageRequest request, String condition) {
     long me = account.orElse(0);
     return reading.inTransaction(
         handle -> {
@@ -162,6 +196,7 @@ public final class ConversationHistory {
                       EventRows.PAGE
                           + " WHERE conversation = :id AND type = 'chat' AND "
                           + found.get().readable()
+                          + condition
                           + request.condition())
                   .bind("me", me)
                   .bind("id", found.get().id())

@@ -2,6 +2,7 @@ package dchat.chat.message;
 
 import dchat.chat.attention.Mentioned;
 import dchat.chat.command.SharedFile;
+import dchat.chat.thread.Threading;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -25,7 +26,8 @@ public record MessageDetails(
     Map<String, List<String>> reactions,
     List<SharedFile> files,
     List<String> marks,
-    Mentioned mentioned) {
+    Mentioned mentioned,
+    Threading threading) {
 
   private static final int QUOTES_AND_COMMA = 3;
 
@@ -36,7 +38,7 @@ public record MessageDetails(
       Map<String, List<String>> reactions,
       List<SharedFile> files,
       List<String> marks) {
-    this(about, editedAtMillis, reactions, files, marks, Mentioned.NOBODY);
+    this(about, editedAtMillis, reactions, files, marks, Mentioned.NOBODY, Threading.NONE);
   }
 
   /** Most events have no details. */
@@ -53,8 +55,14 @@ public record MessageDetails(
     public static final int MAX_CHARACTERS = 200;
 
     /** Quotes the beginning of a text. */
-    static Quote of(String id, String user, Optional<String> text) {
+    public static Quote of(String id, String user, Optional<String> text) {
       return new Quote(id, user, text.map(Quote::beginning));
+    }
+
+    /** Parses id, author and beginning, separated by spaces. */
+    public static Quote stored(String stored) {
+      String[] parts = stored.split(" ", 3);
+      return new Quote(parts[0], parts[1], Optional.of(parts[2]).filter(text -> !text.isEmpty()));
     }
 
     private static String beginning(String text) {
@@ -91,7 +99,7 @@ public record MessageDetails(
       return NONE;
     }
     return new MessageDetails(
-        Optional.ofNullable(about).map(MessageDetails::quote),
+        Optional.ofNullable(about).map(Quote::stored),
         editedAtMillis == 0 ? OptionalLong.empty() : OptionalLong.of(editedAtMillis),
         reactions == null ? Map.of() : namesByEmoji(reactions),
         files == null ? List.of() : files.lines().map(MessageDetails::file).toList(),
@@ -109,11 +117,6 @@ public record MessageDetails(
         Long.parseLong(parts[4]));
   }
 
-  private static Quote quote(String stored) {
-    String[] parts = stored.split(" ", 3);
-    return new Quote(parts[0], parts[1], Optional.of(parts[2]).filter(text -> !text.isEmpty()));
-  }
-
   private static Map<String, List<String>> namesByEmoji(String stored) {
     Map<String, List<String>> names = new LinkedHashMap<>();
     for (String reaction : stored.split(",")) {
@@ -126,6 +129,9 @@ public record MessageDetails(
   /** Returns the approximate number of characters. Thousands of people may react to one message. */
   public int weight() {
     int weight = 200 * files.size() + 16 * (mentioned.names().size() + mentioned.reached().size());
+    if (!threading.equals(Threading.NONE)) {
+      weight += 2 * Quote.MAX_CHARACTERS;
+    }
     for (List<String> names : reactions.values()) {
       for (String name : names) {
         weight += name.length() + QUOTES_AND_COMMA;
@@ -152,28 +158,40 @@ public record MessageDetails(
         reactions,
         files,
         marks,
-        mentioned);
+        mentioned,
+        threading);
   }
 
-  /** Returns the details that a deleted message keeps: only which message it answered. */
+  /**
+   * Returns the details that a deleted message keeps: which message it answered, and its thread.
+   */
   public MessageDetails ofDeleted() {
-    return new MessageDetails(about, OptionalLong.empty(), Map.of(), List.of(), List.of());
+    return new MessageDetails(about, OptionalLong.empty(), Map.of(), List.of(), List.of())
+        .with(threading);
   }
 
   /** Returns the details of a new message with files. */
   MessageDetails with(List<SharedFile> attached) {
     return attached.isEmpty()
         ? this
-        : new MessageDetails(about, editedAtMillis, reactions, attached, marks, mentioned);
+        : new MessageDetails(
+            about, editedAtMillis, reactions, attached, marks, mentioned, threading);
   }
 
   public MessageDetails editedAt(long millis) {
-    return new MessageDetails(about, OptionalLong.of(millis), reactions, files, marks, mentioned);
+    return new MessageDetails(
+        about, OptionalLong.of(millis), reactions, files, marks, mentioned, threading);
   }
 
   public MessageDetails with(Mentioned people) {
     return people.equals(mentioned)
         ? this
-        : new MessageDetails(about, editedAtMillis, reactions, files, marks, people);
+        : new MessageDetails(about, editedAtMillis, reactions, files, marks, people, threading);
+  }
+
+  public MessageDetails with(Threading thread) {
+    return thread.equals(threading)
+        ? this
+        : new MessageDetails(about, editedAtMillis, reactions, files, marks, mentioned, thread);
   }
 }

@@ -22,6 +22,8 @@ import dchat.chat.conversation.Room;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.message.MessageTables.Message;
+import dchat.chat.thread.ReplyRules;
+import dchat.chat.thread.ThreadTables;
 import java.sql.SQLException;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -59,7 +61,7 @@ public final class MessageRules {
       return new Accepted(message.index(), true);
     }
     tables.deleteText(message.index());
-    return deleted(new Change(author, Place.of(room.get()), message, now));
+    return deleted(new Change(author, Place.of(room.get()), message, now), rootOf(message));
   }
 
   /** Succeeds if the message is already deleted, because the request may be a repetition. */
@@ -72,20 +74,37 @@ public final class MessageRules {
     Optional<Place> place = batch.place(where, author.id());
     Optional<Message> message =
         place.isPresent() ? tables.find(sent.getAsLong(), place.get()) : Optional.empty();
-    if (message.isEmpty()) {
+    if (message.isEmpty() || message.get().text().isEmpty()) {
       return new Accepted(now.index(), true);
     }
-    tables.deleteDirect(sent.getAsLong());
-    return deleted(new Change(author, place.get(), message.get(), now));
+    long index = message.get().index();
+    Optional<Long> root = rootOf(message.get());
+    if (batch.tables().threads().hasEvents(index)) {
+      tables.deleteDirectRoot(index);
+      root = Optional.of(index);
+    } else {
+      tables.deleteDirect(index);
+    }
+    return deleted(new Change(author, place.get(), message.get(), now), root);
   }
 
-  private ChatResult deleted(Change change) throws SQLException {
+  private Optional<Long> rootOf(Message reply) throws SQLException {
+    return batch.tables().threads().position(reply.index()).map(ThreadTables.Position::root);
+  }
+
+  /**
+   * @param root of the thread that the deletion concerns
+   */
+  private ChatResult deleted(Change change, Optional<Long> root) throws SQLException {
     addEvent(
         change,
         ChatEvent.Type.MESSAGE_DELETE,
         "delete-",
         change.message().id(),
         MessageDetails.NONE);
+    if (root.isPresent()) {
+      new ReplyRules(batch).deleted(root.get(), change.index());
+    }
     return new Accepted(change.index(), false);
   }
 

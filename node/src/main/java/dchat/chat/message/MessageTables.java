@@ -3,7 +3,9 @@ package dchat.chat.message;
 import dchat.chat.account.Account;
 import dchat.chat.attention.ActivityTables;
 import dchat.chat.conversation.Place;
+import dchat.chat.conversation.Visibility;
 import dchat.chat.file.FileTables;
+import dchat.chat.thread.FollowerTables;
 import dchat.storage.Statements;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -23,7 +25,7 @@ public record MessageTables(Statements sql) {
       return account == other.id();
     }
 
-    MessageDetails.Quote quoted() {
+    public MessageDetails.Quote quoted() {
       return MessageDetails.Quote.of(id, author, text);
     }
   }
@@ -61,12 +63,32 @@ public record MessageTables(Statements sql) {
   /** Deletes a direct message. Only the event of its deletion remains. */
   void deleteDirect(long message) throws SQLException {
     sql.update("DELETE FROM chat_event WHERE log_index = ?", message);
+    new FollowerTables(sql).forgetRoot(message);
+    forgetReferences(message);
+    forgetChanges(message);
+  }
+
+  /** The same, but keeps the message's place for the events of its thread. */
+  void deleteDirectRoot(long message) throws SQLException {
+    forgetReferences(message);
+    deleteText(message);
+  }
+
+  private void forgetReferences(long message) throws SQLException {
     sql.update(
         "DELETE FROM chat_event WHERE type <> 'chat'"
             + " AND log_index IN (SELECT log_index FROM chat_reference WHERE message = ?)",
         message);
     sql.update("DELETE FROM chat_reference WHERE message = ?", message);
-    forgetChanges(message);
+  }
+
+  /** Returns whether an account may read a message, or could before it was deleted. */
+  public boolean mayRead(long message, long account) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM chat_event, chat_account a WHERE log_index = ? AND a.id = ? AND "
+            + Visibility.READABLE.replace(":me", "a.id"),
+        message,
+        account);
   }
 
   /** Replaces the text of a message and keeps the old one. */

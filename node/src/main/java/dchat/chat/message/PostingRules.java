@@ -18,10 +18,12 @@ import dchat.chat.command.MessageCommand.Recover;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.SharedFile;
+import dchat.chat.command.ThreadRef;
 import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Room;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.message.MessageTables.Message;
+import dchat.chat.thread.ReplyRules;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,9 +35,22 @@ public class PostingRules {
   private final CommandBatch batch;
   private final MessageTables tables;
 
+  /** Where new messages go, if not into the conversation itself. */
+  private final Optional<ThreadRef> thread;
+
   public PostingRules(CommandBatch batch) {
+    this(batch, Optional.empty());
+  }
+
+  private PostingRules(CommandBatch batch, Optional<ThreadRef> thread) {
     this.batch = batch;
+    this.thread = thread;
     tables = batch.tables().messages();
+  }
+
+  /** Returns the rules for replies in this thread. */
+  public PostingRules in(ThreadRef into) {
+    return new PostingRules(batch, Optional.of(into));
   }
 
   /**
@@ -98,8 +113,15 @@ public class PostingRules {
       CommandBatch.Effect effect)
       throws SQLException {
     ChatResult result =
-        batch.once(
-            message.id(), content.apply(new InRoom(message.room())), obstacle, now.index(), effect);
+        once(
+            new Request(
+                message.id(),
+                content.apply(new InRoom(message.room())),
+                batch.room(message.room()).map(Place::of),
+                0),
+            obstacle,
+            now,
+            effect);
     Optional<Room> room =
         result.equals(new Rejected(Reason.ID_REUSED))
             ? batch.room(message.room())
@@ -108,13 +130,47 @@ public class PostingRules {
       List<String> names = new ArrayList<>(batch.tables().rooms().earlierNames(room.get()));
       names.add(room.get().name());
       for (String name : names) {
-        if (batch.repeated(message.id(), content.apply(new InRoom(name))).orElseThrow()
+        if (batch.repeated(message.id(), withThread(content.apply(new InRoom(name)))).orElseThrow()
             instanceof Accepted first) {
           return first;
         }
       }
     }
     return result;
+  }
+
+  /**
+   * A new message, as far as repetitions and threads are concerned.
+   *
+   * @param place empty if there is no such conversation yet
+   * @param sender the account, in a direct conversation
+   */
+  private record Request(String id, String content, Optional<Place> place, long sender) {}
+
+  private ChatResult once(
+      Request request, Optional<Reason> obstacle, Moment now, CommandBatch.Effect effect)
+      throws SQLException {
+    if (thread.isEmpty()) {
+      return batch.once(request.id(), request.content(), obstacle, now.index(), effect);
+    }
+    var replies = new ReplyRules(batch);
+    Optional<Message> root =
+        replies.openRoot(thread.get().rootId(), request.place(), request.sender());
+    return batch.once(
+        request.id(),
+        withThread(request.content()),
+        root.isPresent() ? obstacle : obstacle.or(() -> Optional.of(Reason.UNKNOWN_THREAD)),
+        now.index(),
+        () -> {
+          effect.take();
+          replies.posted(root.orElseThrow(), thread.get().alsoInRoom(), now.index());
+        });
+  }
+
+  private String withThread(String content) {
+    return thread
+        .map(into -> "thread\0" + into.rootId() + '\0' + into.alsoInRoom() + '\0' + content)
+        .orElse(content);
   }
 
   /** Posts a message of a program without an account. It can be muted like a guest. */
@@ -219,14 +275,14 @@ public class PostingRules {
     Optional<Place> known = batch.place(where, from);
     Optional<Message> answered = answered(message.replyTo(), known, from);
     Optional<Reason> unreachable = obstacleToReach(where, from, known.isPresent());
-    return batch.once(
-        RequestIds.direct(from, message.id()),
-        attached.content().apply(where),
+    return once(
+        new Request(
+            RequestIds.direct(from, message.id()), attached.content().apply(where), known, from),
         refusal
             .or(attached::obstacle)
             .or(() -> unreachable)
             .or(() -> obstacleToReply(message.replyTo(), answered)),
-        now.index(),
+        now,
         () ->
             add(
                 message.id(),
@@ -267,9 +323,12 @@ public class PostingRules {
     }
     var written = new Moment(now.index(), recoveredTime(command, now));
     ChatResult result = recover(command, command.replyTo(), written);
-    // The text is worth having even if the message that it answers is gone.
-    return result instanceof Rejected && command.replyTo().isPresent()
-        ? recover(command, Optional.empty(), written)
+    // The text is worth having even if the message that it answers is gone, or its thread.
+    if (result instanceof Rejected && command.replyTo().isPresent()) {
+      result = recover(command, Optional.empty(), written);
+    }
+    return result instanceof Rejected && thread.isPresent()
+        ? new PostingRules(batch).recover(actor, command, now)
         : result;
   }
 

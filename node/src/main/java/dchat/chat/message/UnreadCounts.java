@@ -13,11 +13,13 @@ import dchat.chat.event.PublicHistory;
 import dchat.chat.message.ConversationHistory.DirectUnread;
 import dchat.chat.message.ConversationHistory.RoomUnread;
 import dchat.chat.message.ConversationHistory.Unread;
+import dchat.chat.thread.UnreadThreads;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.statement.Query;
 
 /** Counts the unread messages of an account. */
 public final class UnreadCounts {
@@ -32,30 +34,47 @@ public final class UnreadCounts {
    * been shut out. The lower bounds are combined into one, so that the database can use the index.
    */
   private static final String LATER =
-      "chat_event WHERE conversation = c.id AND type = 'chat' AND text IS NOT NULL AND log_index >"
+      "chat_event WHERE conversation = c.id AND type = 'chat' AND log_index >"
           + " (SELECT max(bound) FROM (SELECT coalesce(s.unread_after, :me) AS bound UNION ALL"
           + " SELECT m.marker UNION ALL SELECT "
           + Visibility.MISSED_UNTIL
           + ") AS bounds)";
 
+  /** Programs that know nothing of threads see replies as messages. */
+  private static final String ALL_LATER = LATER + " AND text IS NOT NULL";
+
+  /** The CASE hides its condition, so that SQLite doesn't take the index that has all replies. */
+  private static final String COLLAPSED_LATER =
+      LATER + " AND thread_only IS NULL AND CASE WHEN text IS NULL THEN 0 ELSE 1 END = 1";
+
   private static final String IS_NEWS =
       "account IS DISTINCT FROM :me AND NOT " + EventRows.IS_IMPORTED;
 
   private static final String FIRST_UNREAD =
-      "(SELECT log_index FROM " + LATER + " AND " + IS_NEWS + " ORDER BY log_index LIMIT 1)";
+      "(SELECT log_index FROM "
+          + COLLAPSED_LATER
+          + " AND "
+          + IS_NEWS
+          + " ORDER BY log_index LIMIT 1)";
 
   private static final String LAST_MESSAGE =
       "(SELECT max(log_index) FROM chat_event WHERE conversation = c.id AND type = 'chat')";
 
   private static final String JOINED = Subscriptions.joined(":me");
 
-  private static final String ALL = select(count(":most"), "0", "");
+  private static final String ALL = select(count(ALL_LATER, ":most"), "0", "");
+
+  private static final String DIRECT = select(count(ALL_LATER, ":most"), "0", " AND c.id < 0");
 
   private static final String OWN =
       select(
-          "CASE WHEN c.id < 0 THEN " + count(":most") + " ELSE " + count("1") + " END",
+          "CASE WHEN c.id < 0 THEN "
+              + count(COLLAPSED_LATER, ":most")
+              + " ELSE "
+              + count(COLLAPSED_LATER, "1")
+              + " END",
           "CASE WHEN c.id < 0 THEN 0 WHEN "
-              + count("1")
+              + count(COLLAPSED_LATER, "1")
               + " > 0 THEN "
               + FIRST_UNREAD
               + " - 1 ELSE coalesce("
@@ -65,9 +84,9 @@ public final class UnreadCounts {
 
   private UnreadCounts() {}
 
-  private static String count(String most) {
+  private static String count(String later, String most) {
     return "(SELECT count(*) FROM (SELECT 1 FROM (SELECT account, log_index FROM "
-        + LATER
+        + later
         + " ORDER BY log_index DESC LIMIT :newest) AS chat_event WHERE "
         + IS_NEWS
         + " LIMIT "
@@ -109,26 +128,39 @@ public final class UnreadCounts {
   /**
    * Leaves out rooms that the account hasn't joined, unless it is mentioned there. A room has at
    * most one unread message, and its marker is right before the first unread one, even if the
-   * account has never read there.
+   * account has never read there. Replies that are only in a thread don't count.
    */
   public static Unread ofJoined(Handle handle, long account) {
     return read(handle, account, OWN);
+  }
+
+  static List<DirectUnread> directs(Handle handle, long account) {
+    return query(handle, account, DIRECT).map((row, context) -> direct(row, account)).list();
+  }
+
+  private static Query query(Handle handle, long account, String query) {
+    return handle
+        .createQuery(query)
+        .bind("me", account)
+        .bind("newest", MAX_LOOKED_AT)
+        .bind("most", ConversationHistory.MAX_UNREAD);
   }
 
   private static Unread read(Handle handle, long account, String query) {
     long cursor = PublicHistory.appliedIndex(handle);
     List<RoomUnread> rooms = new ArrayList<>();
     List<DirectUnread> directs = new ArrayList<>();
-    handle
-        .createQuery(query)
-        .bind("me", account)
-        .bind("newest", MAX_LOOKED_AT)
-        .bind("most", ConversationHistory.MAX_UNREAD)
+    query(handle, account, query)
         .map(
             (row, context) ->
                 row.getLong(1) >= 0 ? rooms.add(room(row)) : directs.add(direct(row, account)))
         .list();
-    return new Unread(cursor, rooms, directs, PeopleQueries.pausedUntil(handle, account));
+    return new Unread(
+        cursor,
+        rooms,
+        directs,
+        UnreadThreads.of(handle, account),
+        PeopleQueries.pausedUntil(handle, account));
   }
 
   private static RoomUnread room(ResultSet row) throws SQLException {

@@ -72,6 +72,8 @@ public final class SnapshotRows {
           "chat_subscription",
           "chat_saved",
           "chat_preference",
+          "chat_thread",
+          "chat_follower",
           "chat_push",
           "chat_push_sender");
 

@@ -148,7 +148,7 @@ public final class Proposals {
       Function<ChatResult.Accepted, HttpResponse> accepted,
       Function<ChatResult.Reason, HttpResponse> rejected) {
     return outcome instanceof Outcome.Applied(ChatResult.Rejected(ChatResult.Reason reason))
-        ? explained(reason, command, rejected)
+        ? explained(reason, command.withoutThread(), rejected)
         : CompletableFuture.completedFuture(respond(request, outcome, accepted));
   }
 
@@ -294,7 +294,8 @@ public final class Proposals {
 
   /** Counts the commands towards the sender's limits, unless the address is exempt. */
   private void count(Request request, List<? extends LogCommand> commands) {
-    if (commands.stream().anyMatch(ChatCommand.class::isInstance) && services.diskIsAlmostFull()) {
+    if (services.diskIsAlmostFull()
+        && commands.stream().anyMatch(command -> command.withoutThread() instanceof ChatCommand)) {
       throw Problem.of(
               ProblemType.OVERLOADED,
               "The node's disk is almost full, so only people with an account can write.")

@@ -91,6 +91,12 @@ public final class Rejections {
       case UNKNOWN_MESSAGE ->
           Problem.ofField(
               ProblemType.UNKNOWN_MESSAGE, "id", "There is no message with this id here.");
+      case UNKNOWN_THREAD ->
+          Problem.ofField(
+              ProblemType.UNKNOWN_THREAD,
+              "thread",
+              "The thread's first message isn't in this conversation, was deleted, or is from a"
+                  + " time when the room was private.");
       case UNKNOWN_FILE ->
           Problem.of(
               ProblemType.UNKNOWN_FILE,

@@ -16,6 +16,7 @@ import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.DirectUnread;
 import dchat.chat.message.ConversationHistory.Unread;
 import dchat.chat.message.MessageDetails;
+import dchat.chat.thread.UnreadThreads;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ public final class ChatJson {
     return new SimpleModule()
         .addSerializer(ChatEvent.class, serializer(ChatJson::writeEvent))
         .addSerializer(PersonalEvent.class, serializer(ChatJson::writePersonal))
+        .addSerializer(UnreadThreads.Entry.class, serializer(ThreadJson::writeListed))
         .addSerializer(ListedRoom.class, serializer(ChatJson::writeListed))
         .addSerializer(Unread.class, serializer(ChatJson::writeUnread))
         .addSerializer(DirectUnread.class, serializer(ChatJson::writeDirect));
@@ -90,6 +92,7 @@ public final class ChatJson {
       case ROOM_CHANGE -> writeFields(json, event.text().orElse("{}"));
       case ROOM_ADD, ROOM_DELETE -> {}
     }
+    ThreadJson.writeFields(json, event);
     if (event.isDirect()) {
       json.writeStringField("at", Json.time(event.atMillis()));
       json.writeEndObject();
@@ -114,8 +117,7 @@ public final class ChatJson {
   }
 
   /** Omits an empty list. */
-  private static void writeNames(JsonGenerator json, String field, List<String> names)
-      throws IOException {
+  static void writeNames(JsonGenerator json, String field, List<String> names) throws IOException {
     if (!names.isEmpty()) {
       json.writeArrayFieldStart(field);
       for (String name : names) {
@@ -268,6 +270,8 @@ public final class ChatJson {
       writeDirect(json, direct);
     }
     json.writeEndArray();
+    ThreadJson.writeUnread(json, unread.threads().newest());
+    json.writeNumberField("activity", unread.activity());
     json.writeEndObject();
   }
 
@@ -297,7 +301,7 @@ public final class ChatJson {
   }
 
   /** Marks a count that has reached its limit, because there may be more. */
-  private static void writeCount(JsonGenerator json, int unread) throws IOException {
+  static void writeCount(JsonGenerator json, int unread) throws IOException {
     json.writeNumberField("unread", unread);
     if (unread == ConversationHistory.MAX_UNREAD) {
       json.writeBooleanField("orMore", true);

@@ -37,6 +37,7 @@ public enum ProblemType {
   UNKNOWN_ROOM(404, "unknown-room", "Unknown room"),
   UNKNOWN_ACCOUNT(404, "unknown-account", "Unknown account"),
   UNKNOWN_MESSAGE(404, "unknown-message", "Unknown message"),
+  UNKNOWN_THREAD(404, "unknown-thread", "Unknown thread"),
   UNKNOWN_FILE(404, "unknown-file", "Unknown file"),
   UNKNOWN_HOOK(404, "unknown-hook", "Unknown webhook"),
   UNKNOWN_GROUP(404, "unknown-group", "Unknown group"),

@@ -2,6 +2,7 @@ package dchat.http.message;
 
 import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.Conversation;
+import dchat.chat.command.ThreadRef;
 import dchat.service.Subnet;
 import java.net.InetAddress;
 import java.text.Normalizer;
@@ -196,5 +197,13 @@ public final class Valid {
       throw ProblemType.BLANK_FIELD.exception(field, field + " is blank.");
     }
     return value;
+  }
+
+  /** Returns the thread that the fields {@code thread} and {@code alsoInRoom} of a message name. */
+  public static Optional<ThreadRef> thread(Optional<String> rootId, boolean alsoInRoom) {
+    if (alsoInRoom && rootId.isEmpty()) {
+      throw JsonFields.missing("thread");
+    }
+    return rootId.map(id -> new ThreadRef(id("thread", id), alsoInRoom));
   }
 }

@@ -15,12 +15,14 @@ import dchat.http.api.Context;
 import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
+import dchat.http.endpoint.conversation.CommandReader.Parsed;
 import dchat.http.message.Json;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.service.Caller;
+import dchat.service.CommandCheck;
 import dchat.service.Outcome;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,16 +88,22 @@ public final class ChatEndpoint {
   }
 
   private CompletionStage<HttpResponse> submit(
-      Request request, Optional<Caller> caller, ChatCommand command) {
+      Request request, Optional<Caller> caller, Parsed parsed) {
+    ChatCommand command = parsed.command();
     return proposals.submit(
         request,
-        proposed(caller, command),
+        proposed(caller, parsed),
         accepted -> Responses.of(StatusCodes.OK, body(command, accepted), accepted),
         reason -> rejection(reason, command).response());
   }
 
-  /** Returns the command to write to the log. Signed-in users can't use other names. */
-  private static LogCommand proposed(Optional<Caller> caller, ChatCommand command) {
+  /** Returns the command to write to the log. */
+  private static LogCommand proposed(Optional<Caller> caller, Parsed parsed) {
+    return CommandCheck.inThread(sentBy(caller, parsed.command()), parsed.thread());
+  }
+
+  /** Signed-in users can't use other names. */
+  private static LogCommand sentBy(Optional<Caller> caller, ChatCommand command) {
     if (caller.isEmpty()) {
       return command;
     }
@@ -126,7 +134,7 @@ public final class ChatEndpoint {
   // --- several commands
 
   private CompletionStage<HttpResponse> submitAll(
-      Request request, Optional<Caller> caller, List<ChatCommand> commands) {
+      Request request, Optional<Caller> caller, List<Parsed> commands) {
     List<LogCommand> proposed = new ArrayList<>(commands.size());
     for (int i = 0; i < commands.size(); i++) {
       try {
@@ -144,15 +152,15 @@ public final class ChatEndpoint {
    * If any outcome is unknown, the client should send the whole array again. The ids make that
    * safe.
    */
-  private HttpResponse response(
-      Request request, List<ChatCommand> commands, List<Outcome> outcomes) {
+  private HttpResponse response(Request request, List<Parsed> commands, List<Outcome> outcomes) {
     ObjectNode body = Json.object();
     ArrayNode results = body.putArray("results");
     int unproposed = 0;
     Optional<Outcome.NotLeader> elsewhere = Optional.empty();
     for (int i = 0; i < outcomes.size(); i++) {
       switch (outcomes.get(i)) {
-        case Outcome.Applied(ChatResult result) -> results.add(result(commands.get(i), result));
+        case Outcome.Applied(ChatResult result) ->
+            results.add(result(commands.get(i).command(), result));
         case Outcome.NotLeader notLeader -> {
           elsewhere = Optional.of(notLeader);
           unproposed++;

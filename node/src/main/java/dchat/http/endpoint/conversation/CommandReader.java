@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import dchat.chat.command.ChatCommand;
+import dchat.chat.command.ThreadRef;
 import dchat.chat.command.TimeOrderedIds;
 import dchat.chat.conversation.Room;
 import dchat.http.message.Json;
@@ -24,8 +25,14 @@ import java.util.Optional;
  * chat, so that invalid commands never enter the log.
  */
 final class CommandReader {
+  /** The only field that isn't a string. */
+  private static final String ALSO_IN_ROOM = "alsoInRoom";
+
   private static final List<String> FIELDS =
-      List.of("type", "id", "user", "room", "text", "replyTo");
+      List.of("type", "id", "user", "room", "text", "replyTo", "thread", ALSO_IN_ROOM);
+
+  /** A command, and the thread into which its message goes. */
+  record Parsed(ChatCommand command, Optional<ThreadRef> thread) {}
 
   private final TimeOrderedIds ids = new TimeOrderedIds(InstantSource.system());
   private final int maxTextLength;
@@ -40,7 +47,7 @@ final class CommandReader {
   /**
    * @throws ProblemException if the body isn't a valid command
    */
-  ChatCommand read(byte[] body) {
+  Parsed read(byte[] body) {
     return parse(body, json -> command(fields(json)));
   }
 
@@ -61,11 +68,11 @@ final class CommandReader {
    * @throws ProblemException if the body isn't an array of valid commands; names the first invalid
    *     one
    */
-  List<ChatCommand> readList(byte[] body) {
+  List<Parsed> readList(byte[] body) {
     return parse(
         body,
         json -> {
-          List<ChatCommand> commands = new ArrayList<>();
+          List<Parsed> commands = new ArrayList<>();
           while (json.nextToken() != JsonToken.END_ARRAY) {
             commands.add(element(json, commands.size()));
           }
@@ -76,7 +83,7 @@ final class CommandReader {
         });
   }
 
-  private ChatCommand element(JsonParser json, int position) throws IOException {
+  private Parsed element(JsonParser json, int position) throws IOException {
     try {
       Map<String, String> fields = fields(json);
       required(fields, "id");
@@ -86,7 +93,7 @@ final class CommandReader {
     }
   }
 
-  private ChatCommand command(Map<String, String> fields) {
+  private Parsed command(Map<String, String> fields) {
     String type = required(fields, "type");
     ChatCommand command =
         switch (type) {
@@ -106,7 +113,7 @@ final class CommandReader {
               throw ProblemType.UNKNOWN_TYPE.exception(
                   "type", "type must be chat, room_add or room_delete.");
         };
-    for (String field : List.of("text", "replyTo")) {
+    for (String field : List.of("text", "replyTo", "thread", ALSO_IN_ROOM)) {
       if (fields.containsKey(field) && !(command instanceof ChatCommand.Chat)) {
         throw ProblemType.UNKNOWN_FIELD.exception(
             field, "A command of type " + type + " has no " + field + ".");
@@ -115,7 +122,11 @@ final class CommandReader {
     if (command instanceof ChatCommand.RoomDelete && command.room().equals(Room.GENERAL)) {
       throw ProblemType.ROOM_PROTECTED.exception("room", "The room general can't be deleted.");
     }
-    return command;
+    return new Parsed(
+        command,
+        Valid.thread(
+            Optional.ofNullable(fields.get("thread")),
+            Boolean.parseBoolean(fields.get(ALSO_IN_ROOM))));
   }
 
   private interface Content<T> {
@@ -159,8 +170,9 @@ final class CommandReader {
     if (token == JsonToken.VALUE_NULL) {
       return;
     }
-    if (token != JsonToken.VALUE_STRING) {
-      throw JsonFields.wrongType(name, "a string");
+    boolean isFlag = name.equals(ALSO_IN_ROOM);
+    if (isFlag ? !token.isBoolean() : token != JsonToken.VALUE_STRING) {
+      throw JsonFields.wrongType(name, isFlag ? "true or false" : "a string");
     }
     if (fields.put(name, json.getText()) != null) {
       throw ProblemType.DUPLICATE_FIELD.exception(name, name + " occurs twice.");

@@ -16,6 +16,7 @@ import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
+import dchat.chat.command.ThreadRef;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.PageRequest;
@@ -30,10 +31,10 @@ import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
+import dchat.service.CommandCheck;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -60,13 +61,18 @@ public final class ConversationEndpoints extends ConversationResource {
   }
 
   /** The body of a new message. */
-  private record NewMessage(String text, Optional<String> replyTo, List<String> files) {
+  private record NewMessage(
+      String text, Optional<String> replyTo, List<String> files, Optional<ThreadRef> thread) {
     static NewMessage of(Request request, int maxLength) {
-      JsonFields fields = await(request.fields("text", "replyTo", "files"));
+      JsonFields fields = await(request.fields("text", "replyTo", "files", "thread", "alsoInRoom"));
       List<String> files = fields.ids("files", FileCommand.PostFiles.MAX_FILES);
       String text =
           files.isEmpty() ? fields.text("text", maxLength) : fields.optionalText("text", maxLength);
-      return new NewMessage(text, fields.id("replyTo"), files);
+      return new NewMessage(
+          text,
+          fields.id("replyTo"),
+          files,
+          Valid.thread(fields.id("thread"), fields.flag("alsoInRoom")));
     }
   }
 
@@ -120,14 +126,6 @@ public final class ConversationEndpoints extends ConversationResource {
                     delete(() -> about(kind, name, id, call -> react(call, emoji, false))))));
   }
 
-  /** Guests have no direct messages. */
-  private Route forReaders(Kind kind, BiFunction<Request, Optional<Caller>, HttpResponse> handler) {
-    return switch (kind) {
-      case ROOM -> asReader(handler);
-      case DIRECT -> asMember((request, member) -> handler.apply(request, Optional.of(member)));
-    };
-  }
-
   /** For members. Checks the id and the name in the path before the handler runs. */
   private Route about(
       Kind kind, String name, String id, Function<MessageCall, HttpResponse> handler) {
@@ -142,13 +140,18 @@ public final class ConversationEndpoints extends ConversationResource {
     Supplier<Conversation> conversation = named(kind, name, reader);
     QueryParameters parameters = Pages.parameters(request);
     PageRequest wanted = Pages.requested(parameters);
+    boolean collapsed = Pages.areCollapsed(parameters);
     await(consistency.await(request, parameters));
     Conversation where = conversation.get();
     OptionalLong account = Caller.idOf(reader);
     Page<ChatEvent> page =
         await(
             lookups.inDatabase(
-                () -> history.page(account, where, wanted), lookups.unknownRoom(name, account)));
+                () ->
+                    collapsed
+                        ? history.collapsedPage(account, where, wanted)
+                        : history.page(account, where, wanted),
+                lookups.unknownRoom(name, account)));
     return Json.response(Pages.answer(wanted, page));
   }
 
@@ -220,7 +223,7 @@ public final class ConversationEndpoints extends ConversationResource {
     return await(
         proposals.submit(
             call.request(),
-            command,
+            CommandCheck.inThread(command, message.thread()),
             Responses::createdOrReplayed,
             reason -> refusal(reason, where).response()));
   }

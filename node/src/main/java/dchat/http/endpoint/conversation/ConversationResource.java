@@ -6,12 +6,15 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.Conversation;
 import dchat.chat.message.ConversationHistory;
 import dchat.http.api.Context;
+import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** Routes that are the same below the path of rooms and of direct messages. */
@@ -41,6 +44,14 @@ abstract class ConversationResource extends Endpoint {
   }
 
   abstract Route routes(Kind kind);
+
+  /** Guests have no direct messages. */
+  final Route forReaders(Kind kind, BiFunction<Request, Optional<Caller>, HttpResponse> handler) {
+    return switch (kind) {
+      case ROOM -> asReader(handler);
+      case DIRECT -> asMember((request, member) -> handler.apply(request, Optional.of(member)));
+    };
+  }
 
   /**
    * Checks the name at once. The state machine and the queries look for a room themselves, because

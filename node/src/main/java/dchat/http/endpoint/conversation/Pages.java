@@ -31,12 +31,24 @@ final class Pages {
   /** The parameter and the mark of pinned messages. */
   private static final String PINNED = "pinned";
 
+  private static final String THREADS = "threads";
+
   private static final int VERSIONS_AT_A_TIME = 500;
 
   private Pages() {}
 
   static QueryParameters parameters(Request request) {
-    return request.parameters("before", "after", "limit", PINNED, Consistency.PARAMETER);
+    return request.parameters("before", "after", "limit", PINNED, THREADS, Consistency.PARAMETER);
+  }
+
+  /** Returns whether to leave out replies. A list of pinned messages has them in any case. */
+  static boolean areCollapsed(QueryParameters parameters) {
+    Optional<String> threads = parameters.text(THREADS);
+    if (!threads.orElse("collapsed").equals("collapsed")) {
+      throw QueryParameters.invalid(
+          THREADS, THREADS + " must be collapsed, or absent for all messages.");
+    }
+    return threads.isPresent() && parameters.text(PINNED).isEmpty();
   }
 
   /** Returns the requested page. Without a cursor, it starts at the newest message. */

@@ -4,7 +4,9 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
+import dchat.chat.command.AttentionCommand;
 import dchat.chat.command.Conversation;
+import dchat.chat.command.LogCommand;
 import dchat.chat.command.MessageCommand;
 import dchat.chat.message.ConversationHistory;
 import dchat.http.api.Consistency;
@@ -14,10 +16,12 @@ import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
 import dchat.service.Caller;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -68,7 +72,7 @@ public final class UnreadEndpoints extends Endpoint {
 
   private List<ConversationHistory.DirectUnread> directs(Request request, Caller member) {
     await(consistency.await(request, request.parameters(Consistency.PARAMETER)));
-    return query(() -> history.unreadInJoined(member.id())).directs();
+    return query(() -> history.directs(member.id()));
   }
 
   /** Moves each marker with an entry of its own, because a reader gets one event per entry. */
@@ -76,7 +80,7 @@ public final class UnreadEndpoints extends Endpoint {
     long index = await(request.fields("index")).number("index");
     await(consensus.awaitLatest());
     ConversationHistory.Unread unread = query(() -> history.unreadInJoined(member.id()));
-    List<MessageCommand.MoveMarker> moves =
+    List<LogCommand> moves =
         Stream.concat(
                 unread.rooms().stream()
                     .filter(room -> room.unread() > 0 || room.attention().mentions() > 0)
@@ -85,7 +89,10 @@ public final class UnreadEndpoints extends Endpoint {
                     .filter(direct -> direct.unread() > 0 || direct.attention().mentions() > 0)
                     .map(ConversationHistory.DirectUnread::with))
             .map(where -> new MessageCommand.MoveMarker(member.session(), where, index))
-            .toList();
+            .collect(Collectors.toCollection(ArrayList::new));
+    if (!unread.threads().newest().isEmpty()) {
+      moves.add(new AttentionCommand.ReadThreads(member.session(), index));
+    }
     Supplier<CompletionStage<HttpResponse>> done =
         () -> answer(Json.object().put("index", services.chat().get().appliedIndex()));
     return await(moves.isEmpty() ? done.get() : proposals.submitAsOne(request, moves, done));

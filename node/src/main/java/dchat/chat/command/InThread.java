@@ -1,0 +1,54 @@
+package dchat.chat.command;
+
+import java.util.Optional;
+
+/**
+ * A command that posts or recovers a message, as a reply in a thread.
+ *
+ * @param message the encoded command
+ */
+@Stored(name = "in_thread", format = LogCommand.VERIFIED_REPLICAS)
+public record InThread(ThreadRef thread, byte[] message) implements LogCommand {
+
+  /**
+   * @throws IllegalArgumentException if the command doesn't post a message
+   */
+  public InThread {
+    if (!posts(LogCommand.decode(message))) {
+      throw new IllegalArgumentException("only a new message can be a reply");
+    }
+  }
+
+  private static boolean posts(LogCommand command) {
+    return command instanceof ChatCommand.Chat
+        || command instanceof AsMember(SessionRef session, ChatCommand.Chat message)
+        || command instanceof MessageCommand.DirectMessage
+        || command instanceof FileCommand.PostFiles
+        || command instanceof MessageCommand.Recover;
+  }
+
+  @Override
+  public LogCommand withoutThread() {
+    return LogCommand.decode(message);
+  }
+
+  @Override
+  public Optional<SessionRef> sender() {
+    return withoutThread().sender();
+  }
+
+  @Override
+  public Optional<Conversation> where() {
+    return withoutThread().where();
+  }
+
+  @Override
+  public Need needs() {
+    return withoutThread().needs();
+  }
+
+  @Override
+  public String text() {
+    return withoutThread().text();
+  }
+}

@@ -1,0 +1,114 @@
+package dchat.chat.thread;
+
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.command.AttentionCommand.FollowThread;
+import dchat.chat.command.AttentionCommand.ReadThread;
+import dchat.chat.command.AttentionCommand.ReadThreads;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Accepted;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.Sent;
+import dchat.chat.conversation.Place;
+import dchat.chat.message.MessageTables;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The rules for who follows a thread, and how far they have read it. The caller has checked the
+ * session, and that the account can see the conversation.
+ */
+public final class FollowerRules {
+  private final CommandBatch batch;
+  private final FollowerTables tables;
+
+  public FollowerRules(CommandBatch batch) {
+    this.batch = batch;
+    tables = batch.tables().threads().followers();
+  }
+
+  /**
+   * Called after a reply was posted or edited, and its mentions were stored.
+   *
+   * @return the followers that it reaches, whether or not they may read it
+   */
+  public List<Long> written(CommandBatch.Added added, long reply, long root) throws SQLException {
+    long index = added.event().index();
+    tables.addMentioned(root, reply, index);
+    if (reply == index) {
+      tables.addStarters(root, added.place().id(), index - 1);
+      tables.follow(root, added.author(), index);
+      tables.deliver(root, reply, added.author());
+    }
+    return tables.reachedBy(reply);
+  }
+
+  public ChatResult follow(FollowThread command, Moment now) throws SQLException {
+    long account = command.session().account();
+    OptionalLong root = root(command, command.messageId());
+    if (root.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_THREAD);
+    }
+    return changed(
+        command.following()
+            ? tables.follow(root.getAsLong(), account, now.index())
+            : tables.leave(root.getAsLong(), account, now.index()),
+        account,
+        now);
+  }
+
+  public ChatResult read(ReadThread command, Moment now) throws SQLException {
+    long account = command.session().account();
+    OptionalLong root = root(command, command.messageId());
+    if (root.isEmpty()) {
+      return new Rejected(Reason.UNKNOWN_THREAD);
+    }
+    long marker = Math.min(command.marker(), now.index());
+    boolean hadItems = batch.tables().activity().readThread(account, root.getAsLong(), marker);
+    return changed(tables.read(root.getAsLong(), account, marker) || hadItems, account, now);
+  }
+
+  public ChatResult readAll(ReadThreads command, Moment now) throws SQLException {
+    long account = command.session().account();
+    long marker = Math.min(command.marker(), now.index());
+    boolean hadItems = batch.tables().activity().readThreads(account, marker);
+    return changed(tables.readAll(account, marker) || hadItems, account, now);
+  }
+
+  /** Returns false unless this index stands for an unread thread in the account's activity. */
+  public boolean readItem(long account, long item) throws SQLException {
+    return tables.readItem(account, item);
+  }
+
+  /** Only followed threads can be unread, so the account follows this one from now on. */
+  public ChatResult markUnread(long account, long root, long reply, Moment now)
+      throws SQLException {
+    if (!batch.tables().messages().mayRead(root, account)) {
+      return new Rejected(Reason.UNKNOWN_MESSAGE);
+    }
+    tables.follow(root, account, now.index());
+    tables.unreadFrom(root, account, reply, now.index());
+    batch.tables().activity().unreadInThread(account, root, reply);
+    return changed(true, account, now);
+  }
+
+  private OptionalLong root(Sent.InConversation command, String id) throws SQLException {
+    long account = command.session().account();
+    Optional<Place> place = batch.place(command.conversation(), account);
+    Optional<MessageTables.Message> root =
+        place.isPresent() ? new ReplyRules(batch).root(id, place.get(), account) : Optional.empty();
+    return root.isPresent() && batch.tables().messages().mayRead(root.get().index(), account)
+        ? OptionalLong.of(root.get().index())
+        : OptionalLong.empty();
+  }
+
+  private ChatResult changed(boolean isChanged, long account, Moment now) throws SQLException {
+    if (isChanged) {
+      batch.tell(batch.tables().preferences().changed(account, now.index()));
+    }
+    return new Accepted(now.index(), !isChanged);
+  }
+}

@@ -1,0 +1,85 @@
+package dchat.chat.thread;
+
+import dchat.chat.message.MessageDetails.Quote;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+/** Selects and reads the {@link Threading} of a row of {@code chat_event}. */
+public final class ThreadColumns {
+
+  /** Selects the root's index, its beginning, and {@code thread_only}. */
+  private static final String ROOT =
+      "(SELECT m.log_index || ' ' || coalesce(chat_event.thread_only, 0) || ' ' || m.id || ' ' ||"
+          + " m.author || ' ' || coalesce(substr(m.text, 1, "
+          + Quote.MAX_CHARACTERS
+          + "), '') FROM chat_event m WHERE m.log_index = chat_event.thread)";
+
+  /**
+   * A thread that the reader doesn't follow has new replies if the last one came after the reader
+   * has read the thread or, if that never happened, the conversation.
+   */
+  private static final String IS_NEW =
+      """
+      CASE WHEN f.since IS NOT NULL THEN f.last_reply > f.marker
+        ELSE :me > 0 AND l.account IS DISTINCT FROM :me AND t.last_reply > coalesce(f.marker,
+          (SELECT nullif(p.marker, 0) FROM chat_membership p
+            WHERE p.conversation = t.conversation AND p.account = :me), :me)
+          AND NOT EXISTS (SELECT 1 FROM chat_mark WHERE name = 'imported' AND target = t.last_reply)
+      END\
+      """;
+
+  private static final String THREAD =
+      " WHERE t.root = coalesce(chat_event.thread, chat_event.log_index))";
+
+  /** Two columns for lists of events, which are the same for all readers. */
+  public static final String SHARED =
+      ROOT + ", (SELECT '00' || " + ThreadSummary.COLUMN + " FROM " + ThreadSummary.TABLES + THREAD;
+
+  /** The same columns, with whether {@code :me} follows the thread and has read it. */
+  public static final String PERSONAL =
+      ROOT
+          + ", (SELECT CASE WHEN f.since IS NULL THEN '0' ELSE '1' END || CASE WHEN "
+          + IS_NEW
+          + " THEN '1' ELSE '0' END || "
+          + ThreadSummary.COLUMN
+          + " FROM "
+          + ThreadSummary.TABLES
+          + " LEFT JOIN chat_follower f ON f.root = t.root AND f.account = :me"
+          + THREAD;
+
+  private ThreadColumns() {}
+
+  /** Returns the condition that the reply with this alias has reached {@code :me} as a follower. */
+  public static String reachesMe(String reply) {
+    return "EXISTS (SELECT 1 FROM chat_follower f WHERE f.root = %s.thread AND f.account = :me AND %s)"
+        .formatted(reply, reaches(reply));
+  }
+
+  /** Returns the condition that the reply with this alias has reached the follower {@code f}. */
+  static String reaches(String reply) {
+    return ("%1$s.log_index > f.since AND %1$s.log_index <= f.last_reply AND %1$s.account IS"
+                + " DISTINCT FROM f.account AND %1$s.type = 'chat' AND %1$s.text IS NOT NULL")
+        .formatted(reply);
+  }
+
+  /**
+   * Reads the two columns from this one on.
+   *
+   * @param index the event's
+   */
+  public static Threading read(ResultSet row, int column, long index) throws SQLException {
+    String root = row.getString(column);
+    String thread = row.getString(column + 1);
+    if (root == null && thread == null) {
+      return Threading.NONE;
+    }
+    ThreadSummary summary =
+        thread == null ? ThreadSummary.empty(index) : ThreadSummary.parse(thread.substring(2));
+    if (root == null) {
+      return new Threading.Root(summary, thread.charAt(0) == '1', thread.charAt(1) == '1');
+    }
+    String[] parts = root.split(" ", 3);
+    return new Threading.Within(
+        Long.parseLong(parts[0]), Quote.stored(parts[2]), parts[1].equals("1"), summary);
+  }
+}

@@ -1,0 +1,2 @@
+/** Threads: replies below a root message, their summaries, and who follows them. */
+package dchat.chat.thread;
