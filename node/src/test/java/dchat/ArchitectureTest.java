@@ -76,6 +76,7 @@ class ArchitectureTest {
           "dchat.chat.message",
           "dchat.chat.moderation",
           "dchat.chat.attention",
+          "dchat.chat.thread",
           "dchat.chat.push",
           "dchat.chat.retention",
           "dchat.chat.snapshot",

@@ -81,6 +81,7 @@ final class ChatWalls {
                   "hook_call",
                   "hook_delivery",
                   "hook_arrival")),
+          Map.entry("thread", Set.of("thread", "follower")),
           Map.entry("push", Set.of("push", "push_sender")));
 
   /** Erasure, the correction of times and snapshots concern every table. */
@@ -100,6 +101,10 @@ final class ChatWalls {
           // Deleting a room or making it public changes its events.
           "DeletedRoomTables: event",
           "RoomTables: event",
+          // A reply's row names its root. Replies of a private time become quotes.
+          "ThreadTables: event",
+          "ThreadTables: reference",
+          "ThreadTables: activity",
           "RoomTables: " + COMPUTED);
 
   /** The features whose {@code ...Tables} classes a feature may call. */
@@ -108,11 +113,13 @@ final class ChatWalls {
           "account",
           Set.of("attention", "conversation", "moderation", "webhook"),
           "conversation",
-          Set.of("attention", "moderation"),
+          Set.of("attention", "moderation", "thread"),
           "attention",
-          Set.of("conversation", "message"),
+          Set.of("conversation", "message", "thread"),
           "message",
-          Set.of("attention", "conversation", "file"),
+          Set.of("attention", "conversation", "file", "thread"),
+          "thread",
+          Set.of("attention", "conversation", "message"),
           "moderation",
           Set.of("account", "message", "webhook"),
           "imports",

@@ -1131,6 +1131,7 @@ paths:
         - {$ref: "#/components/parameters/after"}
         - {$ref: "#/components/parameters/pageLimit"}
         - {$ref: "#/components/parameters/pinned"}
+        - {$ref: "#/components/parameters/threads"}
         - {$ref: "#/components/parameters/consistency"}
         - {$ref: "#/components/parameters/minIndex"}
       responses:
@@ -1558,6 +1559,7 @@ paths:
         - {$ref: "#/components/parameters/after"}
         - {$ref: "#/components/parameters/pageLimit"}
         - {$ref: "#/components/parameters/pinned"}
+        - {$ref: "#/components/parameters/threads"}
         - {$ref: "#/components/parameters/consistency"}
         - {$ref: "#/components/parameters/minIndex"}
       responses:
@@ -1853,10 +1855,134 @@ paths:
       responses:
         "200": {description: The audience, content: {application/json: {schema: {$ref: "#/components/schemas/Audience"}}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/rooms/{room}/messages/{id}/replies:
+    parameters: [{$ref: "#/components/parameters/path-room"}, {$ref: "#/components/parameters/path-message"}]
+    get:
+      operationId: getRoomReplies
+      summary: Read the thread that a message begins or is in
+      security: [{}, {session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/before"}
+        - {$ref: "#/components/parameters/after"}
+        - {$ref: "#/components/parameters/pageLimit"}
+        - {$ref: "#/components/parameters/consistency"}
+        - {$ref: "#/components/parameters/minIndex"}
+      responses:
+        "200":
+          description: "The root and a page of replies, newest last"
+          content: {application/json: {schema: {$ref: "#/components/schemas/Replies"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/rooms/{room}/messages/{id}/follow:
+    parameters: [{$ref: "#/components/parameters/path-room"}, {$ref: "#/components/parameters/path-message"}]
+    put:
+      operationId: followRoomThread
+      summary: Follow the thread of a message
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Followed}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: leaveRoomThread
+      summary: Leave the thread of a message
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Left}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/rooms/{room}/messages/{id}/read-marker:
+    parameters: [{$ref: "#/components/parameters/path-room"}, {$ref: "#/components/parameters/path-message"}]
+    put:
+      operationId: markRoomThreadRead
+      summary: Mark the thread of a message as read up to an index
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Marker"}}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Marked}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/dms/{user}/messages/{id}/replies:
+    parameters: [{$ref: "#/components/parameters/path-user"}, {$ref: "#/components/parameters/path-message"}]
+    get:
+      operationId: getDirectReplies
+      summary: Read the thread that a message begins or is in
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/before"}
+        - {$ref: "#/components/parameters/after"}
+        - {$ref: "#/components/parameters/pageLimit"}
+        - {$ref: "#/components/parameters/consistency"}
+        - {$ref: "#/components/parameters/minIndex"}
+      responses:
+        "200":
+          description: "The root and a page of replies, newest last"
+          content: {application/json: {schema: {$ref: "#/components/schemas/Replies"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/dms/{user}/messages/{id}/follow:
+    parameters: [{$ref: "#/components/parameters/path-user"}, {$ref: "#/components/parameters/path-message"}]
+    put:
+      operationId: followDirectThread
+      summary: Follow the thread of a message
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Followed}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+    delete:
+      operationId: leaveDirectThread
+      summary: Leave the thread of a message
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Left}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/dms/{user}/messages/{id}/read-marker:
+    parameters: [{$ref: "#/components/parameters/path-user"}, {$ref: "#/components/parameters/path-message"}]
+    put:
+      operationId: markDirectThreadRead
+      summary: Mark the thread of a message as read up to an index
+      security: [{session: []}]
+      parameters:
+        - {$ref: "#/components/parameters/prefer"}
+        - {$ref: "#/components/parameters/idempotencyKey"}
+      requestBody: {required: true, content: {application/json: {schema: {$ref: "#/components/schemas/Marker"}}}}
+      responses:
+        "200": {$ref: "#/components/responses/Index", description: Marked}
+        "307": {$ref: "#/components/responses/Redirect"}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/threads:
+    get:
+      operationId: getThreads
+      summary: "The threads that you follow, the latest reply first"
+      security: [{session: []}]
+      parameters:
+        - {name: before, in: query, schema: {type: integer, format: int64, minimum: 0}, description: "`lastReply` of the last root that you have"}
+        - {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 100, default: 50}}
+        - {name: unread, in: query, schema: {type: boolean, default: false}, description: lists only threads with unread replies}
+        - {$ref: "#/components/parameters/consistency"}
+        - {$ref: "#/components/parameters/minIndex"}
+      responses:
+        "200": {description: A page, content: {application/json: {schema: {$ref: "#/components/schemas/Threads"}}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/read-markers:
     put:
       operationId: markAllRead
-      summary: "Mark all of your conversations as read up to an index"
+      summary: "Mark all of your conversations and threads as read up to an index"
       security: [{session: []}]
       parameters:
         - {$ref: "#/components/parameters/prefer"}
@@ -1868,7 +1994,7 @@ paths:
   /v1/activity:
     get:
       operationId: getActivity
-      summary: "Mentions of you and replies to you, newest first"
+      summary: "Mentions of you, replies to you and your threads, newest first"
       security: [{session: []}]
       parameters:
         - {name: before, in: query, schema: {type: integer, format: int64, minimum: 0}, description: the index of the last item that you have}
@@ -1922,7 +2048,7 @@ paths:
       summary: Unread counts by conversation
       security: [{session: []}]
       parameters:
-        - {name: scope, in: query, schema: {type: string, enum: [joined]}, description: "lists only rooms that you have joined or are mentioned in; a room's `unread` is then 0 or 1, and its `marker` is right before the first unread message"}
+        - {name: scope, in: query, schema: {type: string, enum: [joined]}, description: "lists only rooms that you have joined or are mentioned in; a room's `unread` is then 0 or 1, and its `marker` is right before the first unread message; replies that are only in a thread don't count"}
         - {$ref: "#/components/parameters/consistency"}
         - {$ref: "#/components/parameters/minIndex"}
       responses:
@@ -2153,6 +2279,11 @@ components:
       in: query
       description: The largest number of results
       schema: {type: integer, minimum: 1, maximum: 200, default: 50}
+    threads:
+      name: threads
+      in: query
+      description: "leaves out replies that are only in a thread, unless `pinned` is given"
+      schema: {type: string, enum: [collapsed]}
     pinned:
       name: pinned
       in: query
@@ -2269,6 +2400,7 @@ components:
             - unknown-room
             - unknown-account
             - unknown-message
+            - unknown-thread
             - unknown-file
             - unknown-hook
             - unknown-group
@@ -2352,9 +2484,11 @@ components:
           pattern: "^[!-~]{1,64}$"
           description: "makes a repetition safe; use a UUID, because it must be unique in the whole chat"
         replyTo: {type: string, pattern: "^[!-~]{1,64}$", description: id of the message that this one answers}
+        thread: {type: string, pattern: "^[!-~]{1,64}$", description: "makes it a reply in the thread that the message with this id begins or is in"}
+        alsoInRoom: {type: boolean, description: "shows a reply among the conversation's messages, too; needs `thread`"}
       if: {properties: {type: {const: chat}}}
       then: {required: [text]}
-      else: {properties: {text: false, replyTo: false}}
+      else: {properties: {text: false, replyTo: false, thread: false, alsoInRoom: false}}
     Accepted:
       type: object
       required: [status, index, id]
@@ -2426,13 +2560,38 @@ components:
               width: {type: integer, description: of a picture in pixels}
               height: {type: integer, description: of a picture in pixels}
         mentions: {type: array, items: {type: string}, description: "the names in the text that mean an account, a group or everybody, in lower case"}
-        cause: {type: string, enum: [mention, reply, group, here, channel], description: "why the message is meant for you, if it is"}
+        cause: {type: string, enum: [mention, reply, group, here, channel, thread], description: "why the message is meant for you, if it is"}
         pinned: {type: boolean}
         imported: {type: boolean, description: the message comes from another chat}
+        thread: {type: string, description: "for a reply and its deletion, the id of the thread's root"}
+        alsoInRoom: {type: boolean, description: the reply is in collapsed pages}
+        root: {$ref: "#/components/schemas/ThreadRoot"}
+        replies: {type: integer, description: "of a thread, without deleted ones"}
+        lastReply: {type: integer, format: int64, description: its index}
+        lastReplyAt: {type: string, format: date-time}
+        repliedBy: {type: array, items: {type: string}, description: "up to five names, the latest first"}
+        state: {type: string, enum: [firing, resolved], description: of an alert}
+        threadVersion: {type: integer, format: int64, description: "of two summaries of a thread, the one with the higher version is newer"}
+        following: {type: boolean, description: "you follow this root's thread; not in live events"}
+        newReplies: {type: boolean, description: "this root has replies that you haven't read; not in live events"}
         changes:
           type: object
           description: "the fields of the message that have changed, with their new values"
           properties: {pinned: {type: boolean}}
+    ThreadRoot:
+      type: object
+      description: "the first message of a thread, and the thread's summary"
+      required: [index, user, replies, threadVersion]
+      properties:
+        index: {type: integer, format: int64}
+        user: {type: string}
+        text: {type: string, description: "its first 200 characters; absent if it was deleted"}
+        replies: {type: integer, description: "of a thread, without deleted ones"}
+        lastReply: {type: integer, format: int64, description: its index}
+        lastReplyAt: {type: string, format: date-time}
+        repliedBy: {type: array, items: {type: string}, description: "up to five names, the latest first"}
+        state: {type: string, enum: [firing, resolved], description: of an alert}
+        threadVersion: {type: integer, format: int64, description: "of two summaries of a thread, the one with the higher version is newer"}
     Events:
       type: array
       items: {$ref: "#/components/schemas/Event"}
@@ -2711,6 +2870,8 @@ components:
             in Unicode characters; no control characters except tabs and line breaks; not blank, except with files,
             whose names it has then
         replyTo: {type: string, pattern: "^[!-~]{1,64}$", description: id of the message that this one answers}
+        thread: {type: string, pattern: "^[!-~]{1,64}$", description: "makes it a reply in the thread that the message with this id begins or is in"}
+        alsoInRoom: {type: boolean, description: "shows a reply among the conversation's messages, too; needs `thread`"}
         files:
           type: array
           maxItems: 10
@@ -2739,6 +2900,31 @@ components:
         more: {$ref: "#/components/schemas/More"}
         prev: {type: [string, "null"], description: the cursor for before; null at the beginning}
         next: {type: string, description: "the cursor for after, also for messages that are still to come"}
+    Replies:
+      type: object
+      required: [root, marker, messages, more, prev, next]
+      properties:
+        root: {$ref: "#/components/schemas/Event"}
+        marker: {type: integer, format: int64, description: "how far you have read the thread; 0 if never"}
+        messages: {type: array, items: {$ref: "#/components/schemas/Event"}}
+        more: {$ref: "#/components/schemas/More"}
+        prev: {type: [string, "null"], description: the cursor for before; null at the beginning}
+        next: {type: string, description: "the cursor for after, also for messages that are still to come"}
+    Threads:
+      type: object
+      required: [threads, more]
+      properties:
+        threads:
+          type: array
+          items:
+            type: object
+            required: [root, unread, mentions]
+            properties:
+              root: {$ref: "#/components/schemas/Event"}
+              unread: {type: integer, description: "replies, up to 100"}
+              orMore: {type: boolean}
+              mentions: {type: integer, description: unread items of your activity that are only in this thread}
+        more: {type: boolean}
     More:
       type: boolean
       description: >-
@@ -2789,7 +2975,7 @@ components:
             required: [index, cause, read, message]
             properties:
               index: {type: integer, format: int64, description: "of the message, or of the edit that added the mention"}
-              cause: {type: string, enum: [mention, reply, group, here, channel, added]}
+              cause: {type: string, enum: [mention, reply, group, here, channel, thread, added]}
               read: {type: boolean}
               message: {$ref: "#/components/schemas/Event", description: "for `added`, the `room_add` of the private room"}
         more: {type: boolean}
@@ -2821,6 +3007,21 @@ components:
               level: {type: string, enum: [all, mentions, muted, nothing]}
               starred: {type: boolean}
         dms: {type: array, items: {$ref: "#/components/schemas/Direct"}}
+        threads:
+          type: array
+          description: "those with something unread for you, the latest first; at most 100"
+          items:
+            type: object
+            required: [root, id, unread, mentions]
+            properties:
+              root: {type: integer, format: int64, description: "the root's index"}
+              id: {type: string, description: "the root's id"}
+              room: {type: string}
+              user: {type: string, description: "the partners, in a direct conversation"}
+              unread: {type: integer, description: "replies, up to 100"}
+              orMore: {type: boolean}
+              mentions: {type: integer, description: unread items of your activity that are only in this thread}
+        activity: {type: integer, description: the number of unread items of your activity}
     Active:
       type: object
       required: [connected, spoke]

@@ -9,6 +9,7 @@ import dchat.chat.command.AttentionCommand.SetDefaultRoom;
 import dchat.chat.command.AttentionCommand.SetLevel;
 import dchat.chat.command.AttentionCommand.Star;
 import dchat.chat.command.Conversation;
+import dchat.chat.command.InThread;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Mentioning;
 import dchat.chat.command.Mentions;
@@ -74,6 +75,7 @@ record RandomAttention(RandomCommands all, RandomChoices a) {
             a.oneOf(
                 AsMember.class,
                 AsMember.class,
+                InThread.class,
                 MessageCommand.EditMessage.class,
                 MessageCommand.SendDirect.class,
                 MessageCommand.SendToGroup.class))

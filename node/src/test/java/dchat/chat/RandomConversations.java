@@ -65,6 +65,7 @@ final class RandomConversations {
     addMessages();
     addFilesAndImports();
     new RandomAttention(all, a).addAll();
+    new RandomThreads(all, a).addAll();
   }
 
   /**
@@ -72,7 +73,8 @@ final class RandomConversations {
    * them next to each other, and almost any command in between would insert the waiting rows.
    */
   List<Supplier<? extends LogCommand>> story() {
-    return switch (a.below(7)) {
+    return switch (a.below(8)) {
+      case 7 -> new RandomThreads(all, a).story();
       case 6 -> new RandomAttention(all, a).story();
       case 0, 1 ->
           List.of(this::addRoom, this::deleteRoom, all.example(RestoreRoom.class), this::post);

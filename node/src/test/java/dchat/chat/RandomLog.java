@@ -3,6 +3,7 @@ package dchat.chat;
 import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.CommandCodec;
+import dchat.chat.command.InThread;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Mentioning;
 import dchat.chat.command.Once;
@@ -196,6 +197,7 @@ final class RandomLog {
                             where, index, mentioning.sender().orElseThrow().account())));
         tookEffect(mentioning.command(), index);
       }
+      case InThread reply -> tookEffect(reply.withoutThread(), index);
       case AsMember member -> effective.add(member.command().getClass());
       default -> {}
     }

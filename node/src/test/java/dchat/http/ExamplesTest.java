@@ -154,6 +154,10 @@ class ExamplesTest extends HttpTest {
       saved               ann GET /v1/saved
       message             ann GET /v1/messages/15
       unread-in-joined    ann GET /v1/unread?scope=joined
+      -                   ann PUT /v1/rooms/general/messages/t1 {"text":"Who has the key?"}
+      -                   guest POST /chat {"type":"chat","user":"fred","room":"general","text":"I do","id":"t2","thread":"t1"}
+      replies             ann GET /v1/rooms/general/messages/t1/replies
+      threads             ann GET /v1/threads
       """;
 
   private static final String ON_A_FOLLOWER =

@@ -142,6 +142,19 @@ class RoutePermissionsTest extends HttpTest {
       DELETE /v1/dms/bob/messages/nothing/saved | 401 404 404 404 404 404 403 401 401
       PUT /v1/rooms/{room}/members/me | 401 200 200 200 200 200 403 401 401
       DELETE /v1/rooms/{room}/members/me | 401 200 200 200 200 200 403 401 401
+      GET /v1/rooms/{room}/messages/{message}/replies | 200 200 200 200 200 200 403 401 401
+      PUT /v1/rooms/{room}/messages/{message}/follow | 401 200 200 200 200 200 403 401 401
+      DELETE /v1/rooms/{room}/messages/{message}/follow | 401 200 200 200 200 200 403 401 401
+      PUT /v1/rooms/{room}/messages/{message}/read-marker {"index":1} | 401 200 200 200 200 200 403 401 401
+      GET /v1/rooms/{private}/messages/{secret}/replies | 404 404 200 404 404 404 403 401 401
+      PUT /v1/rooms/{private}/messages/{secret}/follow | 401 404 200 404 404 404 403 401 401
+      DELETE /v1/rooms/{private}/messages/{secret}/follow | 401 404 200 404 404 404 403 401 401
+      PUT /v1/rooms/{private}/messages/{secret}/read-marker {"index":1} | 401 404 200 404 404 404 403 401 401
+      GET /v1/dms/bob/messages/nothing/replies | 401 404 404 404 404 404 403 401 401
+      PUT /v1/dms/bob/messages/nothing/follow | 401 404 404 404 404 404 403 401 401
+      DELETE /v1/dms/bob/messages/nothing/follow | 401 404 404 404 404 404 403 401 401
+      PUT /v1/dms/bob/messages/nothing/read-marker {"index":1} | 401 404 404 404 404 404 403 401 401
+      GET /v1/threads | 401 200 200 200 200 200 403 401 401
       GET /v1/activity | 401 200 200 200 200 200 403 401 401
       PUT /v1/activity/1/read | 401 200 200 200 200 200 403 401 401
       GET /v1/saved | 401 200 200 200 200 200 403 401 401

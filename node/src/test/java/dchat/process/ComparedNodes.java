@@ -26,10 +26,19 @@ final class ComparedNodes {
 
   /** The fields that 0.3.0 lacks. Any other field that only one node sends is a difference. */
   private static final Set<String> NEW_FIELDS =
-      Set.of("matches", "joined", "level", "groups", "new-rooms", "subscriptions", "savedMessages");
+      Set.of(
+          "matches",
+          "joined",
+          "level",
+          "groups",
+          "new-rooms",
+          "subscriptions",
+          "savedMessages",
+          "threads");
 
   /** Messages from before the upgrade mention nobody, so a migrated node has fewer of these. */
-  private static final Set<String> ACTIVITY_FIELDS = Set.of("mentions", "firstMention", "cause");
+  private static final Set<String> ACTIVITY_FIELDS =
+      Set.of("mentions", "firstMention", "cause", "activity");
 
   record Answer(int status, JsonNode body) {
     boolean isSuccess() {

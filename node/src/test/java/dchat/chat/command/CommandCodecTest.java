@@ -209,6 +209,11 @@ class CommandCodecTest {
         new AttentionCommand.ReadActivity(ANN, 17),
         new AttentionCommand.Save(ANN, new Conversation.InRoom("ops"), "m1", true),
         new AttentionCommand.SetDefaultRoom(MEMBER, "ops", false),
+        new InThread(
+            new ThreadRef("m1", true), new ChatCommand.Chat("m2", "bob", "yes", "ops").encoded()),
+        new AttentionCommand.FollowThread(ANN, new Conversation.InRoom("ops"), "m1", true),
+        new AttentionCommand.ReadThread(ANN, new Conversation.InRoom("ops"), "m1", 17),
+        new AttentionCommand.ReadThreads(ANN, 17),
         new PeopleCommand.SetPause(MEMBER, OptionalLong.empty()),
         new PeopleCommand.SetGroup(ADMINISTRATOR, "oncall", List.of(3L, 23L)),
         new PeopleCommand.ChangeGroup(MEMBER, "oncall", List.of(24L), List.of(3L)),

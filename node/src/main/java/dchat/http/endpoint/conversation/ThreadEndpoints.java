@@ -1,9 +1,10 @@
 package dchat.http.endpoint.conversation;
 
-import static org.apache.pekko.http.javadsl.server.Directives.delete;
-import static org.apache.pekko.http.javadsl.server.Directives.put;
-import static org.apache.pekko.http.javadsl.server.Directives.get;
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.delete;
+import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.put;
+
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dchat.chat.Page;
 import dchat.chat.command.AttentionCommand;
