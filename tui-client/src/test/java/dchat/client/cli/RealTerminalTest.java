@@ -85,6 +85,11 @@ class RealTerminalTest {
     awaitPosted(
         "\u4f60\u597d \ud83d\ude00 \ud83d\udc68\u200d\ud83d\udc69\u200d\ud83d\udc67" + " \u00e9|");
     terminal.awaitText("\u4f60\u597d \ud83d\ude00");
+
+    // The number of chars doesn't give the width: this emoji has one, these letters have two.
+    String misleading = "\u2705xyz q\u0308 \ud835\udc00|";
+    terminal.type(misleading).awaitText("ann> " + misleading);
+    terminal.press("Home").type("b").awaitText("ann> b" + misleading);
   }
 
   @Test

@@ -27,6 +27,8 @@ import java.util.function.Consumer;
  *   <li>The library writes text one {@code char} at a time, which tears emoji apart, and relies on
  *       the terminal for the cursor's position. This class writes whole clusters with known widths,
  *       and places the cursor again after each that isn't ASCII.
+ *   <li>Its {@code TerminalScreen} guesses widths from the number of {@code char}s, and loses
+ *       characters if the guess is wrong. This class compares frames itself.
  *   <li>It makes a system call per character. Here everything goes through a buffer.
  *   <li>It asks the terminal for its size through the input and waits seconds for the answer. Here
  *       {@code stty} is asked.
