@@ -137,9 +137,10 @@ final class Effects implements AutoCloseable {
       case Cmd.GetPart(ConversationId conversation, Part part) ->
           ask(
               () ->
-                  new Msg.PartCame(conversation, part, client.library().read(conversation, part)));
-      case Cmd.MarkRead(ConversationId conversation, long index) ->
-          threads.execute(() -> markRead(conversation, index));
+                  new Msg.PartCame(
+                      conversation, part, client.library().readCollapsed(conversation, part)));
+      case Cmd.GetReplies get -> ask(() -> messages.replies(get));
+      case Cmd.MarkRead mark -> ask(() -> messages.markRead(mark));
       case Cmd.ReportTyping(String user, ConversationId conversation) ->
           threads.execute(() -> client.library().typing(user, conversation));
       case Cmd.KeepSetting(String name, String value) -> settings.keep(name, value);
@@ -337,19 +338,12 @@ final class Effects implements AutoCloseable {
 
   private void finish(Cmd.MarkRead mark) {
     try {
-      threads
-          .submit(() -> markRead(mark.conversation(), mark.index()))
-          .get(500, TimeUnit.MILLISECONDS);
+      threads.submit(() -> post.accept(messages.markRead(mark))).get(500, TimeUnit.MILLISECONDS);
     } catch (ExecutionException | TimeoutException e) {
       // The messages stay unread.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-  }
-
-  private void markRead(ConversationId conversation, long index) {
-    Outcome<Reply> outcome = client.markRead(conversation, index);
-    post.accept(new Msg.Marked(conversation, index, outcome instanceof Outcome.Done));
   }
 
   private void complain(String text) {

@@ -1,18 +1,24 @@
 package dchat.client.tui;
 
 import dchat.client.api.ClusterClient;
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageLink;
+import dchat.client.api.messages.Part;
 import dchat.client.api.messages.SavedCalls;
+import dchat.client.api.threads.ThreadCalls;
+import dchat.client.api.threads.ThreadPage;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Place;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Runs the commands about links, previews and saved messages. */
+/** Runs the commands about links, previews, saved messages, threads and read markers. */
 final class MessageEffects {
   private final ClusterClient client;
   private final PeopleEffects people;
@@ -27,6 +33,14 @@ final class MessageEffects {
   void run(Cmd.OfMessage command) {
     switch (command) {
       case Cmd.FindMessage(MessageLink link, Optional<String> url) -> find(link, url);
+      case Cmd.FindThread(MessageLink link) -> post.accept(new Msg.ThreadFound(message(link)));
+      case Cmd.FindThreadById(ConversationId conversation, String id) ->
+          post.accept(
+              new Msg.ThreadFound(
+                  client
+                      .library()
+                      .replies(conversation, id, new Part.Newest())
+                      .map(ThreadPage::root)));
       case Cmd.CopyLink(long index) ->
           post.accept(new Msg.Told("link: " + MessageLink.of(client, index), false));
       case Cmd.ReadPreview(SharedFile file) ->
@@ -34,6 +48,29 @@ final class MessageEffects {
       case Cmd.ReadSaved() -> readSaved();
       case Cmd.SetSaved(MessageLink link, boolean saved) -> setSaved(link, saved);
     }
+  }
+
+  Msg replies(Cmd.GetReplies get) {
+    Place place = get.thread();
+    return new Msg.RepliesCame(
+        place,
+        get.part(),
+        client.library().replies(place.conversation(), place.thread().orElseThrow(), get.part()));
+  }
+
+  /**
+   * Moves a read marker. That of a thread which is gone counts as moved, because a retry can't
+   * help.
+   */
+  Msg markRead(Cmd.MarkRead mark) {
+    ConversationId conversation = mark.place().conversation();
+    Outcome<Reply> outcome =
+        mark.place()
+            .thread()
+            .map(root -> people.send(ThreadCalls.markRead(conversation, root, mark.index())))
+            .orElseGet(() -> client.markRead(conversation, mark.index()));
+    boolean isGone = mark.place().isThread() && outcome instanceof Outcome.Rejected;
+    return new Msg.Marked(mark.place(), mark.index(), outcome instanceof Outcome.Done || isGone);
   }
 
   /** Opens a URL in the reader's browser. */

@@ -136,7 +136,7 @@ final class PeopleEffects {
     return outcome.answer();
   }
 
-  private <T> Outcome<T> send(Call<T> call) {
+  <T> Outcome<T> send(Call<T> call) {
     return client.call(call, BUDGET, progress -> {});
   }
 

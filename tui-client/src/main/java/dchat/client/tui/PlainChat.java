@@ -25,14 +25,10 @@ import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.terminal.Echo;
 import dchat.client.tui.update.Outgoing;
 import dchat.client.tui.update.Update;
-import dchat.client.tui.view.ActivityPage;
 import dchat.client.tui.view.ClusterPage;
-import dchat.client.tui.view.DirectoryPage;
 import dchat.client.tui.view.Help;
 import dchat.client.tui.view.InputLine;
 import dchat.client.tui.view.Layout;
-import dchat.client.tui.view.SavedPage;
-import dchat.client.tui.view.SearchPage;
 import dchat.client.tui.view.View;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -57,8 +53,6 @@ import java.util.concurrent.TimeUnit;
  * more is sent, because it might end up in the wrong room.
  */
 public final class PlainChat {
-
-  private static final int PLAIN_COLUMNS = 80;
 
   /** Much longer than a message can be. */
   private static final int LONGEST_LINE = 100_000;
@@ -236,6 +230,12 @@ public final class PlainChat {
         default -> throw new IllegalStateException("unexpected " + input);
       }
     }
+    Optional<Outcome<?>> page = output.printPage(model);
+    if (page.isPresent()) {
+      failed |= isPipe() && page.get() instanceof Outcome.Failed;
+      model = model.mode(new Mode.Typing());
+    }
+    output.printPlace(model);
     output.printUnread(model);
     failed |= output.printNotes(model) && isPipe();
     output.printHealth(model);
@@ -255,6 +255,7 @@ public final class PlainChat {
       case Msg.Replied r -> questions--;
       case Msg.NamesFound n -> questions--;
       case Msg.PartCame p -> questions--;
+      case Msg.RepliesCame r -> questions--;
       case Msg.RoomFound r -> questions--;
       case Msg.Answered(String id, Outcome.Done(Reply c)) -> {
         hasCommitted = true;
@@ -274,39 +275,12 @@ public final class PlainChat {
       ClusterPage.rows(model).forEach(output::printRow);
       model = model.mode(new Mode.Typing());
     }
-    if (model.pane().mode() instanceof Mode.Search search && search.outcome().isPresent()) {
-      SearchPage.rows(view.timeline(), search, PLAIN_COLUMNS).forEach(output::printRow);
-      model = model.mode(new Mode.Typing());
-    }
-    if (model.pane().mode() instanceof Mode.Saved saved && saved.outcome().isPresent()) {
-      SavedPage.rows(view.timeline(), model, saved, PLAIN_COLUMNS, Integer.MAX_VALUE)
-          .forEach(output::printRow);
-      closePage(saved.outcome().get());
-    }
-    if (model.pane().mode() instanceof Mode.Preview page && page.text().isPresent()) {
-      page.text().get().lines().forEach(out::println);
-      model = model.mode(new Mode.Typing());
-    }
-    if (model.pane().mode() instanceof Mode.ActivityList list && list.outcome().isPresent()) {
-      ActivityPage.rows(view.timeline(), model, list, PLAIN_COLUMNS, Integer.MAX_VALUE)
-          .forEach(output::printRow);
-      closePage(list.outcome().get());
-    }
-    if (model.pane().mode() instanceof Mode.Directory page && page.outcome().isPresent()) {
-      DirectoryPage.rows(model, page, PLAIN_COLUMNS, Integer.MAX_VALUE).forEach(output::printRow);
-      closePage(page.outcome().get());
-    }
     over |= isPipe() && inCommand && model.outbox().rejected() > rejected;
     // Stop, because the room was deleted, and the following lines weren't meant for another one.
     boolean gone =
         model.chat().number(model.chat().current()) != room
             || model.chat().currentRoom().gone().isPresent();
     failed |= isPipe() && !inCommand && gone;
-  }
-
-  private void closePage(Outcome<?> printed) {
-    failed |= isPipe() && printed instanceof Outcome.Failed;
-    model = model.mode(new Mode.Typing());
   }
 
   /** Prints a new question, which the next line answers. */
@@ -367,6 +341,7 @@ public final class PlainChat {
         case Cmd.Search s -> ask(s, effects);
         case Cmd.FindNames f -> ask(f, effects);
         case Cmd.GetPart p -> ask(p, effects);
+        case Cmd.GetReplies r -> ask(r, effects);
         case Cmd.FindRoom f -> ask(f, effects);
         case Cmd.Save s -> ask(s, effects);
         case Cmd.Ask a -> ask(a, effects);

@@ -3,7 +3,9 @@ package dchat.client.tui;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
 import dchat.client.text.PlainFormat;
@@ -13,8 +15,16 @@ import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Place;
+import dchat.client.tui.model.ThreadState;
 import dchat.client.tui.text.Row;
+import dchat.client.tui.view.ActivityPage;
+import dchat.client.tui.view.DirectoryPage;
+import dchat.client.tui.view.SavedPage;
+import dchat.client.tui.view.SearchPage;
 import dchat.client.tui.view.StatusLine;
+import dchat.client.tui.view.ThreadRows;
+import dchat.client.tui.view.ThreadsPage;
 import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.Viewport;
 import java.io.PrintWriter;
@@ -22,12 +32,16 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Prints what the plain chat shows: events, unread messages, notices and the cluster's state. */
 final class PlainOutput {
   private static final int RECENT_LINES = 20;
+  private static final int COLUMNS = 80;
 
   /** How many printed messages are remembered, so that they aren't printed again. */
   private static final int MOST_REMEMBERED = 10_000;
@@ -40,9 +54,12 @@ final class PlainOutput {
 
   private final Set<Line> printedNotes = Collections.newSetFromMap(new IdentityHashMap<>());
   private final SequencedSet<Long> printedLines = new LinkedHashSet<>();
+  private final SequencedSet<Long> printedInThread = new LinkedHashSet<>();
   private Link.Health health = Link.Health.CONNECTING;
   private Mode lastMode = new Mode.Typing();
   private boolean announcesUnread;
+  private Optional<String> thread = Optional.empty();
+  private boolean alsoInRoom;
 
   PlainOutput(PrintWriter out, Timeline timeline, boolean marksMentions) {
     this.marksMentions = marksMentions;
@@ -66,9 +83,9 @@ final class PlainOutput {
               && (part instanceof Part.Newest || part instanceof Part.Before) ->
           page.lines().stream()
               .skip(Math.max(0, page.lines().size() - RECENT_LINES))
-              .forEach(this::print);
+              .forEach(line -> printWithSummary(model, line));
       case Msg.Streamed(StreamEvent.Happened(ChatEvent event)) -> print(event);
-      case Msg.MessageFound(Outcome.Done(ChatEvent message)) -> print(message);
+      case Msg.MessageFound(Outcome.Done(ChatEvent message)) -> printWithSummary(model, message);
       case Msg.Answered(String id, Outcome.Rejected(String code, String detail)) ->
           out.println("!! rejected: " + detail);
       case Msg.Streamed(StreamEvent.OtherChat other) -> printedLines.clear();
@@ -77,10 +94,16 @@ final class PlainOutput {
   }
 
   private void print(ChatEvent event) {
-    out.println((marksMentions && event.cause().isPresent() ? "* " : "") + PlainFormat.line(event));
-    printedLines.add(event.index());
-    if (printedLines.size() > MOST_REMEMBERED) {
-      printedLines.removeFirst();
+    out.println(
+        (marksMentions && event.cause().filter(cause -> cause != Cause.THREAD).isPresent()
+                ? "* "
+                : "")
+            + PlainFormat.line(event));
+    for (SequencedSet<Long> printed : List.of(printedLines, printedInThread)) {
+      printed.add(event.index());
+      if (printed.size() > MOST_REMEMBERED) {
+        printed.removeFirst();
+      }
     }
   }
 
@@ -100,32 +123,38 @@ final class PlainOutput {
    * because these count as read.
    */
   void printUnread(Model model) {
-    Conversation room = model.chat().currentRoom();
+    Conversation room = model.chat().shown();
+    boolean inThread = model.chat().place().isThread();
+    SequencedSet<Long> printed = inThread ? printedInThread : printedLines;
     Mode mode = model.pane().mode();
     if (mode instanceof Mode.Picking(long index)
         && !mode.equals(lastMode)
-        && !printedLines.isEmpty()
-        && printedLines.getLast() != index) {
+        && !printed.isEmpty()
+        && printed.getLast() != index) {
       // The reader has asked for this message, so it is printed even for the second time.
-      printedLines.remove(index);
+      printed.remove(index);
     }
     lastMode = mode;
     boolean hasJumped =
         room.newSince().isPresent()
             || model.pane().scroll().back() > 0
             || mode instanceof Mode.Picking;
+    // Nobody can scroll here, so a thread is printed as far as it is loaded.
+    boolean isLoaded =
+        model.chat().thread(model.chat().place()).filter(ThreadState::isCounted).isPresent()
+            && !room.loaded().isJumping();
+    List<Line> shown =
+        hasJumped ? Viewport.of(timeline, model).shown() : isLoaded ? room.lines() : List.of();
     List<Line> lines =
-        hasJumped
-            ? Viewport.of(timeline, model).shown().stream()
-                .filter(line -> line.isSaid() && line.index() <= model.chat().lastIndex())
-                .filter(line -> !printedLines.contains(line.index()))
-                .toList()
-            : List.of();
-    lines.forEach(line -> print(event(room.id(), line)));
+        shown.stream()
+            .filter(line -> line.isSaid() && line.index() <= model.chat().lastIndex())
+            .filter(line -> !printed.contains(line.index()))
+            .toList();
+    lines.forEach(line -> printWithSummary(model, event(room.id(), line)));
     if (!lines.isEmpty() && room.reading().hasNews()) {
       out.println("-- /more shows the next unread messages; /read skips them");
     }
-    if (announcesUnread && !model.listing().unread().isEmpty()) {
+    if (announcesUnread && !model.listing().summary().isEmpty()) {
       out.println(
           "-- unread: "
               + model.listing().summary()
@@ -134,6 +163,82 @@ final class PlainOutput {
                   : ""));
     }
     announcesUnread = false;
+  }
+
+  /**
+   * Prints an earlier message. Its replies aren't printed with it, so a line says how to get them.
+   */
+  private void printWithSummary(Model model, ChatEvent event) {
+    print(event);
+    if (marksMentions && !model.chat().place().isThread() && event.summary().isPresent()) {
+      Line root = Line.of(event);
+      String summary =
+          text(
+              new Row(
+                  ThreadRows.summary(
+                      timeline, model, root, root.details().is(MessageDetails.NEW_REPLIES))));
+      if (!summary.isEmpty()) {
+        out.println("-- " + summary + "; /thread " + root.index() + " opens the thread");
+      }
+    }
+  }
+
+  /** Says where the next lines go, when the reader has entered or left a thread. */
+  void printPlace(Model model) {
+    Place place = model.chat().place();
+    Optional<Line> root = model.chat().thread(place).flatMap(ThreadState::root);
+    String label = place.conversation().label();
+    boolean isLoading = place.isThread() && root.isEmpty() && model.chat().shown().loaded().older();
+    if (!place.thread().equals(thread) && !isLoading) {
+      thread = place.thread();
+      out.println(
+          !place.isThread()
+              ? "-- back in " + label
+              : "-- in the thread"
+                  + root.map(line -> " of message " + line.index()).orElse("")
+                  + " in "
+                  + label
+                  + "; your lines are replies until /close");
+      // The reader has asked for the thread, so its messages are printed even for the second time.
+      printedInThread.clear();
+      root.ifPresent(line -> print(event(place.conversation(), line)));
+    }
+    if (model.pane().alsoInRoom() != alsoInRoom) {
+      alsoInRoom = model.pane().alsoInRoom();
+      if (place.isThread()) {
+        out.println(
+            "-- the next reply "
+                + (alsoInRoom ? "is also sent to " + label : "stays in the thread"));
+      }
+    }
+  }
+
+  /** Prints a page whose content has arrived, and returns how reading it has ended. */
+  Optional<Outcome<?>> printPage(Model model) {
+    int all = Integer.MAX_VALUE;
+    return switch (model.pane().mode()) {
+      case Mode.Search page ->
+          printed(page.outcome(), () -> SearchPage.rows(timeline, page, COLUMNS));
+      case Mode.Saved page ->
+          printed(page.outcome(), () -> SavedPage.rows(timeline, model, page, COLUMNS, all));
+      case Mode.ActivityList page ->
+          printed(page.outcome(), () -> ActivityPage.rows(timeline, model, page, COLUMNS, all));
+      case Mode.ThreadList page ->
+          printed(page.outcome(), () -> ThreadsPage.rows(timeline, model, page, COLUMNS, all));
+      case Mode.Directory page ->
+          printed(page.outcome(), () -> DirectoryPage.rows(model, page, COLUMNS, all));
+      case Mode.Preview page -> {
+        page.text().ifPresent(text -> text.lines().forEach(out::println));
+        yield page.text().map(Outcome.Done::new);
+      }
+      default -> Optional.empty();
+    };
+  }
+
+  private Optional<Outcome<?>> printed(
+      Optional<? extends Outcome<?>> outcome, Supplier<List<Row>> rows) {
+    outcome.ifPresent(any -> rows.get().forEach(this::printRow));
+    return outcome.map(any -> any);
   }
 
   private static ChatEvent event(ConversationId conversation, Line line) {
@@ -158,7 +263,7 @@ final class PlainOutput {
   /** Prints the new notices, and returns whether one of them is an error. */
   boolean printNotes(Model model) {
     boolean hasError = false;
-    for (Line line : model.chat().currentRoom().lines()) {
+    for (Line line : model.chat().shown().lines()) {
       if (line.isLocal() && printedNotes.add(line)) {
         out.println("-- " + line.text());
         hasError |= line.kind() == Line.Kind.ERROR;
@@ -176,8 +281,10 @@ final class PlainOutput {
   }
 
   void printRow(Row row) {
-    StringBuilder text = new StringBuilder();
-    row.spans().forEach(span -> text.append(span.text()));
-    out.println(text.toString().stripTrailing());
+    out.println(text(row));
+  }
+
+  private static String text(Row row) {
+    return row.spans().stream().map(Row.Span::text).collect(Collectors.joining()).stripTrailing();
   }
 }

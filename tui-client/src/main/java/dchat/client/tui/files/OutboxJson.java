@@ -9,6 +9,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.Command;
+import dchat.client.api.threads.ThreadRef;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.unicode.Sanitizer;
 import java.net.URI;
@@ -25,7 +26,7 @@ import java.util.TreeMap;
  * @param nodes addresses at which the cluster was known
  * @param chat the id of the chat that the client was connected to; empty if it wasn't known. A
  *     message can have another one
- * @param drafts unfinished messages by conversation
+ * @param drafts unfinished messages by conversation or thread
  */
 public record OutboxJson(
     List<URI> nodes, Optional<String> chat, List<Pending> lines, Map<String, String> drafts) {
@@ -67,6 +68,8 @@ public record OutboxJson(
           say.files().forEach(file -> files.add(MAPPER.valueToTree(file)));
         }
         say.replyTo().ifPresent(id -> node.put("replyTo", id));
+        say.thread()
+            .ifPresent(in -> node.put("thread", in.id()).put("alsoInRoom", in.alsoInRoom()));
       }
       case Command.AddRoom add -> node.put("type", "add-room");
       case Command.Change change -> {
@@ -182,7 +185,9 @@ public record OutboxJson(
               0));
     }
     String own = SharedFile.isOnlyNames(text, files) ? "" : text;
-    return new Command.Say(id, user, conversation, own, text(node, "replyTo"), files);
+    Optional<ThreadRef> thread =
+        text(node, "thread").map(root -> new ThreadRef(root, node.path("alsoInRoom").asBoolean()));
+    return new Command.Say(id, user, conversation, own, text(node, "replyTo"), files, thread);
   }
 
   private static Map<String, String> body(JsonNode node) {

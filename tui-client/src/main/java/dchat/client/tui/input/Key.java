@@ -27,8 +27,10 @@ public record Key(Name name, String text, boolean control, boolean alt) {
     WHEEL_UP,
     WHEEL_DOWN,
     F1,
+    F2,
     F3,
     F4,
+    F6,
     F7,
     F8
   }

@@ -20,9 +20,10 @@ public record Attention(
     Optional<Instant> pausedUntil,
     Set<ConversationId> visited,
     Set<Long> checked,
-    Refresh refresh) {
+    Refresh refresh,
+    UnreadThreads threads) {
   static final Attention NONE =
-      new Attention(false, Optional.empty(), Set.of(), Set.of(), Refresh.IDLE);
+      new Attention(false, Optional.empty(), Set.of(), Set.of(), Refresh.IDLE, UnreadThreads.NONE);
 
   /**
    * The state of asking for the counts again.
@@ -45,18 +46,23 @@ public record Attention(
         unread.flatMap(Unread::pausedUntil),
         visited,
         Set.of(),
-        refresh);
+        refresh,
+        unread.map(UnreadThreads::of).orElse(UnreadThreads.NONE));
   }
 
   public Attention visited(Set<ConversationId> next) {
-    return new Attention(kept, pausedUntil, next, checked, refresh);
+    return new Attention(kept, pausedUntil, next, checked, refresh, threads);
   }
 
   public Attention checked(Set<Long> next) {
-    return new Attention(kept, pausedUntil, visited, next, refresh);
+    return new Attention(kept, pausedUntil, visited, next, refresh, threads);
   }
 
   public Attention refresh(Refresh next) {
-    return new Attention(kept, pausedUntil, visited, checked, next);
+    return new Attention(kept, pausedUntil, visited, checked, next, threads);
+  }
+
+  public Attention threads(UnreadThreads next) {
+    return new Attention(kept, pausedUntil, visited, checked, refresh, next);
   }
 }

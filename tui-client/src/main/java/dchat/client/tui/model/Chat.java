@@ -4,10 +4,10 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
+import dchat.client.api.threads.ThreadRoot;
 import dchat.client.tui.text.Mentions;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +38,7 @@ public record Chat(
   public static final Chat EMPTY =
       new Chat(
           Conversations.NONE.with(Conversation.empty(ConversationId.GENERAL)),
-          Panes.of(Pane.of(ConversationId.GENERAL)),
+          Panes.of(Pane.of(Place.of(ConversationId.GENERAL))),
           Presence.NOBODY,
           Attention.NONE,
           Line.LOCAL);
@@ -80,14 +80,14 @@ public record Chat(
   }
 
   Chat pane(Pane next) {
-    return panes(panes.change(current(), old -> next));
+    return panes(panes.change(place(), old -> next));
   }
 
   Chat panes(Panes next) {
     return new Chat(conversations, next, presence, attention, lastIndex);
   }
 
-  /** Returns the conversation of the pane that has the keyboard. */
+  /** Returns the open conversation. */
   public ConversationId current() {
     return pane().conversation();
   }
@@ -96,8 +96,31 @@ public record Chat(
     return room(current());
   }
 
+  /** Returns what the pane with the keyboard shows. */
+  public Place place() {
+    return pane().place();
+  }
+
+  /** Returns the lines of the pane that has the keyboard: a conversation's, or a thread's. */
+  public Conversation shown() {
+    return in(place());
+  }
+
+  /** Returns the lines of a conversation, or of a thread that has a state. */
+  public Conversation in(Place place) {
+    return place.isThread() ? thread(place).orElseThrow().replies() : room(place.conversation());
+  }
+
+  public Optional<ThreadState> thread(Place place) {
+    return place
+        .thread()
+        .flatMap(
+            root ->
+                conversations.get(place.conversation()).flatMap(room -> room.threads().get(root)));
+  }
+
   public boolean isOpen(ConversationId id) {
-    return panes.showing(id).isPresent();
+    return current().equals(id);
   }
 
   /** Returns what people are called. */
@@ -129,7 +152,10 @@ public record Chat(
     ConversationId conversation = event.conversation();
     return switch (event.type()) {
       case CHAT -> {
-        Chat said = chat.withRoom(conversation).said(event);
+        Chat said =
+            chat.withRoom(conversation)
+                .said(event)
+                .change(conversation, room -> ThreadChanges.event(room, event, reader));
         yield event.index() > lastIndex
             ? said.change(conversation, t -> t.counted(event, reader))
             : said;
@@ -154,9 +180,10 @@ public record Chat(
           chat.withRoom(conversation)
               .said(event)
               .change(conversation, room -> room.topic(event.text()));
-      case MESSAGE_DELETE -> chat.change(conversation, room -> room.takenBack(event.id(), reader));
-      case MESSAGE_CHANGE, MESSAGE_EDIT, REACTION_ADD, REACTION_DELETE ->
-          chat.change(conversation, room -> room.changed(event));
+      case MESSAGE_DELETE, MESSAGE_CHANGE, MESSAGE_EDIT, REACTION_ADD, REACTION_DELETE ->
+          chat.change(
+              conversation,
+              room -> ThreadChanges.event(room.changed(event, reader), event, reader));
     };
   }
 
@@ -175,48 +202,27 @@ public record Chat(
       return this;
     }
     return with(conversation, line)
+        .change(
+            new Place(conversation, line.root().map(ThreadRoot::id)),
+            there -> line.root().isPresent() ? there.with(line, true) : there)
         .presence(presence.spoke(line.user(), line.kind() == Line.Kind.CHAT_OF_GUEST, line.at()));
   }
 
   /** Adds a line that has just arrived, unless the stream carries only a part of that room. */
   private Chat with(ConversationId conversation, Line line) {
     boolean open = isOpen(conversation);
-    return change(conversation, t -> open || t.isJoined() ? t.with(line, open) : t);
-  }
-
-  Chat withNote(ConversationId room, Line note) {
-    return with(room, note);
+    return change(
+        conversation,
+        t -> (open || t.isJoined()) && !line.isOnlyInThread() ? t.with(line, open) : t);
   }
 
   public Chat presence(Presence next) {
     return next == presence ? this : new Chat(conversations, panes, next, attention, lastIndex);
   }
 
-  /** Opens a conversation in the focused pane, or goes to the pane that has it. Drafts stay. */
+  /** Opens a conversation, without a thread. Drafts stay. */
   public Chat entering(ConversationId id) {
-    if (!has(id) || isOpen(id)) {
-      return panes(panes.focusing(id));
-    }
-    Draft typed = pane().draft();
-    Conversation left = currentRoom().left(typed);
-    Draft there = room(id).draft();
-    Pane next =
-        pane()
-            .conversation(id)
-            .draft(new Draft(there.editor().withCutOf(typed.editor()), there.about()))
-            .scroll(0, 0);
-    Chat rest =
-        (left.gone().isPresent() || left.isArchived()) && typed.isEmpty()
-            ? removing(left.id())
-            : update(left);
-    return rest.pane(next).update(room(id).entered());
-  }
-
-  /** Opens a conversation in another pane, which gets the keyboard. */
-  public Chat opening(ConversationId id) {
-    return isOpen(id)
-        ? entering(id)
-        : panes(panes.adding(Pane.of(id).draft(room(id).draft()))).update(room(id).entered());
+    return PaneChanges.entering(this, id);
   }
 
   /** Removes a room, or only closes it if the reader is there or has typed something. */
@@ -268,7 +274,7 @@ public record Chat(
   }
 
   boolean isNeeded(Conversation conversation) {
-    return isOpen(conversation.id()) || !conversation.draft().isEmpty();
+    return isOpen(conversation.id()) || conversation.hasDraft();
   }
 
   /**
@@ -322,14 +328,12 @@ public record Chat(
       return this;
     }
     Chat chat = exists(id, created);
-    Draft both =
-        chat.drafts().getOrDefault(id, Draft.EMPTY).and(drafts().getOrDefault(former, Draft.EMPTY));
+
     Chat one =
         isOpen(former) || !chat.has(id)
             ? chat.removing(id).renamed(Map.of(former, id))
             : chat.removing(former);
-    return one.change(id, known -> known.draft(both))
-        .panes(one.panes.change(id, pane -> pane.draft(both)));
+    return Drafts.put(one, Drafts.merged(chat, former, id));
   }
 
   /**
@@ -338,10 +342,7 @@ public record Chat(
    */
   public Chat afterMove() {
     Chat chat = this;
-    for (Pane pane : panes.all()) {
-      chat = chat.change(pane.conversation(), room -> room.draft(pane.draft()));
-    }
-    chat = chat.panes(Panes.of(pane()));
+
     for (ConversationId name : ids()) {
       chat = chat.aside(name, "belongs to the previous chat");
     }
@@ -360,22 +361,6 @@ public record Chat(
       }
     }
     return chat;
-  }
-
-  /** Returns the drafts by conversation. */
-  Map<ConversationId, Draft> drafts() {
-    Map<ConversationId, Draft> drafts = new HashMap<>();
-    conversations.all().forEach(room -> drafts.put(room.id(), room.draft()));
-    panes.all().forEach(pane -> drafts.put(pane.conversation(), pane.draft()));
-    drafts.values().removeIf(Draft::isEmpty);
-    return drafts;
-  }
-
-  /** Puts a draft into its conversation, unless something has been typed there. */
-  Chat withDraft(ConversationId id, Draft draft) {
-    return withRoom(id)
-        .change(id, room -> room.draft().isEmpty() ? room.draft(draft) : room)
-        .panes(panes.change(id, pane -> pane.draft().isEmpty() ? pane.draft(draft) : pane));
   }
 
   /** Adds a room, unless it exists. */
@@ -414,7 +399,20 @@ public record Chat(
         .orElse(this);
   }
 
-  private Chat update(Conversation room) {
+  /** Changes the lines of a conversation or a thread, if it is known. */
+  public Chat change(Place place, UnaryOperator<Conversation> change) {
+    return change(
+        place.conversation(),
+        room ->
+            place
+                .thread()
+                .map(
+                    root ->
+                        room.threads(room.threads().change(root, state -> state.replies(change))))
+                .orElseGet(() -> change.apply(room)));
+  }
+
+  Chat update(Conversation room) {
     Conversations changed = conversations.with(room);
     return changed == conversations
         ? this

@@ -83,6 +83,9 @@ public sealed interface Cmd {
   /** Reads a part of a conversation. Ends in exactly one {@link Msg.PartCame}. */
   record GetPart(ConversationId conversation, Part part) implements Cmd {}
 
+  /** Reads a part of a thread. Ends in exactly one {@link Msg.RepliesCame}. */
+  record GetReplies(Place thread, Part part) implements Cmd {}
+
   /**
    * Looks up a room that may be archived or renamed. Ends in exactly one {@link Msg.RoomFound}.
    *
@@ -103,10 +106,17 @@ public sealed interface Cmd {
 
     /** To go to the message with this log index. */
     record Show(long index) implements Purpose {}
+
+    /** To open one of its threads. */
+    record ShowThread(ThreadTarget target) implements Purpose {}
   }
 
   /** Moves the read marker. Ends in exactly one {@link Msg.Marked}. */
-  record MarkRead(ConversationId conversation, long index) implements Cmd {}
+  record MarkRead(Place place, long index) implements Cmd {
+    public MarkRead(ConversationId conversation, long index) {
+      this(Place.of(conversation), index);
+    }
+  }
 
   /** Notifies the others in a conversation that the reader is typing. Has no result. */
   record ReportTyping(String user, ConversationId conversation) implements Cmd {}
@@ -206,6 +216,12 @@ public sealed interface Cmd {
    * @param url to open in a browser instead, if the link leads to another cluster
    */
   record FindMessage(MessageLink link, Optional<String> url) implements OfMessage {}
+
+  /** Reads a message whose thread is to be opened, for {@link Msg.ThreadFound}. */
+  record FindThread(MessageLink link) implements OfMessage {}
+
+  /** The same for the id of any message in the thread. */
+  record FindThreadById(ConversationId conversation, String id) implements OfMessage {}
 
   /** Shows a message's link, and puts it on the clipboard if there is a screen. */
   record CopyLink(long index) implements OfMessage {}

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 
 /**
  * A conversation from the reader's view: a room, or the direct messages with some people.
@@ -24,7 +25,8 @@ public record Conversation(
     Lines loaded,
     Reading reading,
     Subscription subscription,
-    Draft draft) {
+    Draft draft,
+    Threads threads) {
 
   /**
    * What is known about the room itself.
@@ -40,7 +42,13 @@ public record Conversation(
 
   static Conversation empty(ConversationId id) {
     return new Conversation(
-        id, About.NOTHING, Lines.UNKNOWN, Reading.NONE, Subscription.USUAL, Draft.EMPTY);
+        id,
+        About.NOTHING,
+        Lines.UNKNOWN,
+        Reading.NONE,
+        Subscription.USUAL,
+        Draft.EMPTY,
+        Threads.NONE);
   }
 
   /** Returns the lines to show. */
@@ -50,7 +58,9 @@ public record Conversation(
 
   /** Shows the latest messages, as a snapshot has them. */
   Conversation latest(List<ChatEvent> messages) {
-    return loaded(loaded.latest(messages.stream().map(Line::of).toList()));
+    List<Line> lines =
+        messages.stream().map(Line::of).filter(line -> !line.isOnlyInThread()).toList();
+    return loaded(loaded.latest(lines)).threads(threads.reloaded());
   }
 
   /**
@@ -98,6 +108,11 @@ public record Conversation(
     return loaded.message(id);
   }
 
+  /** Changes the message with this id, if it is loaded. */
+  Conversation message(String id, UnaryOperator<Line> change) {
+    return eachLine(line -> line.isMessage(id) ? change.apply(line) : line);
+  }
+
   /** Returns a person's last message that wasn't deleted. */
   public Optional<Line> lastSaidBy(String user) {
     return lines().reversed().stream()
@@ -132,7 +147,7 @@ public record Conversation(
 
   /** Applies the answer to a request for a part of it. */
   public Conversation answered(Part part, Outcome<MessagePage> outcome) {
-    return loaded(loaded.answered(part, outcome));
+    return loaded(loaded.answered(part, outcome).each(threads::updated));
   }
 
   /** Drops the messages, because the stream may have left out some, and loads the newest ones. */
@@ -140,21 +155,31 @@ public record Conversation(
     return loaded(loaded.reloaded());
   }
 
-  /** Deletes a message. In rooms a stub remains. It no longer counts as unread. */
-  Conversation takenBack(String message, Reader reader) {
-    Lines left = loaded.takenBack(message, !id.isDirect());
-    return loaded(left)
+  /**
+   * Applies a change of a message. A deleted one no longer counts as unread, and leaves a stub in
+   * rooms, or if it has replies.
+   */
+  Conversation changed(ChatEvent change, Reader reader) {
+    Lines next = loaded.each(line -> line.changed(change));
+    if (change.type() != ChatEvent.Type.MESSAGE_DELETE) {
+      return loaded(next);
+    }
+    return loaded(id.isDirect() && change.summary().isEmpty() ? next.without(change.id()) : next)
         .reading(
             loaded
-                .message(message)
+                .message(change.id())
                 .filter(line -> !line.isTakenBack())
                 .map(line -> reading.without(line, loaded, reader))
                 .orElse(reading));
   }
 
-  /** Applies an edit or a reaction. */
-  Conversation changed(ChatEvent change) {
-    return loaded(loaded.changed(change));
+  Conversation eachLine(UnaryOperator<Line> change) {
+    return loaded(loaded.each(change));
+  }
+
+  /** Returns whether something has been typed here or in a thread, and left there. */
+  boolean hasDraft() {
+    return !draft.isEmpty() || threads.hasDraft();
   }
 
   public boolean isJoined() {
@@ -169,7 +194,10 @@ public record Conversation(
 
   /** Counts a message that has just arrived, if it is somebody else's. */
   public Conversation counted(ChatEvent event, Reader reader) {
-    return event.type() == ChatEvent.Type.CHAT && !event.isTakenBack() && !reader.is(event.user())
+    return event.type() == ChatEvent.Type.CHAT
+            && !event.isTakenBack()
+            && !event.isOnlyInThread()
+            && !reader.is(event.user())
         ? reading(reading.counted(event.index(), reader.isCalledBy(Line.of(event)), isJoined()))
         : this;
   }
@@ -281,30 +309,47 @@ public record Conversation(
   }
 
   Conversation id(ConversationId next) {
-    return new Conversation(next, about, loaded.askingAgain(), reading, subscription, draft);
+    return new Conversation(
+        next,
+        about,
+        loaded.askingAgain(),
+        reading,
+        subscription,
+        draft,
+        threads.each(state -> state.replies(all -> all.id(next))));
   }
 
   private Conversation about(About next) {
     return next.equals(about)
         ? this
-        : new Conversation(id, next, loaded, reading, subscription, draft);
+        : new Conversation(id, next, loaded, reading, subscription, draft, threads);
   }
 
   Conversation loaded(Lines next) {
-    return next == loaded ? this : new Conversation(id, about, next, reading, subscription, draft);
+    return next == loaded
+        ? this
+        : new Conversation(id, about, next, reading, subscription, draft, threads);
   }
 
   Conversation subscription(Subscription next) {
     return next.equals(subscription)
         ? this
-        : new Conversation(id, about, loaded, reading, next, draft);
+        : new Conversation(id, about, loaded, reading, next, draft, threads);
   }
 
   public Conversation reading(Reading next) {
-    return next == reading ? this : new Conversation(id, about, loaded, next, subscription, draft);
+    return next == reading
+        ? this
+        : new Conversation(id, about, loaded, next, subscription, draft, threads);
   }
 
   public Conversation draft(Draft next) {
-    return new Conversation(id, about, loaded, reading, subscription, next);
+    return new Conversation(id, about, loaded, reading, subscription, next, threads);
+  }
+
+  Conversation threads(Threads next) {
+    return next == threads
+        ? this
+        : new Conversation(id, about, loaded, reading, subscription, draft, next);
   }
 }

@@ -1,6 +1,5 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.ConversationId;
 import dchat.client.tui.input.History;
 import dchat.client.tui.outbox.Pending;
 import java.util.ArrayList;
@@ -13,9 +12,9 @@ import java.util.Map;
  * Nobody else sees it, and nothing of it is sent under another name. It is there again when they
  * return.
  *
- * @param drafts by conversation
+ * @param drafts by conversation or thread
  */
-public record Desk(Map<ConversationId, Draft> drafts, History history, List<Pending> pending) {
+public record Desk(Map<Place, Draft> drafts, History history, List<Pending> pending) {
   static final Desk EMPTY = new Desk(Map.of(), History.EMPTY, List.of());
 
   public Desk {
@@ -25,7 +24,7 @@ public record Desk(Map<ConversationId, Draft> drafts, History history, List<Pend
 
   /** Adds what the same person has left later. */
   Desk and(Desk later) {
-    Map<ConversationId, Draft> allDrafts = new HashMap<>(later.drafts);
+    Map<Place, Draft> allDrafts = new HashMap<>(later.drafts);
     allDrafts.putAll(drafts);
     List<Pending> allPending = new ArrayList<>(pending);
     allPending.addAll(later.pending);

@@ -3,9 +3,15 @@ package dchat.client.tui.model;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.threads.ThreadRoot;
+import dchat.client.api.threads.ThreadSummary;
+import dchat.client.api.threads.Threading;
 import dchat.client.unicode.Sanitizer;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A line of a timeline.
@@ -109,12 +115,82 @@ public record Line(
     return isSaid() && id.equals(messageId);
   }
 
-  /** Returns what remains after deletion. */
-  Line takenBack() {
-    return new Line(index, at, kind, user, "", id);
+  /** Returns what remains after deletion. A root keeps its thread. */
+  private Line takenBack() {
+    Map<String, Boolean> ofThread = new HashMap<>(details.flags());
+    ofThread
+        .keySet()
+        .retainAll(
+            Set.of(
+                MessageDetails.ALSO_IN_ROOM, MessageDetails.FOLLOWING, MessageDetails.NEW_REPLIES));
+    return new Line(
+        index,
+        at,
+        kind,
+        user,
+        "",
+        id,
+        MessageDetails.NONE.in(details.threading()).flagged(ofThread));
   }
 
-  Line edited(ChatEvent edit) {
+  /** Applies an edit, a deletion, a reaction or changed flags, of this or any other message. */
+  Line changed(ChatEvent change) {
+    boolean isMeant = isMessage(change.id());
+    return switch (change.type()) {
+      case MESSAGE_EDIT ->
+          isMeant && !isTakenBack() ? edited(change) : quoting(change.id(), change.text());
+      case MESSAGE_DELETE -> isMeant ? takenBack() : quoting(change.id(), "");
+      case MESSAGE_CHANGE -> isMeant ? details(details.flagged(change.details().flags())) : this;
+      case REACTION_ADD, REACTION_DELETE ->
+          isMeant
+              ? details(
+                  details.reacted(
+                      change.user(), change.text(), change.type() == ChatEvent.Type.REACTION_ADD))
+              : this;
+      case CHAT, ROOM_ADD, ROOM_DELETE, ROOM_TOPIC, ROOM_CHANGE -> this;
+    };
+  }
+
+  /** Replaces the text of another message, where this one shows it as a quote or as its root. */
+  private Line quoting(String other, String now) {
+    MessageDetails quoted = details.quoting(other, now);
+    return details(
+        root()
+            .filter(root -> root.id().equals(other))
+            .map(root -> new ThreadRoot(other, root.index(), root.user(), now, root.summary()))
+            .map(root -> quoted.in(Threading.replyTo(root)))
+            .orElse(quoted));
+  }
+
+  /** Returns the root of the thread, if this is a reply. */
+  public Optional<ThreadRoot> root() {
+    return details.threading().root();
+  }
+
+  /** Returns whether this is a reply that stays out of its conversation's messages. */
+  public boolean isOnlyInThread() {
+    return root().isPresent() && !details.is(MessageDetails.ALSO_IN_ROOM);
+  }
+
+  /** Returns the summary of the thread that this message has started. */
+  public ThreadSummary summary() {
+    return details.threading().summary().orElse(ThreadSummary.NONE);
+  }
+
+  Line summary(ThreadSummary next) {
+    return next.equals(summary()) ? this : details(details.in(Threading.rootWith(next)));
+  }
+
+  Line flagged(String flag, boolean is) {
+    return details.is(flag) == is ? this : details(details.flagged(Map.of(flag, is)));
+  }
+
+  /** Returns whether the reader can choose it: a message, or the deleted root of a thread. */
+  public boolean isChoosable() {
+    return isSaid() && (!isTakenBack() || summary().replies() > 0);
+  }
+
+  private Line edited(ChatEvent edit) {
     MessageDetails next = details.afterEdit(edit.details().mentions());
     return new Line(index, at, kind, user, edit.text(), id, next);
   }

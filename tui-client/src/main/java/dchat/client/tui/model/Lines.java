@@ -1,7 +1,6 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.Outcome;
-import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
 import java.util.ArrayList;
@@ -257,52 +256,22 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
         : OptionalLong.empty();
   }
 
-  /**
-   * Deletes a message.
-   *
-   * @param stub whether something remains in its place
-   */
-  Lines takenBack(String id, boolean stub) {
-    List<Line> left = new ArrayList<>(all.size());
-    for (Line line : all) {
-      boolean meant = line.isMessage(id);
-      if (!meant || stub) {
-        left.add(meant ? line.takenBack() : line.details(line.details().quoting(id, "")));
+  /** Removes a message without leaving anything in its place. */
+  Lines without(String id) {
+    return all(all.stream().filter(line -> !line.isMessage(id)).toList());
+  }
+
+  /** Changes each line. Returns the same object if none has changed. */
+  Lines each(UnaryOperator<Line> change) {
+    List<Line> next = null;
+    for (int i = 0; i < all.size(); i++) {
+      Line line = change.apply(all.get(i));
+      if (line != all.get(i)) {
+        next = next == null ? new ArrayList<>(all) : next;
+        next.set(i, line);
       }
     }
-    return all(left);
-  }
-
-  /** Applies an edit, a reaction or changed flags. */
-  Lines changed(ChatEvent change) {
-    String id = change.id();
-    return switch (change.type()) {
-      case MESSAGE_EDIT ->
-          each(
-              line ->
-                  line.isMessage(id) && !line.isTakenBack()
-                      ? line.edited(change)
-                      : line.details(line.details().quoting(id, change.text())));
-      case MESSAGE_CHANGE ->
-          each(
-              line ->
-                  line.isMessage(id)
-                      ? line.details(line.details().flagged(change.details().flags()))
-                      : line);
-      case REACTION_ADD, REACTION_DELETE -> {
-        boolean added = change.type() == ChatEvent.Type.REACTION_ADD;
-        yield each(
-            line ->
-                line.isMessage(id)
-                    ? line.details(line.details().reacted(change.user(), change.text(), added))
-                    : line);
-      }
-      default -> this;
-    };
-  }
-
-  private Lines each(UnaryOperator<Line> change) {
-    return all(all.stream().map(change).toList());
+    return next == null ? this : all(next);
   }
 
   private Lines all(List<Line> next) {

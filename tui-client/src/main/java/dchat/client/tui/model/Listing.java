@@ -2,12 +2,15 @@ package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.rooms.Level;
+import dchat.client.api.threads.UnreadThread;
+import dchat.client.text.Formats;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The list of conversations, as the reader has arranged it. */
 public record Listing(Chat chat, Settings settings) {
@@ -25,8 +28,7 @@ public record Listing(Chat chat, Settings settings) {
   private boolean isShown(ConversationId id) {
     Conversation room = chat.room(id);
     boolean own =
-        (room.isJoined() || isStarred(id) || !room.draft().isEmpty())
-            && !settings.closed().contains(id);
+        (room.isJoined() || isStarred(id) || room.hasDraft()) && !settings.closed().contains(id);
     return own || id.equals(chat.current()) || badge(id) > 0;
   }
 
@@ -69,10 +71,12 @@ public record Listing(Chat chat, Settings settings) {
         .toList();
   }
 
-  /** Names the conversations that draw attention, with their badges. */
+  /** Names the conversations that draw attention, with their badges, and counts the threads. */
   public String summary() {
-    return unread().stream()
-        .map(id -> id.label() + (badge(id) > 0 ? " " + badge(id) : ""))
+    int threads = threads().size();
+    return Stream.concat(
+            unread().stream().map(id -> id.label() + (badge(id) > 0 ? " " + badge(id) : "")),
+            Stream.of(Formats.count(threads, "thread", "threads")).filter(words -> threads > 0))
         .collect(Collectors.joining(", "));
   }
 
@@ -83,7 +87,19 @@ public record Listing(Chat chat, Settings settings) {
 
   /** Returns the number of unread items of Activity. */
   public int mentions() {
-    return chat.conversations().all().stream().mapToInt(Conversation::mentions).sum();
+    return chat.conversations().all().stream().mapToInt(Conversation::mentions).sum()
+        + chat.attention().threads().activity();
+  }
+
+  /** Returns the threads with something unread, except those that the reader has just read. */
+  public List<UnreadThread> threads() {
+    return chat.attention().threads().all().stream()
+        .filter(
+            one ->
+                chat.has(one.conversation())
+                    ? !chat.room(one.conversation()).threads().isRead(one.id())
+                    : chat.attention().threads().isKept())
+        .toList();
   }
 
   /** Returns the conversation before or after the current one, wrapping around. */

@@ -1,10 +1,10 @@
 package dchat.client.tui.model;
 
-import dchat.client.api.ConversationId;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -48,12 +48,12 @@ public record Marks(
             && model.link().isConnected()
             && !marks.underWay
             && !marks.notBefore.isAfter(model.now());
-    Optional<Conversation> room = possible ? next(model) : Optional.empty();
-    if (room.isEmpty()) {
+    Optional<Cmd.MarkRead> move = possible ? next(model) : Optional.empty();
+    if (move.isEmpty()) {
       return Step.of(model);
     }
     Instant since = marks.since.orElse(model.now());
-    boolean open = room.get().id().equals(model.chat().current());
+    boolean open = move.get().place().equals(Place.of(model.chat().current()));
     if (open && since.plus(TOGETHER).isAfter(model.now())) {
       return Step.of(
           marks.since.isPresent()
@@ -64,7 +64,7 @@ public record Marks(
         model.marks(
             new Marks(
                 true, model.now().plus(PAUSE), open ? Optional.empty() : marks.since, List.of())),
-        command(room.get()));
+        move.get());
   }
 
   /** Runs a command as soon as no marker is being moved. */
@@ -73,23 +73,26 @@ public record Marks(
         underWay, notBefore, since, Stream.concat(waiting.stream(), Stream.of(command)).toList());
   }
 
-  /** Returns a conversation whose marker has to be moved. The open one comes last. */
-  private static Optional<Conversation> next(Model model) {
-    ConversationId current = model.chat().current();
-    return model.chat().conversations().all().stream()
-        .filter(room -> !room.id().equals(current) && room.isWorthMarking())
+  /** Returns the next move of a marker. That of the open conversation comes last. */
+  private static Optional<Cmd.MarkRead> next(Model model) {
+    Chat chat = model.chat();
+    return chat.conversations().all().stream()
+        .flatMap(room -> due(room, !chat.isOpen(room.id())).stream())
         .findFirst()
-        .or(() -> Optional.of(model.chat().currentRoom()).filter(Conversation::isWorthMarking));
+        .or(() -> due(chat.currentRoom(), true))
+        .map(place -> new Cmd.MarkRead(place, chat.in(place).reading().seen()));
   }
 
-  private static Cmd.MarkRead command(Conversation room) {
-    return new Cmd.MarkRead(room.id(), room.reading().seen());
+  private static Optional<Place> due(Conversation room, boolean itself) {
+    return itself && room.isWorthMarking()
+        ? Optional.of(Place.of(room.id()))
+        : room.threads().dueMarker().map(root -> Place.of(room.id(), root));
   }
 
   /** Returns the move that is still due when the reader leaves. */
   public static Optional<Cmd.MarkRead> last(Model model) {
     return model.identity() instanceof Identity.Member && model.link().isConnected()
-        ? next(model).map(Marks::command)
+        ? next(model)
         : Optional.empty();
   }
 
@@ -103,12 +106,15 @@ public record Marks(
     return Duration.between(model.ui().touched(), model.now()).compareTo(ATTENTION) < 0;
   }
 
-  /** Returns whether the reader probably sees the newest messages of a conversation. */
-  public static boolean isWatching(Model model, ConversationId conversation) {
-    return conversation.equals(model.chat().current())
-        && isAttentive(model)
-        && model.pane().scroll().back() == 0
-        && model.chat().currentRoom().loaded().live();
+  /** Returns whether the reader probably sees a message that arrives now. */
+  public static boolean isWatching(Model model, Predicate<Place> showsIt) {
+    return isAttentive(model)
+        && model.visible().stream()
+            .anyMatch(
+                pane ->
+                    showsIt.test(pane.place())
+                        && pane.scroll().back() == 0
+                        && model.chat().in(pane.place()).loaded().live());
   }
 
   public static Model onMarked(Model model, Msg.Marked marked) {
@@ -121,7 +127,24 @@ public record Marks(
                 marked.done() ? model.marks().since : Optional.of(Instant.EPOCH),
                 model.marks().waiting));
     return marked.done()
-        ? free.change(marked.conversation(), room -> room.marked(marked.index(), model.reader()))
+        ? afterMove(
+            free.change(marked.place(), room -> room.marked(marked.index(), model.reader())),
+            marked.place())
         : free;
+  }
+
+  /** Takes a thread off the list of unread ones, and drops its state if it is closed. */
+  private static Model afterMove(Model model, Place place) {
+    if (model.chat().thread(place).isEmpty()) {
+      return model;
+    }
+    String root = place.thread().orElseThrow();
+    Model listed =
+        model.chat().room(place.conversation()).threads().isRead(root)
+            ? model.attention(old -> old.threads(old.threads().without(place)))
+            : model;
+    return model.chat().panes().showing(place).isPresent()
+        ? listed
+        : listed.change(place.conversation(), room -> ThreadChanges.tidied(room, root));
   }
 }

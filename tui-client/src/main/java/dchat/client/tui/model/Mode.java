@@ -7,6 +7,7 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.SearchResults;
 import dchat.client.api.rooms.Activity;
 import dchat.client.api.rooms.RoomCalls;
+import dchat.client.api.threads.FollowedThreads;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Form;
 import dchat.client.tui.input.Secret;
@@ -33,7 +34,7 @@ public sealed interface Mode {
   record About(Act act, Line line, Editor kept) {}
 
   /**
-   * Choosing a message of the current conversation.
+   * Choosing a message of the pane.
    *
    * @param index its log index; it may have to be loaded
    */
@@ -132,6 +133,19 @@ public sealed interface Mode {
    * @param text empty until it has arrived
    */
   record Preview(SharedFile file, Optional<String> text, int scroll) implements Mode {}
+
+  /**
+   * Reading the list of followed threads.
+   *
+   * @param outcome empty until a node has answered
+   * @param chosen the thread that Enter opens, from 0
+   */
+  record ThreadList(boolean onlyUnread, Optional<Outcome<FollowedThreads>> outcome, int chosen)
+      implements Mode {
+    public FollowedThreads followed() {
+      return outcome.flatMap(Outcome::answer).orElse(FollowedThreads.EMPTY);
+    }
+  }
 
   /** Looking at the members of the cluster. */
   record ClusterView() implements Mode {}

@@ -38,6 +38,8 @@ public record Model(
     Map<String, Desk> desks,
     Instant now) {
 
+  private static final int COLUMNS_FOR_TWO_PANES = 100;
+
   public Model {
     extras = List.copyOf(extras);
     desks = Map.copyOf(desks);
@@ -149,15 +151,38 @@ public record Model(
     return pane(pane().mode(next));
   }
 
-  /** Moves the keyboard to the pane of a conversation, if it is open. */
-  public Model focus(ConversationId id) {
-    return chat(chat.panes(chat.panes().focusing(id)));
+  /** Returns the model as it is with the keyboard in the pane of a place, if that is open. */
+  public Model focus(Place place) {
+    return chat(chat.panes(chat.panes().focusing(place)));
   }
 
-  /** Applies a change with the focus on a conversation's pane, and then restores the focus. */
-  public Model inPaneOf(ConversationId id, UnaryOperator<Model> change) {
-    Model after = change.apply(focus(id));
-    return after.chat(after.chat.panes(new Panes(after.chat.panes().all(), chat.panes().focus())));
+  /** Applies a change with the focus on the pane of a place, and then restores the focus. */
+  public Model inPaneOf(Place place, UnaryOperator<Model> change) {
+    return change.apply(focus(place)).focus(chat.place());
+  }
+
+  /** Returns whether a thread is shown beside its conversation. */
+  public boolean isSplit() {
+    return chat.panes().thread().isPresent() && ui.size().columns() >= COLUMNS_FOR_TWO_PANES;
+  }
+
+  /** Returns the panes on the screen. */
+  public List<Pane> visible() {
+    return isSplit() ? chat.panes().all() : List.of(pane());
+  }
+
+  public boolean isVisible(Place place) {
+    return visible().stream().anyMatch(pane -> pane.place().equals(place));
+  }
+
+  /** Changes the lines of a conversation or a thread, if it is known. */
+  public Model change(Place place, UnaryOperator<Conversation> change) {
+    return chat(chat.change(place, change));
+  }
+
+  /** Changes the lines of the pane that has the keyboard. */
+  public Model changeShown(UnaryOperator<Conversation> change) {
+    return change(chat.place(), change);
   }
 
   /** Changes a conversation, if it exists. */
@@ -185,7 +210,7 @@ public record Model(
 
     Map<String, Desk> more = new HashMap<>(desks);
     more.merge(
-        me.orElse(""), new Desk(chat.drafts(), pane().history(), outbox.pending()), Desk::and);
+        me.orElse(""), new Desk(Drafts.of(chat), pane().history(), outbox.pending()), Desk::and);
     return desks(more)
         .chat(Chat.EMPTY.presence(chat.presence()))
         .outbox(outbox.pending(List.of()))
@@ -221,31 +246,27 @@ public record Model(
     return with.pane(with.pane().history(pane().history().after(desk.history())));
   }
 
-  /** Puts unfinished messages into their conversations, except where something has been typed. */
-  public Model drafts(Map<ConversationId, Draft> drafts) {
-    Chat there = chat;
-    for (Map.Entry<ConversationId, Draft> draft : drafts.entrySet()) {
-      there = there.withDraft(draft.getKey(), draft.getValue());
-    }
-    return chat(there);
+  /** Puts unfinished messages into their places, except where something has been typed. */
+  public Model drafts(Map<Place, Draft> drafts) {
+    return chat(Drafts.restored(chat, drafts));
   }
 
-  /** Returns all unfinished messages to store, by user and conversation. Commands aren't stored. */
+  /** Returns all unfinished messages to store, by user and place. Commands aren't stored. */
   public Map<String, Map<String, String>> unfinished() {
     Map<String, Map<String, String>> all = new HashMap<>();
     desks.forEach((name, desk) -> all.put(name, texts(desk.drafts())));
 
-    me.ifPresent(name -> all.put(name, texts(chat.drafts())));
+    me.ifPresent(name -> all.put(name, texts(Drafts.of(chat))));
     return all;
   }
 
-  private static Map<String, String> texts(Map<ConversationId, Draft> drafts) {
+  private static Map<String, String> texts(Map<Place, Draft> drafts) {
     Map<String, String> texts = new HashMap<>();
     drafts.forEach(
-        (conversation, draft) -> {
+        (place, draft) -> {
           String text = draft.message().text();
           if (!text.isBlank() && Slash.command(text).isEmpty()) {
-            texts.put(conversation.key(), text);
+            texts.put(place.key(), text);
           }
         });
     return texts;
@@ -281,12 +302,11 @@ public record Model(
 
   /** Says why an input had no effect. Repeated attempts leave only one line. */
   public Model hint(String text) {
-    return change(
-        chat.current(),
+    return changeShown(
         room -> room.loaded(room.loaded().withoutHints()).with(Line.hint(now, text), true));
   }
 
-  /** Adds a notice of this program to the current room. */
+  /** Adds a notice of this program to the pane that has the keyboard. */
   public Model note(String text) {
     return note(Line.Kind.NOTE, text);
   }
@@ -300,6 +320,6 @@ public record Model(
   }
 
   public Model note(Line.Kind kind, String text) {
-    return chat(chat.withNote(chat.current(), Line.note(kind, now, text)));
+    return changeShown(there -> there.with(Line.note(kind, now, text), true));
   }
 }

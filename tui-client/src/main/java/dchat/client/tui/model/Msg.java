@@ -15,6 +15,7 @@ import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
 import dchat.client.api.messages.SearchResults;
 import dchat.client.api.rooms.Room;
+import dchat.client.api.threads.ThreadPage;
 import dchat.client.tui.input.Enrolment;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
@@ -161,11 +162,21 @@ public sealed interface Msg {
   record PartCame(ConversationId conversation, Part part, Outcome<MessagePage> outcome)
       implements Msg {}
 
+  /** A part of a thread was read, or not. */
+  record RepliesCame(Place thread, Part part, Outcome<ThreadPage> outcome) implements Msg {}
+
+  /** The message whose thread is to be opened was read, or not. */
+  record ThreadFound(Outcome<ChatEvent> outcome) implements Msg {}
+
   /** A room was looked up. */
   record RoomFound(Cmd.FindRoom request, Outcome<Room> outcome) implements Msg {}
 
   /** A read marker was moved, or not. */
-  record Marked(ConversationId conversation, long index, boolean done) implements Msg {}
+  record Marked(Place place, long index, boolean done) implements Msg {
+    public Marked(ConversationId conversation, long index, boolean done) {
+      this(Place.of(conversation), index, done);
+    }
+  }
 
   /** A {@link Cmd.Query} has ended. */
   record Replied(Function<Model, Step> next) implements Msg {}

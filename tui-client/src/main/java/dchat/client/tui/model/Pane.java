@@ -1,6 +1,7 @@
 package dchat.client.tui.model;
 
 import dchat.client.api.ConversationId;
+import dchat.client.api.threads.ThreadRef;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.History;
 import java.util.HashSet;
@@ -8,12 +9,13 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A view of one conversation, with its own position, draft and input.
+ * A view of a conversation or a thread, with its own position, draft and input.
  *
  * @param unfolded the long messages that are shown as a whole, by their log indexes
+ * @param alsoInRoom whether the next reply in the thread is also sent to its conversation
  */
 public record Pane(
-    ConversationId conversation, Mode mode, Input input, Scroll scroll, Set<Long> unfolded) {
+    Place place, Mode mode, Input input, Scroll scroll, Set<Long> unfolded, boolean alsoInRoom) {
   /**
    * The input.
    *
@@ -31,13 +33,42 @@ public record Pane(
     static final Scroll BOTTOM = new Scroll(0, 0);
   }
 
-  static Pane of(ConversationId conversation) {
+  static Pane of(Place place) {
     Input input = new Input(Draft.EMPTY, History.EMPTY, Optional.empty());
-    return new Pane(conversation, new Mode.Typing(), input, Scroll.BOTTOM, Set.of());
+    return new Pane(place, new Mode.Typing(), input, Scroll.BOTTOM, Set.of(), false);
   }
 
-  Pane conversation(ConversationId next) {
-    return new Pane(next, mode, input, scroll, unfolded);
+  Pane place(Place next) {
+    return new Pane(next, mode, input, scroll, unfolded, alsoInRoom);
+  }
+
+  public ConversationId conversation() {
+    return place.conversation();
+  }
+
+  public Pane alsoInRoom(boolean next) {
+    return new Pane(place, mode, input, scroll, unfolded, next);
+  }
+
+  /** Returns the thread that a message goes into if it is sent now. */
+  public Optional<ThreadRef> thread() {
+    return place.thread().map(root -> new ThreadRef(root, alsoInRoom));
+  }
+
+  /** Takes over the text that was cut in another pane. */
+  Pane withCutOf(Pane other) {
+    return draft(new Draft(draft().editor().withCutOf(other.draft().editor()), draft().about()));
+  }
+
+  /** An earlier line that is only shown isn't a draft. The text before it belongs to this place. */
+  Pane withoutEarlierLine() {
+    History history = history();
+    if (history.isAtEnd()) {
+      return this;
+    }
+    return history.shows(editor().text())
+        ? editor(Editor.of(history.draft()).withCutOf(editor())).history(history.atEnd())
+        : history(history.draft().isBlank() ? history.atEnd() : history.add(history.draft()));
   }
 
   public Editor editor() {
@@ -72,7 +103,7 @@ public record Pane(
   }
 
   public Pane mode(Mode next) {
-    return new Pane(conversation, next, input, scroll, unfolded);
+    return new Pane(place, next, input, scroll, unfolded, alsoInRoom);
   }
 
   public Pane editor(Editor next) {
@@ -90,12 +121,12 @@ public record Pane(
   }
 
   private Pane input(Input next) {
-    return new Pane(conversation, mode, next, scroll, unfolded);
+    return new Pane(place, mode, next, scroll, unfolded, alsoInRoom);
   }
 
   public Pane scroll(int back, int below) {
     Scroll next = back <= 0 ? Scroll.BOTTOM : new Scroll(back, below);
-    return new Pane(conversation, mode, input, next, unfolded);
+    return new Pane(place, mode, input, next, unfolded, alsoInRoom);
   }
 
   /** Shows a message as a whole, or only its beginning. */
@@ -106,6 +137,6 @@ public record Pane(
     } else {
       next.remove(index);
     }
-    return new Pane(conversation, mode, input, scroll, Set.copyOf(next));
+    return new Pane(place, mode, input, scroll, Set.copyOf(next), alsoInRoom);
   }
 }

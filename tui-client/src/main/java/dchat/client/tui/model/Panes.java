@@ -4,51 +4,50 @@ import dchat.client.api.ConversationId;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
- * The open panes. No two show the same conversation.
+ * The pane of the open conversation, and that of a thread in it.
  *
- * @param focus the position of the pane that has the keyboard
+ * @param inThread whether the thread has the keyboard
  */
-public record Panes(List<Pane> all, int focus) {
+public record Panes(Pane room, Optional<Pane> thread, boolean inThread) {
   public Panes {
-    all = List.copyOf(all);
+    inThread &= thread.isPresent();
   }
 
   static Panes of(Pane only) {
-    return new Panes(List.of(only), 0);
+    return new Panes(only, Optional.empty(), false);
+  }
+
+  public List<Pane> all() {
+    return thread.map(second -> List.of(room, second)).orElseGet(() -> List.of(room));
   }
 
   Pane focused() {
-    return all.get(focus);
+    return inThread ? thread.orElseThrow() : room;
   }
 
-  Optional<Pane> showing(ConversationId id) {
-    return all.stream().filter(pane -> pane.conversation().equals(id)).findFirst();
+  public Optional<Pane> showing(Place place) {
+    return room.place().equals(place)
+        ? Optional.of(room)
+        : thread.filter(pane -> pane.place().equals(place));
   }
 
-  /** Moves the focus to a conversation, if it is open. */
-  Panes focusing(ConversationId id) {
-    return showing(id).map(pane -> new Panes(all, all.indexOf(pane))).orElse(this);
+  /** Moves the focus to a place, if it is open. */
+  Panes focusing(Place place) {
+    return showing(place).isPresent() ? new Panes(room, thread, place.isThread()) : this;
   }
 
-  /** Changes the pane of a conversation, if it is open. */
-  Panes change(ConversationId id, UnaryOperator<Pane> change) {
-    return new Panes(
-        all.stream()
-            .map(pane -> pane.conversation().equals(id) ? change.apply(pane) : pane)
-            .toList(),
-        focus);
+  /** Changes the pane of a place, if it is open. */
+  Panes change(Place place, UnaryOperator<Pane> change) {
+    return each(pane -> pane.place().equals(place) ? change.apply(pane) : pane);
   }
 
   Panes renamed(UnaryOperator<ConversationId> rename) {
-    return new Panes(
-        all.stream().map(pane -> pane.conversation(rename.apply(pane.conversation()))).toList(),
-        focus);
+    return each(pane -> pane.place(pane.place().in(rename.apply(pane.conversation()))));
   }
 
-  Panes adding(Pane pane) {
-    return new Panes(Stream.concat(all.stream(), Stream.of(pane)).toList(), all.size());
+  private Panes each(UnaryOperator<Pane> change) {
+    return new Panes(change.apply(room), thread.map(change), inThread);
   }
 }

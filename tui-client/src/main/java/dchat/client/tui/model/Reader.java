@@ -1,5 +1,6 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.messages.Cause;
 import java.util.Optional;
 
 /**
@@ -14,7 +15,7 @@ public record Reader(Optional<String> name, boolean getsCauses) {
 
   /** Returns whether a message is meant for the reader in particular. */
   public boolean isCalledBy(Line line) {
-    return line.cause().isPresent()
+    return line.cause().filter(cause -> cause != Cause.THREAD).isPresent()
         || !getsCauses
             && line.isSaid()
             && !is(line.user())

@@ -55,6 +55,12 @@ public record Reading(Counts counts, Position position, OptionalLong since, Phas
     HELD
   }
 
+  /** Returns the state of a thread, where mentions aren't counted apart. */
+  static Reading of(int unread, long seen, long marked) {
+    return NONE.with(
+        new Counts(unread, 0, OptionalLong.empty(), 0), new Position(seen, marked, seen > marked));
+  }
+
   public long seen() {
     return position.seen;
   }

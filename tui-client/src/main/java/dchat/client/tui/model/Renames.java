@@ -74,6 +74,9 @@ public final class Renames {
         settings
             .muted(settings.muted().stream().map(rename).collect(Collectors.toSet()))
             .closed(settings.closed().stream().map(rename).collect(Collectors.toSet()));
-    return model.outbox(model.outbox().renamed(rename)).ui(model.ui().settings(moved));
+    return model
+        .attention(old -> old.threads(old.threads().renamed(rename)))
+        .outbox(model.outbox().renamed(rename))
+        .ui(model.ui().settings(moved));
   }
 }

@@ -58,7 +58,7 @@ public record Typing(List<Notice> notices, ConversationId reported, Instant next
     Typing typing = after.chat().presence().typing();
     boolean changed =
         after.pane().editor() != before.pane().editor()
-            && conversation.equals(before.chat().current());
+            && after.chat().place().equals(before.chat().place());
     boolean due = !typing.reported.equals(conversation) || !typing.nextReport.isAfter(after.now());
     if (!changed || !due || !isMessage(after) || !mayReport(after, conversation)) {
       return Step.of(after);
@@ -77,7 +77,9 @@ public record Typing(List<Notice> notices, ConversationId reported, Instant next
   }
 
   private static boolean mayReport(Model model, ConversationId conversation) {
+    // A notice names no thread, so others would wait for a message in the conversation.
     return model.me().isPresent()
+        && !model.chat().place().isThread()
         && model.chat().currentRoom().gone().isEmpty()
         && !model.chat().currentRoom().isArchived()
         && model.link().isConnected()

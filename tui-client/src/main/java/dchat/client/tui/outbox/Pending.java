@@ -52,7 +52,13 @@ public record Pending(
         switch (command) {
           case Command.Say say when !say.conversation().isDirect() ->
               new Command.Say(
-                  say.id(), user, say.conversation(), say.text(), say.replyTo(), say.files());
+                  say.id(),
+                  user,
+                  say.conversation(),
+                  say.text(),
+                  say.replyTo(),
+                  say.files(),
+                  say.thread());
           case Command.AddRoom add -> new Command.AddRoom(add.id(), user, add.conversation());
           default -> command;
         };
@@ -66,7 +72,13 @@ public record Pending(
         switch (command) {
           case Command.Say say ->
               new Command.Say(
-                  say.id(), say.user(), renamed, say.text(), say.replyTo(), say.files());
+                  say.id(),
+                  say.user(),
+                  renamed,
+                  say.text(),
+                  say.replyTo(),
+                  say.files(),
+                  say.thread());
           case Command.AddRoom add -> add;
           case Command.Change change -> change.to(renamed);
         };

@@ -2,6 +2,8 @@ package dchat.client.tui.outbox;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.files.SharedFile;
+import dchat.client.api.threads.ThreadRef;
+import java.util.Optional;
 
 /**
  * Files on their way to the cluster. Their message follows when all have arrived.
@@ -16,17 +18,18 @@ public record Upload(
     String id,
     String user,
     ConversationId conversation,
+    Optional<ThreadRef> thread,
     String names,
     long sent,
     long size,
     String waitingFor) {
 
   Upload at(String nextNames, long nextSent, long nextSize, String reason) {
-    return new Upload(id, user, conversation, nextNames, nextSent, nextSize, reason);
+    return new Upload(id, user, conversation, thread, nextNames, nextSent, nextSize, reason);
   }
 
   Upload to(ConversationId next) {
-    return new Upload(id, user, next, names, sent, size, waitingFor);
+    return new Upload(id, user, next, thread, names, sent, size, waitingFor);
   }
 
   /** Returns the state in one line. */

@@ -236,6 +236,8 @@ final class KeyDecoder {
     if (parameters.equals("[")) {
       if (last == 'A') {
         press(Key.Name.F1, false, false);
+      } else if (last == 'B') {
+        press(Key.Name.F2, false, false);
       } else if (last == 'C') {
         press(Key.Name.F3, false, false);
       } else if (last == 'D') {
@@ -279,8 +281,10 @@ final class KeyDecoder {
       case 5 -> Optional.of(Key.Name.PAGE_UP);
       case 6 -> Optional.of(Key.Name.PAGE_DOWN);
       case 11 -> Optional.of(Key.Name.F1);
+      case 12 -> Optional.of(Key.Name.F2);
       case 13 -> Optional.of(Key.Name.F3);
       case 14 -> Optional.of(Key.Name.F4);
+      case 17 -> Optional.of(Key.Name.F6);
       case 18 -> Optional.of(Key.Name.F7);
       case 19 -> Optional.of(Key.Name.F8);
       default -> Optional.empty();
@@ -297,6 +301,7 @@ final class KeyDecoder {
       case 'F' -> Optional.of(Key.Name.END);
       case 'P' -> Optional.of(Key.Name.F1);
 
+      case 'Q' -> Optional.of(Key.Name.F2);
       case 'S' -> Optional.of(Key.Name.F4);
       case 'Z' -> Optional.of(Key.Name.BACK_TAB);
       default -> Optional.empty();

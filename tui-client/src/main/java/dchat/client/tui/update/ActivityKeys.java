@@ -134,7 +134,7 @@ final class ActivityKeys {
     Step shown =
         item.cause() == Cause.ADDED
             ? RoomCommands.go(model, there.key())
-            : picker.open(model, there, item.message().index());
+            : picker.open(model, item.message());
     return item.read() ? shown : shown.then(m -> Step.of(m, markRead(m, item)));
   }
 

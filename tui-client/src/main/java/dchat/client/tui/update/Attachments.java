@@ -60,12 +60,21 @@ final class Attachments {
         .orElseGet(
             () ->
                 Step.of(
-                    model.outbox(
-                        model
-                            .outbox()
-                            .uploading(
-                                new Upload(
-                                    id, model.me().orElse(""), conversation, names, 0, 0, ""))),
+                    model
+                        .pane(model.pane().alsoInRoom(false))
+                        .outbox(
+                            model
+                                .outbox()
+                                .uploading(
+                                    new Upload(
+                                        id,
+                                        model.me().orElse(""),
+                                        conversation,
+                                        model.pane().thread(),
+                                        names,
+                                        0,
+                                        0,
+                                        ""))),
                     command));
   }
 
@@ -98,7 +107,8 @@ final class Attachments {
                 upload.get().conversation(),
                 "",
                 Optional.empty(),
-                uploaded.files()))
+                uploaded.files(),
+                upload.get().thread()))
         : Step.of(without.error(upload.get().names() + " wasn't sent, because " + user + " left"));
   }
 
@@ -110,7 +120,7 @@ final class Attachments {
 
   /** {@code /save}: saves the latest file with this name, or the latest ones. */
   static Step save(Model model, String name) {
-    return model.chat().currentRoom().lines().reversed().stream()
+    return model.chat().shown().lines().reversed().stream()
         .map(line -> named(line.details().files(), name))
         .filter(files -> !files.isEmpty())
         .findFirst()
@@ -122,7 +132,7 @@ final class Attachments {
 
   /** {@code /view}: shows the beginning of the latest text file, or of the one with this name. */
   static Step view(Model model, String name) {
-    return model.chat().currentRoom().lines().reversed().stream()
+    return model.chat().shown().lines().reversed().stream()
         .flatMap(line -> named(line.details().files(), name).stream())
         .filter(SharedFile::hasPreview)
         .findFirst()

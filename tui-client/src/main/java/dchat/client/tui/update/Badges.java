@@ -52,19 +52,42 @@ final class Badges {
   /** Handles an event, which has been applied to {@code model} already. */
   static Model onEvent(Model before, Model model, ChatEvent event) {
     Attention.Refresh now = model.chat().attention().refresh();
+    boolean hasThreads = !model.chat().attention().threads().all().isEmpty();
     return switch (event.type()) {
       case CHAT ->
           refresh(
-              model,
-              now.stale(),
+              guestMentioned(model, event),
+              now.stale()
+                  || model.hasOwnRooms()
+                      && event.root().isPresent()
+                      && (event.cause().isPresent()
+                          || hasThreads && model.reader().is(event.user())),
               now.arrived().map(all -> Stream.concat(all.stream(), Stream.of(event)).toList()),
               now.notBefore());
       case MESSAGE_EDIT ->
-          event.cause().isPresent() || hasNews(before, event.conversation()) ? stale(model) : model;
-      case MESSAGE_DELETE -> hasNews(before, event.conversation()) ? stale(model) : model;
+          event.cause().isPresent() || hasThreads || hasNews(before, event.conversation())
+              ? stale(model)
+              : model;
+      case MESSAGE_DELETE ->
+          hasThreads || hasNews(before, event.conversation()) ? stale(model) : model;
       case ROOM_ADD, ROOM_CHANGE -> stale(model);
-      case ROOM_DELETE, ROOM_TOPIC, MESSAGE_CHANGE, REACTION_ADD, REACTION_DELETE -> model;
+      case ROOM_DELETE -> hasThreads ? stale(model) : model;
+      case ROOM_TOPIC, MESSAGE_CHANGE, REACTION_ADD, REACTION_DELETE -> model;
     };
+  }
+
+  /** The nodes count nothing for guests, so their mentions in threads are listed here. */
+  private static Model guestMentioned(Model model, ChatEvent event) {
+    boolean isCalled =
+        !model.reader().getsCauses()
+            && event.isOnlyInThread()
+            && model.reader().isCalledBy(Line.of(event));
+    return isCalled
+        ? model.attention(
+            old ->
+                old.threads(
+                    old.threads().mentioned(event.conversation(), event.root().orElseThrow())))
+        : model;
   }
 
   static Model onRead(Model model, StreamEvent.Read read) {
@@ -74,7 +97,9 @@ final class Badges {
     }
     Model marked = model.change(id, room -> room.marked(read.marker(), model.reader()));
     boolean isAsking = model.chat().attention().refresh().arrived().isPresent();
-    return isAsking || hasNews(model, id) ? stale(marked) : marked;
+    return isAsking || hasNews(model, id) || model.chat().attention().threads().activity() > 0
+        ? stale(marked)
+        : marked;
   }
 
   private static boolean hasNews(Model model, ConversationId id) {
@@ -123,7 +148,8 @@ final class Badges {
     }
     Step step =
         ActivityKeys.reload(
-            refresh(model.chat(chat), now.stale(), Optional.empty(), now.notBefore()));
+                refresh(model.chat(chat), now.stale(), Optional.empty(), now.notBefore()))
+            .then(ThreadList::reload);
     for (ConversationId id : model.chat().ids()) {
       step = model.chat().room(id).mentions() == 0 ? step.then(m -> announceAdding(m, id)) : step;
     }

@@ -138,7 +138,7 @@ final class DirectMessages {
     }
     return model
         .chat()
-        .currentRoom()
+        .shown()
         .lastSaidBy(model.me().orElse(""))
         .map(line -> Step.of(askToTakeBack(model, line, newId.get())))
         .orElseGet(() -> Step.of(model.error("you have no message here")));

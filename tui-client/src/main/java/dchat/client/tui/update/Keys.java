@@ -8,7 +8,6 @@ import dchat.client.tui.input.Slash;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Completion;
 import dchat.client.tui.model.Conversation;
-import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
@@ -21,7 +20,6 @@ import dchat.client.tui.text.Emoji;
 import dchat.client.tui.text.TextSplitter;
 import dchat.client.tui.view.Timeline;
 import dchat.client.unicode.Sanitizer;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -83,6 +81,8 @@ public final class Keys {
     Mode mode = model.pane().mode();
     boolean leadsOn =
         key.name() == Key.Name.F4
+            || key.name() == Key.Name.F2 && !(mode instanceof Mode.ThreadList)
+            || key.name() == Key.Name.F6
             || key.name() == Key.Name.F3 && !(mode instanceof Mode.ActivityList);
     if (leadsOn
         && (isPage(mode) || mode instanceof Mode.Picking || mode instanceof Mode.Browsing)) {
@@ -98,7 +98,8 @@ public final class Keys {
       case Mode.Asking asking -> prompts.asking(model, asking, key);
       case Mode.Confirming confirming -> prompts.confirming(model, confirming, key);
       case Mode.Recalling recalling -> Prompts.recalling(model, recalling, key);
-      case Mode.Browsing(ConversationId room) -> browsing(model, room, key);
+      case Mode.Browsing(ConversationId room) ->
+          RoomListKeys.press(model, room, key, m -> typing(m, key));
       case Mode.Picking(long index) -> picker.press(model, index, key);
       case Mode.NewRoom n -> prompts.newRoom(model, key);
       case Mode.Help help -> pages.help(model, help, key);
@@ -106,6 +107,7 @@ public final class Keys {
       case Mode.Preview preview -> Pages.preview(model, preview, key);
       case Mode.Saved saved -> SavedMessages.press(model, saved, key, picker);
       case Mode.ActivityList list -> ActivityKeys.press(model, list, key, picker);
+      case Mode.ThreadList list -> ThreadList.press(model, list, key, picker);
       case Mode.Directory page -> DirectoryKeys.press(model, page, key);
       case Mode.ClusterView c ->
           Prompts.isLeaving(key) ? Step.of(Prompts.back(model)) : Step.of(model);
@@ -117,6 +119,7 @@ public final class Keys {
         || mode instanceof Mode.Search
         || mode instanceof Mode.Saved
         || mode instanceof Mode.ActivityList
+        || mode instanceof Mode.ThreadList
         || mode instanceof Mode.Directory
         || mode instanceof Mode.Preview
         || mode instanceof Mode.ClusterView;
@@ -191,11 +194,17 @@ public final class Keys {
                   : edited(model, key));
       case END -> Step.of(pane.editor().isEmpty() ? skipToNow(model) : edited(model, key));
       case F1 -> Step.of(commands.help(model));
+      case F2 -> ThreadList.open(model, false);
       case F3 -> ActivityKeys.open(model, false);
       case F4 -> ReadCommands.next(model, picker);
+      case F6 -> ThreadPanes.toggle(model, picker);
       case F7 -> Step.of(toggle(model, true, false));
       case F8 -> Step.of(toggle(model, false, true));
-      case ESCAPE -> Step.of(toNow(Prompts.withoutAbout(model)));
+      case ESCAPE ->
+          Step.of(
+              ThreadPanes.isClosedByEscape(model)
+                  ? ThreadPanes.close(model, picker)
+                  : toNow(Prompts.withoutAbout(model)));
       case CHAR, BACKSPACE, DELETE, LEFT, RIGHT -> Step.of(edited(model, key));
       case WHEEL_UP, WHEEL_DOWN -> Step.of(model);
     };
@@ -216,6 +225,7 @@ public final class Keys {
           pane.editor().isEmpty() ? Leaving.leaveUnlessPending(model) : Step.of(edited(model, key));
       case "r" -> Step.of(Prompts.startRecalling(model));
       case "o" -> MessageLinks.openLast(model);
+      case "t" -> ThreadPanes.toggle(model, picker);
       case "x" -> Step.of(picker.open(Prompts.withoutAbout(model)));
       case "n" -> Step.of(Rooms.enter(model, model.listing().neighbour(1)));
       case "p" -> Step.of(Rooms.enter(model, model.listing().neighbour(-1)));
@@ -230,8 +240,9 @@ public final class Keys {
     }
     return switch (key.text()) {
       case "a" -> ReadCommands.next(model, picker);
+      case "s" -> Step.of(ThreadPanes.toggleAlso(model));
       case "u" -> Step.of(ReadCommands.more(model));
-      case "+", "=" -> Step.of(askForRoom(model));
+      case "+", "=" -> Step.of(RoomListKeys.askForRoom(model));
       case "-" -> RoomCommands.askToDelete(model, model.chat().current().key());
       case "1", "2", "3", "4", "5", "6", "7", "8", "9" -> {
         int number = Integer.parseInt(key.text());
@@ -268,19 +279,17 @@ public final class Keys {
                 picker.send(model, message, Emoji.written(edits ? text : Slash.message(text))))
         .orElseGet(
             () ->
-                Outgoing.say(
+                Outgoing.sayHere(
                     toNow(taken(model, text)),
                     newId.get(),
-                    model.chat().current(),
-                    Emoji.written(Slash.message(text))));
+                    Emoji.written(Slash.message(text)),
+                    Optional.empty()));
   }
 
   private Step command(Model model, String text) {
     // A command doesn't take the reader away from unread messages.
     Model cleared =
-        model.chat().currentRoom().reading().hasNews()
-            ? taken(model, text)
-            : toNow(taken(model, text));
+        model.chat().shown().reading().hasNews() ? taken(model, text) : toNow(taken(model, text));
     return commands
         .run(cleared, text)
         .orElseGet(
@@ -326,41 +335,6 @@ public final class Keys {
         .orElse(model);
   }
 
-  private Step browsing(Model model, ConversationId room, Key key) {
-    List<ConversationId> names = model.listing().ids();
-    int at = names.indexOf(room);
-    if (Prompts.isLeaving(key) || key.name() == Key.Name.TAB) {
-      return Step.of(Prompts.back(model));
-    }
-    return switch (key.name()) {
-      case UP, BACK_TAB -> Step.of(browse(model, names.get(Math.floorMod(at - 1, names.size()))));
-      case DOWN -> Step.of(browse(model, names.get((at + 1) % names.size())));
-      case HOME -> Step.of(browse(model, names.getFirst()));
-      case END -> Step.of(browse(model, names.getLast()));
-      case ENTER -> Step.of(Rooms.enter(Prompts.back(model), room));
-      case DELETE -> RoomCommands.askToDelete(Prompts.back(model), room.key());
-      case CHAR ->
-          switch (key.text()) {
-            case "+" -> Step.of(askForRoom(model));
-            case "-" -> RoomCommands.askToDelete(Prompts.back(model), room.key());
-            case "k" -> Step.of(browse(model, names.get(Math.floorMod(at - 1, names.size()))));
-            case "j" -> Step.of(browse(model, names.get((at + 1) % names.size())));
-            // Other keys close the list and go to the input.
-            default -> key.isPlainChar() ? typing(Prompts.back(model), key) : Step.of(model);
-          };
-      default -> Step.of(model);
-    };
-  }
-
-  private static Model browse(Model model, ConversationId room) {
-    return model.mode(new Mode.Browsing(room));
-  }
-
-  private static Model askForRoom(Model model) {
-    Pane pane = model.pane();
-    return model.pane(pane.draft(Draft.EMPTY).mode(new Mode.NewRoom(pane.draft())));
-  }
-
   static Model edit(Model model, Editor next) {
     return model.pane(model.pane().editor(next));
   }
@@ -377,20 +351,16 @@ public final class Keys {
 
   /** Returns to the newest messages. */
   static Model toNow(Model model) {
-    return model
-        .pane(model.pane().scroll(0, 0))
-        .change(model.chat().current(), Conversation::atNow);
+    return model.pane(model.pane().scroll(0, 0)).changeShown(Conversation::atNow);
   }
 
   /** Returns to the newest messages, and gives up the unread ones before them. */
   private static Model skipToNow(Model model) {
     return toNow(model)
-        .change(
-            model.chat().current(),
-            room -> room.unread() > 0 ? room.phase(Reading.Phase.SKIPPING) : room);
+        .changeShown(room -> room.unread() > 0 ? room.phase(Reading.Phase.SKIPPING) : room);
   }
 
   static Model wantOlder(Model model) {
-    return model.change(model.chat().current(), Conversation::wantingOlder);
+    return model.changeShown(Conversation::wantingOlder);
   }
 }

@@ -24,7 +24,7 @@ final class MessageLinks {
 
   /** {@code ^O}: opens the last link of the conversation. */
   static Step openLast(Model model) {
-    return model.chat().currentRoom().lines().reversed().stream()
+    return model.chat().shown().lines().reversed().stream()
         .filter(Line::isSaid)
         .flatMap(line -> Paragraph.pieces(line.text(), KnownNames.NOTHING).reversed().stream())
         .flatMap(piece -> piece.url().stream())
@@ -83,7 +83,7 @@ final class MessageLinks {
       case Outcome.Done(ChatEvent message) ->
           Prompts.isAsking(model)
               ? Step.of(model.note("answer the question first, then open the link again"))
-              : picker.open(Prompts.back(model), message.conversation(), message.index());
+              : picker.open(Prompts.back(model), message);
       case Outcome.Failed<?> failed ->
           Step.of(model.error("can't open the message: " + failed.detail()));
     };
@@ -99,7 +99,7 @@ final class MessageLinks {
   /** Returns the last message here, or the last one of a person if the name isn't empty. */
   static Optional<Line> last(Model model, String name) {
     String author = name.replaceFirst("^@", "");
-    return model.chat().currentRoom().lines().reversed().stream()
+    return model.chat().shown().lines().reversed().stream()
         .filter(line -> line.isSaid() && !line.isTakenBack())
         .filter(line -> author.isEmpty() || author.equalsIgnoreCase(line.user()))
         .findFirst();

@@ -209,7 +209,7 @@ final class Moderation {
     if (name.isEmpty() || !isRoom(model)) {
       return error(model, "/report NAME [REASON] reports the last message of NAME in this room");
     }
-    return model.chat().currentRoom().lines().reversed().stream()
+    return model.chat().shown().lines().reversed().stream()
         .filter(line -> line.isSaid() && line.user().equals(name) && !line.isTakenBack())
         .findFirst()
         .map(

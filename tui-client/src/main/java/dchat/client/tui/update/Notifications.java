@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.ProfileCalls;
+import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Level;
@@ -14,6 +15,7 @@ import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Settings;
 import dchat.client.tui.model.Step;
 import dchat.client.unicode.Grapheme;
@@ -52,16 +54,19 @@ final class Notifications {
         Optional.of(event.conversation()).filter(model.chat()::has).map(model.chat()::room);
     boolean calls =
         switch (event.type()) {
-          case CHAT -> model.reader().isCalledBy(Line.of(event));
+          case CHAT -> event.cause().isPresent() || model.reader().isCalledBy(Line.of(event));
           case MESSAGE_EDIT ->
-              event.cause().isPresent()
-                  && room.flatMap(known -> known.message(event.id()))
+              event.cause().filter(cause -> cause != Cause.THREAD).isPresent()
+                  && room.flatMap(known -> edited(known, event.id()))
                       .flatMap(Line::cause)
+                      .filter(cause -> cause != Cause.THREAD)
                       .isEmpty();
           default -> event.cause().isPresent();
         };
     boolean isMessage =
-        event.type() == ChatEvent.Type.CHAT && room.map(Conversation::isJoined).orElse(true);
+        event.type() == ChatEvent.Type.CHAT
+            && !event.isOnlyInThread()
+            && room.map(Conversation::isJoined).orElse(true);
     return !model.reader().is(event.user())
         && switch (model.listing().level(event.conversation())) {
           case ALL -> calls || isMessage;
@@ -70,6 +75,15 @@ final class Notifications {
           case MUTED -> calls;
           case NOTHING -> false;
         };
+  }
+
+  private static Optional<Line> edited(Conversation room, String id) {
+    return room.message(id)
+        .or(
+            () ->
+                room.threads().states().values().stream()
+                    .flatMap(thread -> thread.replies().message(id).stream())
+                    .findFirst());
   }
 
   /**
@@ -84,10 +98,21 @@ final class Notifications {
     // The marker of an empty room may be past the entry that has added the reader.
     boolean read =
         event.type() != ChatEvent.Type.ROOM_ADD
+            && !event.isOnlyInThread()
             && model.chat().has(conversation)
             && model.chat().room(conversation).isMarked(event.index());
-    boolean seen = Marks.isWatching(model, conversation) && !Keys.isPage(model.pane().mode());
+    boolean seen =
+        Marks.isWatching(model, place -> shows(model, place, event))
+            && !Keys.isPage(model.pane().mode());
     return young && !read && !seen && model.chat().attention().pause(model.now()).isEmpty();
+  }
+
+  /** An edit doesn't name its thread, so only the message itself shows that it is on the screen. */
+  private static boolean shows(Model model, Place place, ChatEvent event) {
+    return event.type() == ChatEvent.Type.MESSAGE_EDIT
+        ? place.conversation().equals(event.conversation())
+            && model.chat().in(place).message(event.id()).isPresent()
+        : place.shows(event);
   }
 
   /** Rings once for messages that come at the same time. */
@@ -103,7 +128,9 @@ final class Notifications {
         model.ui(model.ui().rang(model.now())),
         new Cmd.Bell(),
         new Cmd.Notify(
-            room + model.chat().displayNames().of(event.user()),
+            room
+                + model.chat().displayNames().of(event.user())
+                + (event.root().isPresent() ? " in a thread" : ""),
             Grapheme.fit(Sanitizer.line(text), LONGEST_TEXT),
             model.ui().settings().notifyCommand()));
   }

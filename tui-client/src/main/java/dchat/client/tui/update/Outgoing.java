@@ -6,14 +6,21 @@ import dchat.client.api.Progress;
 import dchat.client.api.Reply;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.threads.ThreadRoot;
+import dchat.client.api.threads.ThreadSummary;
+import dchat.client.api.threads.Threading;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.ThreadState;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
@@ -35,20 +42,29 @@ public final class Outgoing {
 
   private Outgoing() {}
 
-  /** Posts a message in the current conversation or another one. */
+  /** Posts a message in any conversation, outside its threads. */
   static Step say(Model model, String id, ConversationId conversation, String text) {
-    return say(model, id, conversation, text, Optional.empty());
+    return say(model, new Command.Say(id, model.me().orElse(""), conversation, text));
   }
 
   /**
-   * @param replyTo the id of the message that this one answers
+   * Posts a message in the conversation or thread that has the keyboard. "Also send to the room" is
+   * for one reply.
+   *
+   * @param replyTo the id of the message that this one quotes
    */
-  static Step say(
-      Model model, String id, ConversationId conversation, String text, Optional<String> replyTo) {
+  static Step sayHere(Model model, String id, String text, Optional<String> replyTo) {
+    Pane pane = model.pane();
+    return say(
+        model.pane(pane.alsoInRoom(false)),
+        new Command.Say(id, model.me().orElse(""), pane.conversation(), text, replyTo)
+            .in(pane.thread()));
+  }
+
+  private static Step say(Model model, Command.Say say) {
+    ConversationId conversation = say.conversation();
     Model there = conversation.isDirect() ? model.chat(model.chat().withRoom(conversation)) : model;
-    return add(
-        Statuses.written(there, conversation, text),
-        new Command.Say(id, model.me().orElse(""), conversation, text, replyTo));
+    return add(Statuses.written(there, conversation, say.text()), say);
   }
 
   static Step add(Model model, Command command) {
@@ -76,10 +92,10 @@ public final class Outgoing {
 
   /** Adds the stored messages before the current ones, to be sent in this order. */
   static Step onRecalled(Model model, Msg.Recalled recalled) {
-    Map<ConversationId, Draft> drafts = new HashMap<>();
+    Map<Place, Draft> drafts = new HashMap<>();
     recalled
         .drafts()
-        .forEach((key, text) -> drafts.put(ConversationId.parse(key), Draft.of(Editor.of(text))));
+        .forEach((key, text) -> drafts.put(Place.parse(key), Draft.of(Editor.of(text))));
     Model with =
         model
             .outbox(model.outbox().recalled(recalled.lines()).onDisk(recalled.onDisk()))
@@ -96,7 +112,11 @@ public final class Outgoing {
     // Before the first snapshot, that snapshot tells what has become of the rooms.
     boolean started = model.chat().lastIndex() != Line.LOCAL;
     return RoomLookup.check(
-            with, drafts.keySet().stream().filter(id -> started && !model.chat().has(id)))
+            with,
+            drafts.keySet().stream()
+                .map(Place::conversation)
+                .distinct()
+                .filter(id -> started && !model.chat().has(id)))
         .then(Outgoing::pump);
   }
 
@@ -168,7 +188,7 @@ public final class Outgoing {
    */
   private static Model said(Model model, Command.Say say, long index, boolean replayed) {
     ConversationId conversation = say.conversation();
-    if (replayed && !isShown(model, conversation, index)) {
+    if (replayed && !isShown(model, Place.of(say), index)) {
       // Its time is unknown, because it was committed before the part of the log that was read.
       return model.note("committed before, as entry " + index + ": " + start(say.shown()));
     }
@@ -180,30 +200,64 @@ public final class Outgoing {
             say.user(),
             Sanitizer.text(say.shown()),
             say.id(),
-            MessageDetails.answering(
-                say.replyTo().flatMap(id -> quote(model, conversation, id)), say.files()));
+            details(model, say));
     Model shown = model.chat(model.chat().withOwn(conversation, line));
     return conversation.isDirect() && !conversation.equals(model.chat().current())
         ? shown.note("to " + conversation.label() + ": " + start(say.shown()))
         : shown;
   }
 
-  private static Optional<MessageDetails.Quote> quote(
-      Model model, ConversationId conversation, String id) {
-    return model.chat().has(conversation)
-        ? model.chat().room(conversation).message(id).map(Line::quoted)
-        : Optional.empty();
+  private static MessageDetails details(Model model, Command.Say say) {
+    Place place = Place.of(say);
+    MessageDetails details =
+        MessageDetails.answering(
+            say.replyTo()
+                .flatMap(id -> lines(model, place).flatMap(there -> there.message(id)))
+                .map(Line::quoted),
+            say.files());
+    return say.thread()
+        .map(
+            thread ->
+                details
+                    .flagged(Map.of(MessageDetails.ALSO_IN_ROOM, thread.alsoInRoom()))
+                    .in(
+                        Threading.replyTo(
+                            model
+                                .chat()
+                                .thread(place)
+                                .flatMap(ThreadState::root)
+                                .map(
+                                    root ->
+                                        new ThreadRoot(
+                                            root.id(),
+                                            root.index(),
+                                            root.user(),
+                                            root.text(),
+                                            root.summary()))
+                                .orElse(
+                                    new ThreadRoot(
+                                        thread.id(), 0, "", "...", ThreadSummary.NONE)))))
+        .orElse(details);
+  }
+
+  private static Optional<Conversation> lines(Model model, Place place) {
+    boolean isKnown =
+        place.isThread()
+            ? model.chat().thread(place).isPresent()
+            : model.chat().has(place.conversation());
+    return isKnown ? Optional.of(model.chat().in(place)) : Optional.empty();
   }
 
   /**
-   * Returns whether the message has arrived or will arrive, with the event stream or when the
-   * conversation is loaded.
+   * Returns whether the message has arrived or will arrive, with the event stream or when its
+   * conversation or thread is loaded.
    */
-  private static boolean isShown(Model model, ConversationId conversation, long index) {
+  private static boolean isShown(Model model, Place place, long index) {
+    boolean isPaged = place.isThread() || place.conversation().isDirect();
     return index > model.chat().lastIndex()
-        || !model.chat().has(conversation)
-        || model.chat().room(conversation).has(index)
-        || conversation.isDirect() && !model.chat().room(conversation).loaded().covers(index);
+        || lines(model, place)
+            .map(there -> there.has(index) || isPaged && !there.loaded().covers(index))
+            .orElse(true);
   }
 
   private static String start(String text) {

@@ -39,7 +39,7 @@ final class Pages {
     List<ChatEvent> hits = search.hits();
     if (!hits.isEmpty() && key.name() == Key.Name.ENTER) {
       ChatEvent hit = hits.get(search.chosen());
-      return picker.open(Prompts.back(model), hit.conversation(), hit.index());
+      return picker.open(Prompts.back(model), hit);
     }
     if (!hits.isEmpty() && (key.name() == Key.Name.UP || key.name() == Key.Name.DOWN)) {
       int step = key.name() == Key.Name.UP ? -1 : 1;

@@ -3,6 +3,7 @@ package dchat.client.tui.update;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.files.SharedFile;
+import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
@@ -18,12 +19,16 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.ThreadTarget;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.Timeline;
+import dchat.client.tui.view.Viewport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -48,15 +53,25 @@ final class Picker {
         : show(model, messages.getLast().index());
   }
 
+  /** Goes to a message. A reply is shown in its thread. */
+  Step open(Model model, ChatEvent message) {
+    return message.root().isPresent()
+        ? ThreadPanes.open(model, ThreadTarget.of(message), this)
+        : open(model, message.conversation(), message.index());
+  }
+
   /** Opens a conversation at one message, which may have to be loaded. */
   Step open(Model model, ConversationId conversation, long index) {
     if (!conversation.isDirect() && !model.chat().has(conversation)) {
       return RoomLookup.find(model, conversation, new Cmd.Purpose.Show(index));
     }
     Model there = Rooms.enter(model.chat(model.chat().withRoom(conversation)), conversation);
-    // Somebody has looked for words in it.
-    return Step.of(
-        seek(there.pane(there.pane().mode(new Mode.Picking(index)).unfolded(index, true))));
+    return Step.of(choose(there, index));
+  }
+
+  /** Chooses a message of the pane, and unfolds it, because somebody has looked for words in it. */
+  Model choose(Model model, long index) {
+    return seek(model.pane(model.pane().mode(new Mode.Picking(index)).unfolded(index, true)));
   }
 
   /** Shows the chosen message. If it isn't loaded, the part of the conversation around it is. */
@@ -64,7 +79,7 @@ final class Picker {
     if (!(model.pane().mode() instanceof Mode.Picking(long index))) {
       return model;
     }
-    Conversation room = model.chat().currentRoom();
+    Conversation room = model.chat().shown();
     if (room.has(index)) {
       return show(model, index);
     }
@@ -73,7 +88,7 @@ final class Picker {
     }
     return room.loaded().covers(index)
         ? Prompts.back(model).error("this message doesn't exist any more")
-        : model.change(room.id(), r -> r.at(index));
+        : model.changeShown(r -> r.at(index));
   }
 
   /** Adds a part of a conversation, and keeps the text in place. */
@@ -85,19 +100,25 @@ final class Picker {
         model.change(
             came.conversation(),
             conversation -> conversation.answered(came.part(), came.outcome()));
-    if (!came.conversation().equals(model.chat().current())) {
-      return next;
-    }
-    if (came.outcome() instanceof Outcome.Failed<?> failed) {
-      if (came.part() instanceof Part.Around) {
+    Place room = Place.of(came.conversation());
+    return model.chat().isOpen(came.conversation())
+        ? next.inPaneOf(room, m -> afterPart(model.focus(room), m, came.part(), came.outcome()))
+        : next;
+  }
+
+  /** Keeps the text of a pane in place after a page has arrived, or says why none has. */
+  Model afterPart(Model model, Model next, Part part, Outcome<?> outcome) {
+    if (outcome instanceof Outcome.Failed<?> failed) {
+      if (part instanceof Part.Around) {
         return Prompts.back(next).error(failed.detail());
       }
       // The stream reports deleted rooms.
-      return failed instanceof Outcome.Rejected && came.conversation().isDirect()
+      return failed instanceof Outcome.Rejected
+              && (next.chat().current().isDirect() || next.chat().place().isThread())
           ? next.error(failed.detail())
           : next;
     }
-    return seek(came.part() instanceof Part.After ? inPlace(model, next) : next);
+    return seek(part instanceof Part.After ? inPlace(model, next) : next);
   }
 
   private static Model showPins(Model model, Msg.PartCame came) {
@@ -117,7 +138,7 @@ final class Picker {
   /** Scrolls back by the rows that were added below, if the reader isn't at the end. */
   Model inPlace(Model before, Model after) {
     Pane.Scroll scroll = before.pane().scroll();
-    Optional<Line> last = before.chat().currentRoom().loaded().last();
+    Optional<Line> last = before.chat().shown().loaded().last();
     if (last.isEmpty()) {
       return after;
     }
@@ -128,6 +149,31 @@ final class Picker {
     return after.pane(after.pane().scroll(scroll.back() + added, scroll.below()));
   }
 
+  /**
+   * Keeps the last line that the conversation shows in its row, when rows above or below change.
+   */
+  Model roomInPlace(Model before, Model after) {
+    Place room = Place.of(before.chat().current());
+    Model old = before.focus(room);
+    Pane.Scroll scroll = old.pane().scroll();
+    List<Line> shown = scroll.back() == 0 ? List.of() : Viewport.of(timeline, old).shown();
+    if (shown.isEmpty()) {
+      return after;
+    }
+    long anchor = shown.getLast().index();
+    int was = timeline.rowsBelow(old, anchor, Layout.of(old).timelineWidth() - 1);
+    return after.inPaneOf(
+        room,
+        m ->
+            m.pane(
+                m.pane()
+                    .scroll(
+                        scroll.back()
+                            - was
+                            + timeline.rowsBelow(m, anchor, Layout.of(m).timelineWidth() - 1),
+                        scroll.below())));
+  }
+
   Step press(Model model, long index, Key key) {
     List<Line> messages = messages(model);
     Optional<Line> chosen = messages.stream().filter(line -> line.index() == index).findFirst();
@@ -135,6 +181,15 @@ final class Picker {
       return Step.of(Prompts.back(model));
     }
     Line line = chosen.get();
+    if (key.equals(Key.ofChar("t")) || key.equals(Key.control('t'))) {
+      return model.chat().place().isThread()
+          ? Step.of(Prompts.back(model))
+          : ThreadPanes.open(model, ThreadTarget.of(model.chat().current(), line), this);
+    }
+    if (line.isTakenBack() && !isMove(key)) {
+      return Step.of(
+          Prompts.back(model).error("this message was deleted; only its thread is left"));
+    }
     return switch (key.name()) {
       case UP -> Step.of(move(model, messages, line, -1));
       case DOWN -> Step.of(move(model, messages, line, 1));
@@ -147,6 +202,12 @@ final class Picker {
       case CHAR -> key.isPlainChar() ? letter(model, messages, line, key.text()) : Step.of(model);
       default -> Step.of(model);
     };
+  }
+
+  private static boolean isMove(Key key) {
+    return key.isPlainChar()
+        ? Set.of("j", "k", "q").contains(key.text())
+        : key.name() != Key.Name.ENTER && key.name() != Key.Name.DELETE;
   }
 
   private Step letter(Model model, List<Line> messages, Line line, String letter) {
@@ -165,7 +226,7 @@ final class Picker {
               : Attachments.save(Prompts.back(model), line, true);
       case "g" -> MessageLinks.openIn(Prompts.back(model), line);
       case "l" -> Step.of(Prompts.back(model), new Cmd.CopyLink(line.index()));
-      case "u" -> ReadCommands.markUnread(Prompts.back(model), line.index());
+      case "u" -> ReadCommands.markUnread(Prompts.back(model), line);
       case "b" -> SavedMessages.save(Prompts.back(model), line);
       case "+" -> Step.of(write(model, Mode.Act.REACTION, line));
       case "q" -> Step.of(Prompts.back(model));
@@ -189,9 +250,7 @@ final class Picker {
   }
 
   private static List<Line> messages(Model model) {
-    return model.chat().currentRoom().lines().stream()
-        .filter(line -> line.isSaid() && !line.isTakenBack())
-        .toList();
+    return model.chat().shown().lines().stream().filter(Line::isChoosable).toList();
   }
 
   private Model move(Model model, List<Line> messages, Line from, int step) {
@@ -205,7 +264,7 @@ final class Picker {
   private Model show(Model model, long index) {
     Model picking = model.mode(new Mode.Picking(index));
     Pane pane = picking.pane();
-    int height = Layout.of(picking).height();
+    int height = Layout.of(picking).timelineHeight();
     int below = timeline.rowsBelow(picking, index, Layout.of(picking).timelineWidth() - 1);
     boolean visible = below >= pane.scroll().back() && below < pane.scroll().back() + height - 2;
     return visible
@@ -277,7 +336,7 @@ final class Picker {
     ConversationId conversation = model.chat().current();
     String id = about.line().id();
     return switch (about.act()) {
-      case REPLY -> Outgoing.say(typing, newId.get(), conversation, text, Optional.of(id));
+      case REPLY -> Outgoing.sayHere(typing, newId.get(), text, Optional.of(id));
       case EDIT ->
           text.equals(about.line().text())
               ? Step.of(typing)

@@ -191,7 +191,14 @@ final class Prompts {
     }
     Step step = Step.of(typing);
     for (String portion : TextSplitter.of(text)) {
-      step = step.then(m -> Outgoing.say(m, newId.get(), conversation, portion));
+      step =
+          step.then(
+              m ->
+                  Outgoing.sayHere(
+                      m.pane(m.pane().alsoInRoom(typing.pane().alsoInRoom())),
+                      newId.get(),
+                      portion,
+                      Optional.empty()));
     }
     return step;
   }

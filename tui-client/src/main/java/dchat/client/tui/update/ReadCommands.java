@@ -4,10 +4,16 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
 import dchat.client.api.rooms.AttentionCalls;
+import dchat.client.api.threads.UnreadThread;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
+import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.ThreadChanges;
+import dchat.client.tui.model.ThreadTarget;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
@@ -16,10 +22,18 @@ import java.util.function.UnaryOperator;
 final class ReadCommands {
   private ReadCommands() {}
 
-  /** Goes to the next conversation with unread messages, or on in this one. */
+  /** Goes to the next unread messages: to those with a badge, to threads, and then to the rest. */
   static Step next(Model model, Picker picker) {
     Optional<ConversationId> next = model.listing().nextUnread();
     Conversation here = model.chat().currentRoom();
+    boolean isCalled = next.filter(id -> model.listing().badge(id) > 0).isPresent();
+    List<UnreadThread> threads = model.listing().threads();
+    if (!isCalled && !threads.isEmpty()) {
+      ThreadTarget target = ThreadTarget.of(threads.getFirst());
+      return target.place().equals(model.chat().place())
+          ? Step.of(more(model))
+          : ThreadPanes.open(model, target, picker);
+    }
     if (next.isEmpty()) {
       return Step.of(model);
     }
@@ -31,13 +45,15 @@ final class ReadCommands {
         mention.orElse(0) > here.reading().start()
             && here.lines().stream()
                 .anyMatch(line -> line.index() == mention.getAsLong() && line.isSaid());
-    return isFurther ? picker.open(model, here.id(), mention.getAsLong()) : Step.of(more(model));
+    return isFurther
+        ? picker.open(model, here.id(), mention.getAsLong())
+        : Step.of(more(Rooms.enter(model, here.id())));
   }
 
-  /** Goes to the first unread message of the current conversation. */
+  /** Goes to the first unread message of the pane. */
   static Model more(Model model) {
-    return model.chat().currentRoom().reading().hasNews()
-        ? model.change(model.chat().current(), Conversation::entered)
+    return model.chat().shown().reading().hasNews()
+        ? model.changeShown(Conversation::entered)
         : model.note("there are no unread messages here");
   }
 
@@ -54,9 +70,11 @@ final class ReadCommands {
     return switch (argument) {
       case "" ->
           Step.of(
-              Keys.toNow(model.change(here, room -> room.cleared(upTo)))
+              Keys.toNow(model.changeShown(room -> room.cleared(upTo)))
                   .marks(model.marks().hurried())
-                  .note(here.label() + " is marked as read"));
+                  .note(
+                      (model.chat().place().isThread() ? "the thread" : here.label())
+                          + " is marked as read"));
       case "all" -> readAll(model, upTo);
       default -> Step.of(model.error("/read marks this conversation as read, /read all every one"));
     };
@@ -64,7 +82,7 @@ final class ReadCommands {
 
   private static Step readAll(Model model, long upTo) {
     if (!model.hasOwnRooms()) {
-      return Step.of(allRead(model, room -> room.cleared(upTo)));
+      return Step.of(allRead(model, upTo, room -> room.cleared(upTo)));
     }
     return Step.of(
         model,
@@ -75,25 +93,28 @@ final class ReadCommands {
                 Step.of(
                     outcome instanceof Outcome.Failed<Reply> failed
                         ? m.error("can't mark everything as read: " + failed.detail())
-                        : Badges.stale(allRead(m, room -> room.marked(upTo, m.reader()))))));
+                        : Badges.stale(allRead(m, upTo, room -> room.marked(upTo, m.reader()))))));
   }
 
-  private static Model allRead(Model model, UnaryOperator<Conversation> change) {
+  private static Model allRead(Model model, long upTo, UnaryOperator<Conversation> change) {
     Model read = model;
     for (ConversationId id : model.chat().ids()) {
-      read = read.change(id, change);
+      read =
+          read.change(id, room -> ThreadChanges.allRead(change.apply(room), upTo, model.reader()));
     }
     return Keys.toNow(read).note("everything is marked as read");
   }
 
-  /** Makes a message of the current conversation and all later ones unread again. */
-  static Step markUnread(Model model, long index) {
+  /** Makes a message of the pane and all later ones unread again. */
+  static Step markUnread(Model model, Line line) {
+    long index = line.index();
     ConversationId here = model.chat().current();
-    if (!model.chat().currentRoom().isJoined()) {
+    Place place = line.isOnlyInThread() ? model.chat().place() : Place.of(here);
+    if (!model.chat().in(place).isJoined()) {
       return Step.of(
           model.error("only rooms that you have joined can be unread; /join joins this one"));
     }
-    Model back = model.change(here, room -> room.unreadAfter(index - 1, model.reader()));
+    Model back = model.change(place, room -> room.unreadAfter(index - 1, model.reader()));
     String done = "marked as unread from there on";
     if (!model.hasOwnRooms()) {
       return Step.of(back.note(done));

@@ -1,6 +1,5 @@
 package dchat.client.tui.update;
 
-import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Activity;
 import dchat.client.api.rooms.AttentionCalls;
@@ -10,8 +9,11 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Reading;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.ThreadState;
 import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.Viewport;
 import java.util.ArrayList;
@@ -20,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Opens a conversation at its first unread message, and counts as read what is on the screen. */
 final class ReadingPosition {
@@ -29,38 +32,54 @@ final class ReadingPosition {
     this.timeline = timeline;
   }
 
-  /** Follows a change of the model. */
+  /** Follows a change of the model, in each pane on the screen. */
   Step update(Model before, Model after) {
-    Model model = open(after);
-    boolean same =
-        before.chat().currentRoom() == model.chat().currentRoom()
-            && before.pane().scroll().equals(model.pane().scroll())
-            && before.pane().mode() == model.pane().mode()
-            && before.ui() == model.ui();
-    return same ? Step.of(model) : look(model);
+    Step step = Step.of(after);
+    boolean isCovered = Keys.isPage(after.pane().mode());
+    for (Pane pane : after.visible()) {
+      Place place = pane.place();
+      if (after.chat().thread(place).map(ThreadState::isCounted).orElse(true)) {
+        step =
+            step.then(m -> Step.of(open(m.focus(place))))
+                .then(m -> isCovered || isSame(before, m) ? Step.of(m) : look(m))
+                .then(m -> Step.of(m.focus(after.chat().place())));
+      }
+    }
+    return step;
+  }
+
+  private static boolean isSame(Model before, Model after) {
+    Pane pane = after.pane();
+    return before.chat().currentRoom() == after.chat().currentRoom()
+        && before.ui() == after.ui()
+        && before.isVisible(pane.place())
+        && before
+            .chat()
+            .panes()
+            .showing(pane.place())
+            .filter(old -> old.scroll().equals(pane.scroll()) && old.mode() == pane.mode())
+            .isPresent();
   }
 
   private Model open(Model model) {
-    Conversation room = model.chat().currentRoom();
+    Conversation room = model.chat().shown();
     Reading.Phase phase = room.reading().phase();
     if (phase != Reading.Phase.OPENING && phase != Reading.Phase.LOADING) {
       return model;
     }
     if (model.pane().mode() instanceof Mode.Picking || !room.reading().hasNews()) {
-      return model.change(room.id(), r -> r.phase(Reading.Phase.READING));
+      return model.changeShown(r -> r.phase(Reading.Phase.READING));
     }
     if (room.loaded().isJumping()) {
       return model;
     }
     long start = room.reading().start();
     if (phase == Reading.Phase.OPENING && !room.loaded().covers(start)) {
-      return model.change(room.id(), r -> r.at(start).phase(Reading.Phase.LOADING));
+      return model.changeShown(r -> r.at(start).phase(Reading.Phase.LOADING));
     }
-    Model marked = withRule(model.change(room.id(), r -> r.phase(Reading.Phase.READING)));
+    Model marked = withRule(model.changeShown(r -> r.phase(Reading.Phase.READING)));
     long first =
-        start <= room.reading().seen()
-            ? start
-            : marked.chat().currentRoom().newSince().orElse(start);
+        start <= room.reading().seen() ? start : marked.chat().shown().newSince().orElse(start);
     return marked
         .pane(marked.pane().scroll(Viewport.of(timeline, marked).backTo(first), 0))
         .marks(marked.marks().hurried());
@@ -68,25 +87,25 @@ final class ReadingPosition {
 
   /** Puts "new" above the first unread message. */
   private static Model withRule(Model model) {
-    Conversation room = model.chat().currentRoom();
+    Conversation room = model.chat().shown();
     OptionalLong first =
         room.unread() == 0 ? OptionalLong.empty() : room.firstUnread(model.reader());
-    return model.change(room.id(), r -> r.reading(r.reading().since(first)));
+    return model.changeShown(r -> r.reading(r.reading().since(first)));
   }
 
   private Step look(Model model) {
-    Conversation room = model.chat().currentRoom();
+    Conversation room = model.chat().shown();
     Reading reading = room.reading();
     boolean skips = reading.phase() == Reading.Phase.SKIPPING;
     boolean hasMore =
         reading.hasNews()
+            || mentions(model) > 0
             || room.loaded().last().filter(line -> line.index() > reading.seen()).isPresent();
     boolean isLoaded =
         !room.loaded().isJumping() && (room.loaded().last().isPresent() || !room.loaded().older());
     if (!(skips || reading.phase() == Reading.Phase.READING && hasMore)
         || !isLoaded
-        || !Marks.isAttentive(model)
-        || Keys.isPage(model.pane().mode())) {
+        || !Marks.isAttentive(model)) {
       return Step.of(model);
     }
     List<Line> shown = Viewport.of(timeline, model).shown();
@@ -106,14 +125,22 @@ final class ReadingPosition {
     return step.then(
         m ->
             Step.of(
-                m.change(room.id(), r -> r.seen(end, m.reader()).phase(Reading.Phase.READING))
+                m.changeShown(r -> r.seen(end, m.reader()).phase(Reading.Phase.READING))
                     .marks(waited ? m.marks().hurried() : m.marks())));
+  }
+
+  /** Returns the number of unread items of Activity in the pane's conversation or thread. */
+  private static int mentions(Model model) {
+    Place place = model.chat().place();
+    return place.isThread()
+        ? model.chat().attention().threads().mentions(place)
+        : model.chat().shown().mentions();
   }
 
   /** Marks the items of Activity that are on the screen as read, wherever the marker is. */
   private static Step readMentions(Model model, List<Line> shown) {
-    Conversation room = model.chat().currentRoom();
-    if (!model.hasOwnRooms() || room.mentions() == 0) {
+    Conversation room = model.chat().shown();
+    if (!model.hasOwnRooms() || mentions(model) == 0) {
       return Step.of(model);
     }
     // Being added to a room is an item, but may have no line. It lies between two lines, or beyond.
@@ -139,16 +166,18 @@ final class ReadingPosition {
     return model.chat().attention().checked().containsAll(items)
         ? Step.of(model)
         : Step.of(
-            model.attention(old -> old.checked(items)),
-            findItems(model, new Range(room.id(), from, to), OptionalLong.empty()));
+            model.attention(
+                old ->
+                    old.checked(
+                        Stream.concat(old.checked().stream(), items.stream())
+                            .collect(Collectors.toSet()))),
+            findItems(model, new Range(model.chat().place(), from, to), OptionalLong.empty()));
   }
 
-  /** The messages of a conversation between two log indexes, including these. */
-  private record Range(ConversationId conversation, long from, long to) {
+  /** The messages of a pane between two log indexes, including these. */
+  private record Range(Place place, long from, long to) {
     boolean contains(ChatEvent message) {
-      return message.conversation().equals(conversation)
-          && from <= message.index()
-          && message.index() <= to;
+      return place.shows(message) && from <= message.index() && message.index() <= to;
     }
   }
 

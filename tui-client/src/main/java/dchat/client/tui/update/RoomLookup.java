@@ -9,6 +9,7 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Renames;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.ThreadTarget;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,6 +45,10 @@ final class RoomLookup {
       case Cmd.Purpose.Join() -> sayIfArchived(Rooms.enter(known, room.id()));
       case Cmd.Purpose.Unarchive() -> Rooms.enter(known, room.id());
       case Cmd.Purpose.Show(long index) -> picker.open(known, room.id(), index).model();
+      case Cmd.Purpose.ShowThread(ThreadTarget target) ->
+          Prompts.isAsking(known)
+              ? known
+              : ThreadPanes.open(known, target.in(room.id()), picker).model();
     };
   }
 
@@ -85,6 +90,7 @@ final class RoomLookup {
   private static Model notFound(Model model, Cmd.FindRoom request, Outcome.Failed<Room> failure) {
     ConversationId id = request.room();
     boolean definite = failure instanceof Outcome.Rejected<Room>;
+    String gone = "there is no room " + id.label() + " any more";
     String unanswered = "can't look for " + id.label() + ": " + failure.detail();
     return switch (request.purpose()) {
       case Cmd.Purpose.Check() ->
@@ -98,8 +104,8 @@ final class RoomLookup {
               failure instanceof Outcome.Unknown<Room>
                   ? "it isn't known whether this took effect: " + failure.detail()
                   : failure.detail());
-      case Cmd.Purpose.Show(long index) ->
-          model.error(definite ? "there is no room " + id.label() + " any more" : unanswered);
+      case Cmd.Purpose.Show(long index) -> model.error(definite ? gone : unanswered);
+      case Cmd.Purpose.ShowThread(ThreadTarget target) -> model.error(definite ? gone : unanswered);
     };
   }
 }

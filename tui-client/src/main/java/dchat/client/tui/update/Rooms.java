@@ -2,15 +2,12 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.messages.ChatEvent;
-import dchat.client.tui.input.Editor;
-import dchat.client.tui.input.History;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
-import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Presence;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Settings;
@@ -25,25 +22,14 @@ final class Rooms {
   /** Enters {@code room}, if it exists. What was typed stays behind; text that was cut doesn't. */
   static Model enter(Model model, ConversationId room) {
     Chat chat = model.chat();
-    if (!chat.has(room) || room.equals(chat.current())) {
+    if (!chat.has(room) || chat.isOpen(room) && chat.panes().thread().isEmpty()) {
       return model;
     }
     Settings settings = model.ui().settings();
 
     return model
-        .chat(model.pane(withoutEarlierLine(model.pane())).chat().entering(room))
+        .chat(chat.entering(room))
         .ui(model.ui().settings(settings.closed(Settings.with(settings.closed(), room, false))));
-  }
-
-  /** An earlier line that is only shown isn't a draft. The text before it belongs to this room. */
-  private static Pane withoutEarlierLine(Pane pane) {
-    History history = pane.history();
-    if (history.isAtEnd()) {
-      return pane;
-    }
-    return history.shows(pane.editor().text())
-        ? pane.editor(Editor.of(history.draft()).withCutOf(pane.editor())).history(history.atEnd())
-        : pane.history(history.draft().isBlank() ? history.atEnd() : history.add(history.draft()));
   }
 
   /** {@code /close}: takes the current conversation off the list. */

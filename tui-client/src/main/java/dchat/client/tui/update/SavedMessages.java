@@ -63,7 +63,7 @@ final class SavedMessages {
     ChatEvent chosen = all.get(page.chosen());
     int screen = SavedPage.perScreen(Layout.of(model).height());
     return switch (key.name()) {
-      case ENTER -> picker.open(Prompts.back(model), chosen.conversation(), chosen.index());
+      case ENTER -> picker.open(Prompts.back(model), chosen);
       case DELETE ->
           Step.of(
               model, new Cmd.SetSaved(new MessageLink(Optional.empty(), chosen.index()), false));

@@ -42,7 +42,8 @@ final class SlashCommands {
   SlashCommands(Supplier<String> newId, Picker picker) {
     this.newId = newId;
     addAttention(picker);
-    addConversations(new RoomCommands(newId), new DirectMessages(newId));
+    addThreads(picker);
+    addConversations(new RoomCommands(newId), new DirectMessages(newId), picker);
     addClient();
     addPeople(new Moderation(newId));
     // What people know from IRC.
@@ -68,11 +69,16 @@ final class SlashCommands {
     add("/rooms [TEXT]", "show the directory of rooms", DirectoryKeys::command);
     add("/join [ROOM]", "join a room and go there", OwnRooms::join);
     add("/room ROOM", "only go there; also by number: /room 2 or /2", RoomCommands::go);
-    add("/leave", "leave this room", inRoom((m, a) -> OwnRooms.leave(m)));
+    add(
+        "/leave",
+        "leave this room or thread",
+        threadOr((m, a) -> ThreadPanes.follow(m, false), inRoom((m, a) -> OwnRooms.leave(m))));
     add(
         "/close",
-        "take this conversation off the list",
-        (m, a) -> Step.of(Rooms.close(m)).then(OwnRooms::moveToAccount));
+        "take this conversation off the list; close a thread",
+        threadOr(
+            local((m, a) -> ThreadPanes.close(m, picker)),
+            (m, a) -> Step.of(Rooms.close(m)).then(OwnRooms::moveToAccount)));
     add(
         "/star [ROOM]",
         "put this conversation at the top of the list",
@@ -84,7 +90,24 @@ final class SlashCommands {
     add("/pause [END or off]", "pause notifications: /pause 2h, /pause 9:00", Notifications::pause);
   }
 
-  private void addConversations(RoomCommands rooms, DirectMessages directs) {
+  private void addThreads(Picker picker) {
+    add(
+        "/thread [LINK or NAME]",
+        "open or start the thread of a message (^T)",
+        (m, a) -> ThreadPanes.command(m, a, picker));
+    add(
+        "/also",
+        "also send the next reply to the room (Alt-s)",
+        local((m, a) -> ThreadPanes.toggleAlso(m)));
+    add("/follow", "follow the open thread", (m, a) -> ThreadPanes.follow(m, true));
+    add("/unfollow", "leave it", (m, a) -> ThreadPanes.follow(m, false));
+    add(
+        "/threads [unread] [N]",
+        "list followed threads (F2); open number N",
+        (m, a) -> ThreadList.command(m, a, picker));
+  }
+
+  private void addConversations(RoomCommands rooms, DirectMessages directs, Picker picker) {
     add("/create NEW", "create a public room", rooms::create);
     add("/rename NEW", "rename this room", inRoom(member(RoomCommands::rename)));
     add("/archive", "make this room read-only and hide it", inRoom(member(RoomCommands::archive)));
@@ -114,7 +137,7 @@ final class SlashCommands {
         member(SavedMessages::command));
     add("/del", "delete your last message here", inRoom((m, a) -> directs.askToTakeBack(m)));
     add("/retry", "send rejected messages again", (m, a) -> Waiting.retry(m));
-    add("/edit", "edit a waiting message", (m, a) -> Waiting.edit(m));
+    add("/edit", "edit a waiting message", (m, a) -> Waiting.edit(m, picker));
     add("/drop [all]", "discard a waiting message", Waiting::drop);
   }
 
@@ -237,6 +260,10 @@ final class SlashCommands {
             .orElseGet(() -> handler.run(model, argument));
   }
 
+  private static Handler threadOr(Handler inThread, Handler otherwise) {
+    return (m, a) -> (m.chat().place().isThread() ? inThread : otherwise).run(m, a);
+  }
+
   private static Handler member(Handler handler) {
     return (model, argument) ->
         model.identity() instanceof Identity.Member
@@ -274,7 +301,8 @@ final class SlashCommands {
         .map(why -> Step.of(model.error(why)))
         .orElseGet(
             () ->
-                Outgoing.say(model, newId.get(), conversation, Timeline.action(model.me(), what)));
+                Outgoing.sayHere(
+                    model, newId.get(), Timeline.action(model.me(), what), Optional.empty()));
   }
 
   /** {@code /node}: shows the serving node, or switches to another one. */

@@ -114,8 +114,10 @@ public final class Update {
       case Msg.Exposed exposed -> Step.of(SigningIn.onExposed(model, exposed));
       case Msg.AccountChanged changed -> SigningIn.onAccountChanged(model, changed);
       case Msg.NamesFound found -> FoundNames.onNames(model, found);
-      case Msg.PartCame came ->
-          Step.of(model.inPaneOf(came.conversation(), m -> picker.onPart(m, came)));
+      case Msg.PartCame came -> Step.of(picker.onPart(model, came));
+      case Msg.RepliesCame came -> Step.of(ThreadPanes.onReplies(model, came, picker));
+      case Msg.ThreadFound(Outcome<ChatEvent> outcome) ->
+          ThreadPanes.onFound(model, outcome, picker);
       case Msg.RoomFound found -> Step.of(RoomLookup.onFound(model, found, picker));
       case Msg.Replied replied -> replied.next().apply(model);
       case Msg.Marked marked -> Step.of(Marks.onMarked(model, marked));
@@ -145,7 +147,7 @@ public final class Update {
   private Step onTick(Model model, Instant now) {
     Model later = model.now(now);
     for (Pane pane : model.chat().panes().all()) {
-      later = later.change(pane.conversation(), Conversation::wantingAgain);
+      later = later.change(pane.place(), Conversation::wantingAgain);
     }
     if (isOver(model, now, Link.LONG_ELECTION)) {
       later =
@@ -186,8 +188,7 @@ public final class Update {
       case StreamEvent.OtherChat o -> onOtherChat(model);
       case StreamEvent.Snapshot snapshot ->
           onSnapshot(Renames.follow(model, snapshot.rooms()), snapshot);
-      case StreamEvent.Happened(ChatEvent happened) ->
-          onEvent(followName(model, happened), happened);
+      case StreamEvent.Happened(ChatEvent happened) -> Events.apply(model, happened, scrolling);
       case StreamEvent.Typing(String user, ConversationId conversation) ->
           Step.of(onTyping(model, user, conversation));
       case StreamEvent.PeopleChanged p -> Step.of(model, new Cmd.ReadDisplayNames());
@@ -295,83 +296,6 @@ public final class Update {
         .then(OwnRooms::moveToAccount)
         .then(Update::readRole)
         .then(Outgoing::pump);
-  }
-
-  /** Moves a renamed room, or a direct conversation that the reader has spelled differently. */
-  private static Model followName(Model model, ChatEvent event) {
-    ConversationId id = event.conversation();
-    Optional<ConversationId> old =
-        id.isDirect() && !model.chat().has(id)
-            ? model.chat().roomNamed(id.key())
-            : event.renamedFrom();
-    return old.map(from -> Renames.follow(model, from, id)).orElse(model);
-  }
-
-  private Step onEvent(Model model, ChatEvent event) {
-    ConversationId conversation = event.conversation();
-    if (conversation.isDirect() && !(model.identity() instanceof Identity.Member)) {
-      return Step.of(model);
-    }
-    boolean own = model.outbox().find(event.id()).isPresent();
-    Model after =
-        model
-            .chat(
-                model
-                    .chat()
-                    .with(event, model.reader(), model.now(), model.link().isNew(event.index())))
-            .link(model.link().reached(event.index()))
-            .outbox(model.outbox().without(event.id()))
-            .committed(event.id());
-    if (event.type() == ChatEvent.Type.ROOM_DELETE) {
-      after =
-          after.outbox(
-              after
-                  .outbox()
-                  .heldBack(conversation, conversation.label() + " was closed meanwhile"));
-    }
-    Model before = model.focus(conversation);
-    after =
-        missed(after, event)
-            .inPaneOf(
-                conversation,
-                m ->
-                    scrolling.keepPlace(
-                        before, Rooms.settle(before, m, Optional.of(event)), event));
-    if (own && event.type() == ChatEvent.Type.ROOM_ADD) {
-      after = Rooms.enter(after, conversation);
-    }
-    if (event.type() == ChatEvent.Type.ROOM_DELETE && own) {
-      after = after.note(conversation.label() + " is deleted");
-    }
-    if (event.archived().isPresent() && conversation.equals(after.chat().current())) {
-      after = RoomLookup.sayIfArchived(after);
-    }
-    boolean wrote =
-        event.type() == ChatEvent.Type.CHAT
-            && model.reader().is(event.user())
-            && model.link().isNew(event.index())
-            && model.chat().isOpen(conversation);
-    return Notifications.onEvent(model, Badges.onEvent(model, after, event), event)
-        .then(m -> wrote ? OwnRooms.wrote(m, conversation) : Step.of(m))
-        .then(m -> RoomLookup.check(m, reappeared(model, event)))
-        .then(Outgoing::pump);
-  }
-
-  /** Returns the room that an event puts back on the list, without its topic or its state. */
-  private static Stream<ConversationId> reappeared(Model before, ChatEvent event) {
-    boolean back = Chat.isReturn(event) || event.archived().equals(Optional.of(false));
-    return Stream.of(event.conversation()).filter(id -> back && !before.chat().has(id));
-  }
-
-  /** Marks where the reader stopped reading an open conversation. */
-  private static Model missed(Model model, ChatEvent event) {
-    ConversationId id = event.conversation();
-    boolean missed =
-        event.type() == ChatEvent.Type.CHAT
-            && !model.reader().is(event.user())
-            && model.chat().isOpen(id)
-            && !(id.equals(model.chat().current()) && Marks.isAttentive(model));
-    return missed ? model.change(id, room -> room.missed(event.index())) : model;
   }
 
   private static Model onTyping(Model model, String user, ConversationId conversation) {

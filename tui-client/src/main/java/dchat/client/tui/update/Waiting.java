@@ -2,18 +2,23 @@ package dchat.client.tui.update;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
+import dchat.client.api.threads.ThreadRef;
 import dchat.client.tui.input.Editor;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
+import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.model.ThreadTarget;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.outbox.Upload;
-import dchat.client.tui.view.Timeline;
+import dchat.client.tui.view.Tray;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Slash commands for messages that aren't committed yet. */
 final class Waiting {
@@ -48,7 +53,7 @@ final class Waiting {
   }
 
   /** {@code /edit} puts a waiting message of this room back into the input. */
-  static Step edit(Model model) {
+  static Step edit(Model model, Picker picker) {
     List<Pending> here = here(model).stream().filter(p -> text(p.command()).isPresent()).toList();
     if (here.isEmpty()) {
       return nothing(model);
@@ -59,7 +64,15 @@ final class Waiting {
         .map(
             draft ->
                 giveUp(model, line)
-                    .then(m -> Step.of(typing(m, conversation, draft)))
+                    .then(
+                        m ->
+                            Step.of(
+                                typing(
+                                    m,
+                                    line.command(),
+                                    Tray.place(model, line.command()),
+                                    draft,
+                                    picker)))
                     .then(Outgoing::pump))
         .orElseGet(
             () ->
@@ -79,7 +92,11 @@ final class Waiting {
       case Command.Say say when say.replyTo().isPresent() -> {
         String answered = say.conversation().path(say.replyTo().get());
         yield about(model, say, Mode.Act.REPLY, answered, typed(say.text()))
-            .or(() -> mayBeLoaded(model, say.conversation()) ? Optional.empty() : plain(say));
+            .or(
+                () ->
+                    say.thread().isEmpty() && mayBeLoaded(model, say.conversation())
+                        ? Optional.empty()
+                        : plain(say));
       }
       case Command.Change change when change.body().containsKey("text") ->
           about(model, change, Mode.Act.EDIT, change.path(), change.body().get("text"));
@@ -97,8 +114,14 @@ final class Waiting {
   private static Optional<Draft> about(
       Model model, Command command, Mode.Act act, String path, String text) {
     ConversationId conversation = command.conversation();
-    return Optional.of(conversation).filter(model.chat()::has).stream()
-        .flatMap(name -> model.chat().room(name).lines().stream())
+    Stream<Line> inThread =
+        model.chat().thread(Tray.place(model, command)).stream()
+            .flatMap(thread -> thread.replies().lines().stream());
+    Stream<Line> inRoom =
+        Stream.of(conversation)
+            .filter(model.chat()::has)
+            .flatMap(name -> model.chat().room(name).lines().stream());
+    return Stream.concat(inThread, inRoom)
         .filter(line -> line.isSaid() && conversation.path(line.id()).equals(path))
         .findFirst()
         .map(line -> new Mode.About(act, line, Editor.EMPTY))
@@ -110,8 +133,19 @@ final class Waiting {
     return model.chat().has(conversation) && model.chat().room(conversation).loaded().older();
   }
 
-  private static Model typing(Model model, ConversationId conversation, Draft draft) {
-    Model there = Prompts.withoutAbout(Rooms.enter(model, conversation));
+  /** A reply returns to the input of its thread, even if the thread doesn't exist any more. */
+  private static Model typing(
+      Model model, Command command, Place place, Draft draft, Picker picker) {
+    Model entered =
+        place.equals(model.chat().place())
+            ? model
+            : place.isThread() && model.chat().has(place.conversation())
+                ? ThreadPanes.open(model, ThreadTarget.of(place), picker).model()
+                : Rooms.enter(model, place.conversation());
+    boolean also =
+        command instanceof Command.Say say
+            && say.thread().filter(ThreadRef::alsoInRoom).isPresent();
+    Model there = Prompts.withoutAbout(entered.pane(entered.pane().alsoInRoom(also)));
     // Keep the draft of the message's room in the history, where the Up key finds it.
     Pane kept = there.pane().history(Prompts.remembering(there, there.pane().editor()));
     return there.pane(kept.draft(draft));
@@ -132,14 +166,15 @@ final class Waiting {
 
   private static List<Upload> uploads(Model model) {
     return model.outbox().uploads().stream()
-        .filter(upload -> upload.conversation().equals(model.chat().current()))
+        .filter(upload -> Tray.belongsHere(model, upload))
         .toList();
   }
 
   private static List<Pending> here(Model model) {
-    return model.outbox().pending().stream()
-        .filter(line -> Timeline.belongsHere(model, line))
-        .toList();
+    List<Pending> all = model.outbox().pending();
+    List<Pending> shown = all.stream().filter(line -> Tray.belongsHere(model, line)).toList();
+    // The other pane may show a rejected message, and with it these commands.
+    return shown.isEmpty() ? all.stream().filter(Pending::isRejected).toList() : shown;
   }
 
   /**

@@ -93,9 +93,12 @@ public final class ActivityPage {
           case GROUP -> " mentioned your group in ";
           case HERE -> " wrote @here in ";
           case CHANNEL -> " wrote to everybody in ";
-          case THREAD -> " replied in a thread in ";
+          case THREAD -> " replied in ";
           case ADDED -> " added you to ";
         };
-    return author + deed + names.label(message.conversation(), width / 2);
+    return author
+        + deed
+        + (message.root().isPresent() || item.cause() == Cause.THREAD ? "a thread in " : "")
+        + names.label(message.conversation(), width / 2);
   }
 }

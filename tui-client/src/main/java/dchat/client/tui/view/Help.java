@@ -17,18 +17,21 @@ public final class Help {
           new Entry("Enter, Alt-Enter or ^J", "send; start a new line"),
           new Entry("//text", "send text that begins with a slash"),
           new Entry("^X", "choose a message, then press one of these keys:"),
+          new Entry("  t", "open its thread, or start one"),
           new Entry("  r e d p, 1-6 +", "reply, edit, delete, pin; react"),
           new Entry("  l b u", "copy its link; save it for later; mark it unread"),
           new Entry(
               "  o g s v",
               "open its file or link; go to its link or #room; save its files; view all"),
+          new Entry("^T, Esc", "open the newest thread here; close it"),
+          new Entry("^T or F6, Alt-s", "with a thread: change the pane; also send to the room"),
           new Entry("^O", "open the last link"),
           new Entry(
               "Tab",
               "complete names, groups and :emoji:; on an empty line: choose a room, + new, -"
                   + " delete"),
           new Entry("^N ^P, Alt-1..9", "next, previous, numbered room"),
-          new Entry("F3", "Activity: mentions and replies"),
+          new Entry("F2, F3", "followed threads; Activity: mentions and replies"),
           new Entry("F4, Alt-a", "next conversation with unread messages, mentions first"),
           new Entry("Alt-u", "first unread message here"),
           new Entry(

@@ -8,6 +8,7 @@ import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Draft;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.text.Canvas;
 import dchat.client.tui.text.Tone;
@@ -29,21 +30,51 @@ public final class InputLine {
 
   private static final int LEAST_HINT = 12;
 
+  /** In a narrower pane, the prompt only names the place. */
+  private static final int COLUMNS_FOR_NAME = 70;
+
   private InputLine() {}
 
+  /** The columns of one input. */
+  private record Area(Layout layout, int column, int end) {
+    static Area below(Layout layout) {
+      return layout.inThread()
+          ? new Area(layout, layout.threadColumn() + 1, layout.columns())
+          : new Area(layout, 0, layout.threadColumn());
+    }
+  }
+
+  /** Draws the input. While the reader types, that of the other pane stands beside it. */
   static void draw(Canvas canvas, Model model, Layout layout) {
+    if (!layout.isSplit() || !(model.pane().mode() instanceof Mode.Typing)) {
+      draw(canvas, model, new Area(layout, 0, layout.columns()), promptTone(model.pane().mode()));
+      return;
+    }
+    for (Pane pane : model.visible()) {
+      if (pane != model.pane()) {
+        Model other = model.focus(pane.place()).mode(new Mode.Typing());
+        draw(canvas, other, Area.below(Layout.of(other)), Tone.QUIET);
+      }
+    }
+    // Last, because this sets the cursor.
+    draw(canvas, model, Area.below(layout), Tone.HEADING);
+  }
+
+  private static void draw(Canvas canvas, Model model, Area area, Tone tone) {
+    Layout layout = area.layout();
     int row = layout.inputRow();
-    String prompt = fitting(prompt(model, layout), model.pane().mode(), layout.columns() - 1);
-    int start = canvas.put(row, 1, layout.columns(), prompt, promptTone(model.pane().mode()));
+    String prompt =
+        fitting(prompt(model, layout), model.pane().mode(), area.end() - area.column() - 1);
+    int start = canvas.put(row, area.column() + 1, area.end(), prompt, tone);
     if (!hasEditor(model.pane().mode())) {
       canvas.cursor(row, start);
       return;
     }
     if (layout.inputRows() > 1) {
-      drawLines(canvas, model.pane().editor(), layout, start);
+      drawLines(canvas, model.pane().editor(), area, start);
       return;
     }
-    int space = layout.columns() - start - 1;
+    int space = area.end() - start - 1;
     List<Grapheme> clusters =
         model.pane().editor().clusters().stream().map(InputLine::shown).toList();
     int cursor = model.pane().editor().cursor();
@@ -52,10 +83,10 @@ public final class InputLine {
     for (int i = first; i < clusters.size(); i++) {
       String text = clusters.get(i).text();
       boolean stands = text.equals(BREAK) || text.equals(TAB);
-      at = canvas.put(row, at, text, stands ? Tone.QUIET : Tone.NORMAL);
+      at = canvas.put(row, at, area.end(), text, stands ? Tone.QUIET : Tone.NORMAL);
     }
     canvas.cursor(row, start + width(clusters, first, cursor));
-    drawHint(canvas, InputHint.of(model), row, at + 2, layout.columns() - 1);
+    drawHint(canvas, InputHint.of(model), row, at + 2, area.end() - 1);
   }
 
   private static void drawHint(Canvas canvas, String hint, int row, int from, int end) {
@@ -65,8 +96,9 @@ public final class InputLine {
   }
 
   /** Draws several lines below each other, as many as there is room for. */
-  private static void drawLines(Canvas canvas, Editor editor, Layout layout, int start) {
-    int space = layout.columns() - start - 1;
+  private static void drawLines(Canvas canvas, Editor editor, Area area, int start) {
+    Layout layout = area.layout();
+    int space = area.end() - start - 1;
     int firstLine = Math.max(0, editor.cursorLine() - layout.inputRows() + 1);
     for (int i = 0; i < layout.inputRows(); i++) {
       int line = firstLine + i;
@@ -78,7 +110,7 @@ public final class InputLine {
       int first = here ? firstShown(clusters, editor.cursorInLine(), space) : 0;
       int at = start;
       for (Grapheme cluster : clusters.subList(first, clusters.size())) {
-        at = canvas.put(layout.inputRow() + i, at, cluster.text(), Tone.NORMAL);
+        at = canvas.put(layout.inputRow() + i, at, area.end(), cluster.text(), Tone.NORMAL);
       }
       if (here) {
         int column = start + width(clusters, first, editor.cursorInLine());
@@ -112,6 +144,7 @@ public final class InputLine {
       case Mode.Search s -> false;
       case Mode.Saved s -> false;
       case Mode.ActivityList a -> false;
+      case Mode.ThreadList t -> false;
       case Mode.Directory d -> false;
       case Mode.Preview p -> false;
       case Mode.ClusterView c -> false;
@@ -126,8 +159,7 @@ public final class InputLine {
     return switch (model.pane().mode()) {
       case Mode.Typing t when model.pane().about().isPresent() ->
           prompt(model.pane().about().get());
-      case Mode.Typing t ->
-          layout.isNarrow() ? room + "> " : "[" + room + "] " + model.me().orElse("?") + "> ";
+      case Mode.Typing t -> typing(model, layout, room);
       case Mode.Naming(String problem) ->
           (problem.isEmpty() ? "your name" : problem + "; your name") + "> ";
       case Mode.Asking(Form form, Secret typed) -> form.prompt() + "> " + typed.mask();
@@ -164,12 +196,25 @@ public final class InputLine {
               : "arrows choose, Enter goes there, Tab shows "
                   + (list.onlyUnread() ? "all" : "only unread")
                   + ", Esc closes ";
+      case Mode.ThreadList list ->
+          layout.isNarrow()
+              ? "arrows Enter Tab Delete Esc "
+              : "arrows choose, Enter opens, Tab shows "
+                  + (list.onlyUnread() ? "all" : "unread")
+                  + ", Delete unfollows, Esc closes ";
       case Mode.Directory d ->
           layout.isNarrow()
               ? "Enter opens, Tab joins, Esc "
               : "arrows choose, Enter opens, Tab joins or leaves a public room, Esc closes ";
       case Mode.ClusterView c -> "Esc closes ";
     };
+  }
+
+  private static String typing(Model model, Layout layout, String room) {
+    boolean isBrief =
+        layout.isNarrow() || layout.isSplit() && layout.threadWidth() < COLUMNS_FOR_NAME;
+    String place = layout.inThread() ? (isBrief ? "thread" : room + " thread") : room;
+    return isBrief ? place + "> " : "[" + place + "] " + model.me().orElse("?") + "> ";
   }
 
   /** Returns the keys for the chosen message, with as many words as there is room for. */
@@ -185,8 +230,10 @@ public final class InputLine {
                 "r reply, e edit, d delete, p pin, " + open + keep + "1-6 + react",
                 "r reply, e edit, d del, " + open + keep + "p, 1-6 +",
                 "r reply, " + open + keep + "e d p 1-6 +",
-                hasFiles ? open + "r e d p l b u" : "r e d p o l b u, 1-6 +");
-    List<String> all = choices.map(keys -> keys + ", Esc ").toList();
+                hasFiles ? open + "r e d p l b u" : "r e d p o l b u, 1-6 +",
+                hasFiles ? "s o r e d p l b u" : "r e d p o l b u");
+    String thread = layout.inThread() ? "" : "t thread, ";
+    List<String> all = choices.map(keys -> thread + keys + ", Esc ").toList();
     return all.stream()
         .filter(keys -> Grapheme.width(keys) < layout.columns())
         .findFirst()
@@ -199,7 +246,7 @@ public final class InputLine {
   }
 
   private static boolean hasFiles(Model model, long index) {
-    return model.chat().currentRoom().lines().stream()
+    return model.chat().shown().lines().stream()
         .anyMatch(line -> line.index() == index && !line.details().files().isEmpty());
   }
 

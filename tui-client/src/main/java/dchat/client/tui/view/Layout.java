@@ -2,17 +2,28 @@ package dchat.client.tui.view;
 
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Ui;
 
 /**
  * The positions on a screen of a given size. Three panes from 100 columns on, two from 70 on, below
- * that only the timeline. A screen under 40 by 8 is too small.
+ * that only the timeline. A screen under 40 by 8 is too small. A thread takes the place of the
+ * people, and on narrow screens that of everything.
  *
  * @param roomsWidth width of the rooms pane; 0 if hidden
  * @param peopleWidth width of the people pane; 0 if hidden
  * @param inputRows height of the input, which grows with its lines
+ * @param threadWidth width of the thread's pane; 0 if hidden
+ * @param inThread whether the timeline and the input are those of the thread
  */
-public record Layout(int columns, int rows, int roomsWidth, int peopleWidth, int inputRows) {
+public record Layout(
+    int columns,
+    int rows,
+    int roomsWidth,
+    int peopleWidth,
+    int inputRows,
+    int threadWidth,
+    boolean inThread) {
   /** The input takes at most this part of the screen. */
   private static final int MOST_OF_SCREEN = 4;
 
@@ -20,6 +31,7 @@ public record Layout(int columns, int rows, int roomsWidth, int peopleWidth, int
   private static final int LEAST_ROWS = 8;
   private static final int COLUMNS_FOR_ROOMS = 70;
   private static final int COLUMNS_FOR_PEOPLE = 100;
+  private static final int COLUMNS_FOR_ROOMS_AND_THREAD = 130;
   private static final int ROOMS_WIDTH = 18;
   private static final int MOST_ROOMS_WIDTH = 32;
 
@@ -31,17 +43,26 @@ public record Layout(int columns, int rows, int roomsWidth, int peopleWidth, int
   public static Layout of(Model model) {
     Ui ui = model.ui();
     int columns = ui.size().columns();
+    boolean inThread = model.chat().panes().inThread();
+    boolean hasThread = inThread || model.isSplit();
+    int rooms =
+        columns >= (hasThread ? COLUMNS_FOR_ROOMS_AND_THREAD : COLUMNS_FOR_ROOMS)
+                && ui.sidebars().rooms()
+            ? roomsWidth(model, columns)
+            : 0;
+    int lines = 1;
+    for (Pane pane : model.visible()) {
+      lines =
+          Math.max(lines, pane.mode() instanceof Mode.Typing ? pane.editor().lines().size() : 1);
+    }
     return new Layout(
         columns,
         ui.size().rows(),
-        columns >= COLUMNS_FOR_ROOMS && ui.sidebars().rooms() ? roomsWidth(model, columns) : 0,
-        columns >= COLUMNS_FOR_PEOPLE && ui.sidebars().people() ? PEOPLE_WIDTH : 0,
-        model.pane().mode() instanceof Mode.Typing
-            ? Math.clamp(
-                model.pane().editor().lines().size(),
-                1,
-                Math.max(1, ui.size().rows() / MOST_OF_SCREEN))
-            : 1);
+        rooms,
+        !hasThread && columns >= COLUMNS_FOR_PEOPLE && ui.sidebars().people() ? PEOPLE_WIDTH : 0,
+        Math.min(lines, Math.max(1, ui.size().rows() / MOST_OF_SCREEN)),
+        model.isSplit() ? (columns - rooms) / 2 : inThread ? columns : 0,
+        inThread);
   }
 
   /** The list grows with its names, whether or not the people are shown. */
@@ -81,20 +102,39 @@ public record Layout(int columns, int rows, int roomsWidth, int peopleWidth, int
     return rows - inputRows;
   }
 
+  boolean isSplit() {
+    return threadWidth > 0 && threadWidth < columns;
+  }
+
+  /** Returns the column at which the thread's pane begins, with its border. */
+  int threadColumn() {
+    return columns - threadWidth;
+  }
+
+  /** Returns the first row of the timeline, which is below the heading of a thread. */
+  int timelineTop() {
+    return top() + (inThread ? 1 : 0);
+  }
+
+  /** Returns the number of rows for the timeline and the messages that wait below it. */
+  public int timelineHeight() {
+    return Math.max(0, height() - (inThread ? 1 : 0));
+  }
+
   int timelineColumn() {
-    return roomsWidth;
+    return !inThread ? roomsWidth : isSplit() ? threadColumn() + 2 : 0;
   }
 
   public int timelineWidth() {
-    return columns - roomsWidth - peopleWidth;
+    return timelineEnd() - timelineColumn();
   }
 
   int timelineEnd() {
-    return columns - peopleWidth;
+    return inThread ? columns : threadColumn() - peopleWidth;
   }
 
   /** Returns the width of the author's column. */
   int nickWidth() {
-    return isNarrow() ? 8 : 10;
+    return isNarrow() || isSplit() && threadWidth < COLUMNS_FOR_ROOMS ? 8 : 10;
   }
 }

@@ -58,7 +58,9 @@ public final class SavedPage {
           case GUEST -> Line.guest(message.user());
           case GONE -> message.user() + " (deleted)";
         };
-    String where = names.label(message.conversation(), width / 2);
+    String where =
+        (message.root().isPresent() ? "a thread in " : "")
+            + names.label(message.conversation(), width / 2);
     return new Row(
         List.of(
             new Row.Span(author, chosen ? Tone.SELECTED : Tone.of(message.user())),

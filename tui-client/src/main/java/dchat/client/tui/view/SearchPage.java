@@ -92,7 +92,10 @@ public final class SearchPage {
         new Row(
             List.of(
                 new Row.Span(
-                    timeline.dayAndTime(line.at()) + " " + where + " ",
+                    timeline.dayAndTime(line.at())
+                        + " "
+                        + where
+                        + (line.root().isPresent() ? " (thread) " : " "),
                     chosen ? Tone.SELECTED : Tone.QUIET),
                 new Row.Span(line.user(), Tone.of(line.user())))));
     Optional<Matches> matches =

@@ -156,7 +156,7 @@ public final class StatusLine {
   /** Returns the title of the window: the sum of the badges or a star, and the conversation. */
   public static String title(Model model) {
     Listing listing = model.listing();
-    int badges = listing.badges();
+    int badges = listing.badges() + listing.threads().size();
     String unread = badges > 0 ? "(" + badges + ") " : listing.unread().isEmpty() ? "" : "* ";
     return unread + model.chat().displayNames().label(model.chat().current()) + " - DChat";
   }

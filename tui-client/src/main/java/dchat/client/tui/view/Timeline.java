@@ -7,13 +7,11 @@ import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
-import dchat.client.tui.outbox.Pending;
-import dchat.client.tui.outbox.Upload;
+import dchat.client.tui.model.Place;
 import dchat.client.tui.text.KnownNames;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
 import dchat.client.unicode.Grapheme;
-import dchat.client.unicode.Sanitizer;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -25,10 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/**
- * Lays out a room's lines, and below them the messages that aren't committed, as rows of a given
- * width.
- */
+/** Lays out the lines of a pane as rows of a given width. */
 public final class Timeline {
   private static final DateTimeFormatter DAY =
       DateTimeFormatter.ofPattern("EEE d MMM yyyy", Locale.ENGLISH);
@@ -37,6 +32,8 @@ public final class Timeline {
 
   /** The width of the column for {@code --} and {@code you} if names stand above the text. */
   private static final int SIGN_WIDTH = 3;
+
+  private static final int TIME_WIDTH = "00:00 ".length();
 
   private final ZoneId zone;
   private final DateTimeFormatter time;
@@ -50,27 +47,34 @@ public final class Timeline {
     return time.format(at);
   }
 
+  /** Returns a time, with its day unless that is today. */
+  String recent(Instant at, Instant now) {
+    return LocalDate.ofInstant(at, zone).equals(LocalDate.ofInstant(now, zone))
+        ? time(at)
+        : dayAndTime(at);
+  }
+
   String dayAndTime(Instant at) {
     return DAY.format(at.atZone(zone)) + " " + time(at);
   }
 
-  /** Returns the last rows of the current room, at least {@code enough} if there are that many. */
+  /** Returns the last rows of the pane, at least {@code enough} if there are that many. */
   public List<Row> committed(Model model, int width, int enough) {
-    Conversation room = model.chat().currentRoom();
+    Conversation room = model.chat().shown();
     List<Row> upwards = new ArrayList<>();
     for (int i = room.lines().size() - 1; i >= 0 && upwards.size() < enough; i--) {
       addUpwards(upwards, model, room, i, width);
     }
     if (upwards.size() < enough && model.pane().scroll().back() > 0) {
-      upwards.add(rule(aboveTheFirst(room), width, Tone.QUIET));
+      upwards.add(rule(aboveTheFirst(room, model.chat().place()), width, Tone.QUIET));
     }
     Collections.reverse(upwards);
     return upwards;
   }
 
-  /** Returns how many rows come after a line of the current room. */
+  /** Returns how many rows come after a line of the pane. */
   public int rowsBelow(Model model, long index, int width) {
-    Conversation room = model.chat().currentRoom();
+    Conversation room = model.chat().shown();
     List<Row> upwards = new ArrayList<>();
     for (int i = room.lines().size() - 1; i >= 0 && room.lines().get(i).index() != index; i--) {
       addUpwards(upwards, model, room, i, width);
@@ -81,12 +85,16 @@ public final class Timeline {
   /** Returns the number of rows of the line at this position, with the rules above it. */
   int height(Model model, int at, int width) {
     List<Row> rows = new ArrayList<>();
-    addUpwards(rows, model, model.chat().currentRoom(), at, width);
+    addUpwards(rows, model, model.chat().shown(), at, width);
     return rows.size();
   }
 
   private void addUpwards(List<Row> upwards, Model model, Conversation room, int at, int width) {
     Line line = room.lines().get(at);
+    if (line.isSaid()) {
+      int indent = TIME_WIDTH + (hasLongNames(model) ? 0 : nickWidth(model) + 1);
+      upwards.addAll(ThreadRows.below(this, model, line, indent, width).reversed());
+    }
     upwards.addAll(rows(model, line, width).reversed());
     if (room.newSince().isPresent() && room.newSince().getAsLong() == line.index()) {
       upwards.add(rule(" new since " + time(line.at()) + " ", width, Tone.MENTION));
@@ -96,9 +104,9 @@ public final class Timeline {
     }
   }
 
-  private static String aboveTheFirst(Conversation room) {
+  private static String aboveTheFirst(Conversation room, Place place) {
     if (!room.loaded().older()) {
-      return " the beginning of " + room.id().label() + " ";
+      return " the beginning of " + (place.isThread() ? "the thread" : room.id().label()) + " ";
     }
     return room.loaded().hasRoom() ? " loading older messages " : " /search finds older messages ";
   }
@@ -199,7 +207,7 @@ public final class Timeline {
   }
 
   /** Returns the width of the author's column. */
-  private static int nickWidth(Model model) {
+  static int nickWidth(Model model) {
     return hasLongNames(model) ? SIGN_WIDTH : Layout.of(model).nickWidth();
   }
 
@@ -211,90 +219,6 @@ public final class Timeline {
     int nickWidth = nickWidth(model);
     String padding = " ".repeat(nickWidth - Grapheme.width(nick) + 1);
     return List.of(new Row.Span(time(at) + " ", Tone.QUIET), new Row.Span(nick + padding, tone));
-  }
-
-  /** Returns the messages that aren't committed, oldest first, with the reason. */
-  List<Row> tray(Model model, int width) {
-    List<Row> rows = new ArrayList<>();
-    boolean explained = false;
-    for (Upload upload : model.outbox().uploads()) {
-      if (upload.conversation().equals(model.chat().current())) {
-        List<Row.Span> head = pendingHead(model, "...", Tone.PENDING);
-        rows.addAll(Row.wrap(head, "sending " + upload.label(), Tone.PENDING, width));
-      }
-    }
-    for (Pending pending : model.outbox().pending()) {
-      if (!belongsHere(model, pending)) {
-        continue;
-      }
-      Tone tone = pending.isRejected() ? Tone.ERROR : Tone.PENDING;
-      List<Row.Span> head = pendingHead(model, mark(model, pending), tone);
-      String text = Sanitizer.text(text(model, pending.command()));
-      rows.addAll(Row.wrap(head, text, tone, width));
-      if (pending.isRejected()) {
-        String why = pending.rejection().orElse("") + "  (/retry /edit /drop)";
-        rows.addAll(Row.wrap(pendingHead(model, "", tone), why, tone, width));
-      } else if (!explained && !waitingFor(model, pending).isEmpty()) {
-        explained = true;
-        String why = "(" + waitingFor(model, pending) + ")";
-        rows.addAll(Row.wrap(pendingHead(model, "", tone), why, tone, width));
-      }
-    }
-    return rows;
-  }
-
-  /**
-   * Returns what the messages here are waiting for, or empty if nothing waits or it isn't known.
-   */
-  static Optional<String> reason(Model model) {
-    return model.outbox().pending().stream()
-        .filter(p -> !p.isRejected() && belongsHere(model, p))
-        .map(p -> waitingFor(model, p))
-        .filter(why -> !why.isEmpty())
-        .findFirst();
-  }
-
-  private static String waitingFor(Model model, Pending pending) {
-    return model.identity().maySend() ? pending.waitingFor() : "kept until you sign in";
-  }
-
-  /**
-   * Returns whether to show a command in the current room. Messages are shown in their room;
-   * rejected ones and other commands are shown everywhere.
-   */
-  public static boolean belongsHere(Model model, Pending pending) {
-    return pending.isRejected()
-        || !(pending.command() instanceof Command.Say)
-        || !isElsewhere(model, pending.command());
-  }
-
-  private static boolean isElsewhere(Model model, Command command) {
-    return model.chat().has(command.conversation())
-        && !command.conversation().equals(model.chat().current());
-  }
-
-  static String mark(Model model, Pending pending) {
-    if (pending.isRejected()) {
-      return "!";
-    }
-    if (pending.mayBeCommitted()) {
-      return "?";
-    }
-    boolean moving =
-        model.outbox().isUnderWay(pending)
-            || model.link().isConnected() && model.identity().maySend();
-    return moving ? "..." : "~";
-  }
-
-  private static List<Row.Span> pendingHead(Model model, String mark, Tone tone) {
-    int width = nickWidth(model) + 7;
-    String padded = mark.isEmpty() ? "" : "  " + " ".repeat(3 - mark.length()) + mark + " you";
-    return List.of(new Row.Span(padded + " ".repeat(width - padded.length()), tone));
-  }
-
-  private static String text(Model model, Command command) {
-    String text = text(command);
-    return isElsewhere(model, command) ? command.conversation().label() + ": " + text : text;
   }
 
   public static String text(Command command) {
@@ -309,7 +233,7 @@ public final class Timeline {
     return LocalDate.ofInstant(line.at(), zone);
   }
 
-  private static Row rule(String text, int width, Tone tone) {
+  static Row rule(String text, int width, Tone tone) {
     int dashes = Math.max(2, width - Grapheme.width(text) - 1);
     int left = dashes / 2;
     return Row.of("-".repeat(left) + text + "-".repeat(dashes - left), tone);

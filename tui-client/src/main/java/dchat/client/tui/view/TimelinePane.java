@@ -9,7 +9,7 @@ import dchat.client.unicode.Grapheme;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws the current conversation, and says where there is more to read. */
+/** Draws the lines of a pane, and says where there is more to read. */
 final class TimelinePane {
   private TimelinePane() {}
 
@@ -20,12 +20,12 @@ final class TimelinePane {
     List<Row> rows = port.timeline().committed(model, port.width(), height + back);
     int end = Math.max(Math.min(height, rows.size()), rows.size() - back);
     boolean gone = model.chat().currentRoom().gone().isPresent();
-    boolean isBack = end < rows.size() || !model.chat().currentRoom().loaded().live();
+    boolean isBack = end < rows.size() || !model.chat().shown().loaded().live();
     List<Row> shown = new ArrayList<>(rows.subList(Math.max(0, end - height), end));
     List<Row> notices = isBack ? port.notices() : List.of();
     shown.subList(Math.clamp(height - notices.size(), 0, shown.size()), shown.size()).clear();
     shown.addAll(notices);
-    int top = layout.top() + height - shown.size();
+    int top = layout.timelineTop() + height - shown.size();
     for (int i = 0; i < shown.size(); i++) {
       (gone ? shown.get(i).in(Tone.QUIET) : shown.get(i))
           .draw(canvas, top + i, layout.timelineColumn(), layout.timelineEnd());
@@ -33,11 +33,14 @@ final class TimelinePane {
     tray(canvas, port, layout);
     if (isBack && height > 0 && notices.isEmpty()) {
       canvas.putBefore(
-          layout.top() + height - 1, layout.timelineEnd() - 1, below(model), Tone.SELECTED);
+          layout.timelineTop() + height - 1, layout.timelineEnd() - 1, below(model), Tone.SELECTED);
     }
     if (hasUnreadAbove(port)) {
       canvas.putBefore(
-          layout.top(), layout.timelineEnd() - 1, " ^ unread above: Alt-u, /read ", Tone.SELECTED);
+          layout.timelineTop(),
+          layout.timelineEnd() - 1,
+          " ^ unread above: Alt-u, /read ",
+          Tone.SELECTED);
     }
   }
 
@@ -46,13 +49,13 @@ final class TimelinePane {
     if (arrived > 0) {
       return " v " + arrived + " more below, End ";
     }
-    return model.chat().currentRoom().unread() > 0
+    return model.chat().shown().unread() > 0
         ? " v more unread: PgDn, End "
         : " v older lines, End ";
   }
 
   private static boolean hasUnreadAbove(Viewport port) {
-    Conversation room = port.model().chat().currentRoom();
+    Conversation room = port.model().chat().shown();
     return room.reading().hasNews()
         && port.shown().stream()
             .limit(1)
@@ -63,7 +66,7 @@ final class TimelinePane {
   }
 
   private static void tray(Canvas canvas, Viewport port, Layout layout) {
-    int trayHeight = layout.height() - port.height();
+    int trayHeight = layout.timelineHeight() - port.height();
     int hidden = port.tray().size() - trayHeight;
     for (int i = 0; i < trayHeight; i++) {
       Row row =
@@ -71,14 +74,17 @@ final class TimelinePane {
               ? Row.of(hiddenAbove(port.model(), hidden + 1, port.width()), Tone.PENDING)
               : port.tray().get(hidden + i);
       row.draw(
-          canvas, layout.top() + port.height() + i, layout.timelineColumn(), layout.timelineEnd());
+          canvas,
+          layout.timelineTop() + port.height() + i,
+          layout.timelineColumn(),
+          layout.timelineEnd());
     }
   }
 
   /** Shows how many messages wait if there is no room for them, and what for. */
   private static String hiddenAbove(Model model, int rows, int width) {
     String words = "      ... " + rows + " rows more above";
-    return Timeline.reason(model)
+    return Tray.reason(model)
         .map(why -> words + " (" + why + ")")
         .filter(full -> Grapheme.width(full) <= width)
         .orElse(words);

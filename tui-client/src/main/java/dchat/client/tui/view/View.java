@@ -20,6 +20,9 @@ import java.util.stream.Stream;
 
 /** Draws the screen. Depends only on the model. */
 public final class View {
+  /** On narrower screens, the title names threads only while some are unread. */
+  private static final int COLUMNS_FOR_THREADS_KEY = 100;
+
   private final Timeline timeline;
 
   /**
@@ -63,6 +66,12 @@ public final class View {
               layout,
               ActivityPage.rows(timeline, model, list, layout.columns() - 2, layout.height()),
               0);
+      case Mode.ThreadList list ->
+          page(
+              canvas,
+              layout,
+              ThreadsPage.rows(timeline, model, list, layout.columns() - 2, layout.height()),
+              0);
       case Mode.Directory directory ->
           page(
               canvas,
@@ -75,12 +84,38 @@ public final class View {
       default -> {
         RoomsPane.draw(canvas, model, layout);
         people(canvas, model, layout);
-        TimelinePane.draw(canvas, Viewport.of(timeline, model), layout);
+        model
+            .visible()
+            .forEach(pane -> pane(canvas, model.focus(pane.place()), pane == model.pane()));
       }
     }
     status(canvas, model, layout);
     InputLine.draw(canvas, model, layout);
     return canvas.frame();
+  }
+
+  private void pane(Canvas canvas, Model model, boolean hasKeyboard) {
+    Layout layout = Layout.of(model);
+    if (layout.inThread()) {
+      ThreadRows.heading(model, hasKeyboard, layout.timelineWidth() - 1)
+          .draw(canvas, layout.top(), layout.timelineColumn(), layout.timelineEnd());
+      for (int row = layout.top(); layout.isSplit() && row < layout.statusRow(); row++) {
+        canvas.put(row, layout.threadColumn(), "|", Tone.QUIET);
+      }
+    }
+    TimelinePane.draw(canvas, Viewport.of(timeline, model), layout);
+  }
+
+  /** Draws the badge of threads before {@code end}, and returns where the text before it ends. */
+  private static int threads(Canvas canvas, Model model, Layout layout, int end) {
+    int unread = model.listing().threads().size();
+    boolean hasRoom = layout.columns() >= COLUMNS_FOR_THREADS_KEY;
+    if (unread == 0 && !(hasRoom && model.chat().attention().threads().isKept())) {
+      return end;
+    }
+    String words =
+        (hasRoom ? " F2 threads " : " F2 ") + (unread > 0 ? RoomsPane.badge(unread) + " " : "");
+    return canvas.putBefore(0, end + 1, words, unread > 0 ? Tone.BAR_WARNING : Tone.BAR) - 2;
   }
 
   private static void title(Canvas canvas, Model model, Layout layout) {
@@ -107,6 +142,7 @@ public final class View {
                   0, end + 1, " " + activity + " ", mentions > 0 ? Tone.BAR_WARNING : Tone.BAR)
               - 2;
     }
+    end = threads(canvas, model, layout, end);
     String topic = subject(model);
     String words = layout.isNarrow() || !topic.isEmpty() ? topic : whoAmI(model);
     canvas.put(0, at, end, Grapheme.fit(words, end - at), Tone.BAR);

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The part of the current conversation that fits on the screen.
+ * The part of a pane's lines that fits on the screen.
  *
  * @param tray the rows below the timeline, of which only the last may fit
  * @param height the number of rows of the timeline
@@ -24,21 +24,23 @@ public record Viewport(Timeline timeline, Model model, List<Row> tray, int width
   public static Viewport of(Timeline timeline, Model model) {
     Layout layout = Layout.of(model);
     int width = layout.timelineWidth() - 1;
-    List<Row> tray = new ArrayList<>(timeline.tray(model, width));
+    List<Row> tray = new ArrayList<>(Tray.rows(model, width));
     Conversation room = model.chat().currentRoom();
-    if (!room.isJoined() && !room.isArchived() && room.gone().isEmpty()) {
+    if (layout.inThread()) {
+      tray.add(ThreadRows.footer(model, width));
+    } else if (!room.isJoined() && !room.isArchived() && room.gone().isEmpty()) {
       tray.add(
           Row.of(
               Grapheme.fit(" /join or a message joins " + room.id().label() + " ", width),
               Tone.BAR_WARNING));
     }
-    int trayHeight = Math.min(tray.size(), Math.max(1, layout.height() / 2));
-    return new Viewport(timeline, model, tray, width, layout.height() - trayHeight);
+    int trayHeight = Math.min(tray.size(), Math.max(1, layout.timelineHeight() / 2));
+    return new Viewport(timeline, model, tray, width, layout.timelineHeight() - trayHeight);
   }
 
   /** Returns the lines of the log whose last row can be seen, oldest first. */
   public List<Line> shown() {
-    List<Line> lines = model.chat().currentRoom().lines();
+    List<Line> lines = model.chat().shown().lines();
     int wanted = model.pane().scroll().back();
     List<Integer> below = new ArrayList<>();
     int rows = 0;
@@ -62,7 +64,7 @@ public record Viewport(Timeline timeline, Model model, List<Row> tray, int width
    * cover the last rows.
    */
   public List<Row> notices() {
-    Conversation room = model.chat().currentRoom();
+    Conversation room = model.chat().shown();
     if (model.pane().scroll().back() == 0 && room.loaded().live() || !Marks.isAttentive(model)) {
       return List.of();
     }
@@ -76,7 +78,7 @@ public record Viewport(Timeline timeline, Model model, List<Row> tray, int width
 
   /** Returns how far to scroll back so that the lines from an index on begin near the top. */
   public int backTo(long index) {
-    List<Line> lines = model.chat().currentRoom().lines();
+    List<Line> lines = model.chat().shown().lines();
     int rows = 0;
     int upToFirst = 0;
     for (int i = lines.size() - 1;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Command;
+import dchat.client.api.threads.ThreadRef;
 import dchat.client.tui.outbox.Pending;
 import java.io.IOException;
 import java.net.URI;
@@ -95,6 +96,19 @@ class OutboxFolderTest {
     assertThat(read.lines().get(2).rejection()).contains("no");
     assertThat(read.drafts()).isEqualTo(Map.of("@bob", "half"));
     assertThat(OutboxJson.read(read.write())).contains(read);
+  }
+
+  @Test
+  void a_reply_keeps_its_thread() throws IOException {
+    Command.Say say = new Command.Say("1", "ann", ConversationId.room("ops"), "fixed");
+    Pending reply =
+        Pending.kept(
+            say.in(Optional.of(new ThreadRef("a/b", true))),
+            Optional.empty(),
+            true,
+            Optional.empty());
+    keep(CLUSTER, reply);
+    assertThat(recall(CLUSTER)).map(Pending::command).containsExactly(reply.command());
   }
 
   @Test

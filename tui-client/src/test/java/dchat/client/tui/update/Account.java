@@ -25,6 +25,7 @@ import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Place;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -178,7 +179,8 @@ final class Account {
     switch (command) {
       case Cmd.GetPart(ConversationId id, Part part) ->
           c.send(new Msg.PartCame(id, part, new Outcome.Done<>(page(id, part))));
-      case Cmd.MarkRead(ConversationId id, long upTo) -> {
+      case Cmd.MarkRead(Place place, long upTo) -> {
+        ConversationId id = place.conversation();
         c.send(new Msg.Marked(id, upTo, true));
         move(id, Math.max(upTo, marker(id)), false);
       }

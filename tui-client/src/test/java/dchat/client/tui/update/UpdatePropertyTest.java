@@ -10,9 +10,15 @@ import dchat.client.api.accounts.Accounts;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
 import dchat.client.api.rooms.Room;
+import dchat.client.api.threads.ThreadPage;
+import dchat.client.api.threads.ThreadRef;
+import dchat.client.api.threads.ThreadRoot;
+import dchat.client.api.threads.ThreadSummary;
+import dchat.client.api.threads.Threading;
 import dchat.client.fake.Examples;
 import dchat.client.tui.files.OutboxJson;
 import dchat.client.tui.input.Key;
@@ -21,6 +27,8 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Place;
 import dchat.client.tui.outbox.Outbox;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.text.Frame;
@@ -85,12 +93,46 @@ class UpdatePropertyTest {
 
     private ChatEvent event(long index, Command command) {
       return switch (command) {
+        case Command.Say say when say.thread().isPresent() -> reply(index, say);
         case Command.Say say ->
             event(index, ChatEvent.Type.CHAT, say, say.conversation(), say.id(), say.text());
         case Command.AddRoom add ->
             event(index, ChatEvent.Type.ROOM_ADD, add, add.conversation(), add.id(), "");
         case Command.Change change -> changed(index, change);
       };
+    }
+
+    private ChatEvent reply(long index, Command.Say say) {
+      ThreadRef thread = say.thread().orElseThrow();
+      var summary =
+          new ThreadSummary(1, index, Optional.empty(), List.of(), Optional.empty(), index);
+      var root =
+          new ThreadRoot(thread.id(), committed.get(thread.id()).index(), "bob", "root", summary);
+      return new ChatEvent(
+          index,
+          ChatEvent.Type.CHAT,
+          say.user(),
+          say.text(),
+          say.conversation(),
+          say.id(),
+          c.model.now(),
+          ChatEvent.Standing.GUEST,
+          MessageDetails.NONE
+              .in(Threading.replyTo(root))
+              .flagged(Map.of(MessageDetails.ALSO_IN_ROOM, thread.alsoInRoom())));
+    }
+
+    private static ChatEvent stub(ChatEvent e) {
+      return new ChatEvent(
+          e.index(),
+          e.type(),
+          e.user(),
+          "",
+          e.conversation(),
+          e.id(),
+          e.at(),
+          e.standing(),
+          e.details());
     }
 
     private ChatEvent changed(long index, Command.Change change) {
@@ -128,12 +170,18 @@ class UpdatePropertyTest {
       return log.stream()
           .map(Entry::event)
           .filter(e -> !e.conversation().isDirect())
-          .map(
+          .map(e -> e.type() == ChatEvent.Type.CHAT && gone.contains(e.id()) ? stub(e) : e)
+          .toList();
+    }
+
+    /** Returns the lines of a conversation, or the root and the replies of a thread. */
+    List<ChatEvent> log(Place place) {
+      return log(place.conversation()).stream()
+          .filter(
               e ->
-                  e.type() == ChatEvent.Type.CHAT && gone.contains(e.id())
-                      ? new ChatEvent(
-                          e.index(), e.type(), e.user(), "", e.conversation(), e.id(), e.at())
-                      : e)
+                  place.shows(e)
+                      || e.type() == ChatEvent.Type.CHAT
+                          && place.thread().equals(Optional.of(e.id())))
           .toList();
     }
 
@@ -192,8 +240,16 @@ class UpdatePropertyTest {
                     part,
                     random.nextInt(4) == 0
                         ? new Outcome.Unavailable<>("no node")
-                        : page(talk, part)));
-        case Cmd.MarkRead(ConversationId talk, long index) ->
+                        : page(log(Place.of(talk)), part)));
+        case Cmd.GetReplies(Place thread, Part part) ->
+            c.send(
+                new Msg.RepliesCame(
+                    thread,
+                    part,
+                    random.nextInt(4) == 0
+                        ? new Outcome.Unavailable<>("no node")
+                        : replies(thread, part)));
+        case Cmd.MarkRead(Place talk, long index) ->
             c.send(new Msg.Marked(talk, index, random.nextBoolean()));
         // For another user, the stream begins with a new snapshot.
         case Cmd.Use use -> snapshot();
@@ -201,8 +257,38 @@ class UpdatePropertyTest {
       }
     }
 
-    private Outcome<MessagePage> page(ConversationId talk, Part part) {
-      List<ChatEvent> all = log(talk);
+    private Outcome<ThreadPage> replies(Place thread, Part part) {
+      List<ChatEvent> all = log(thread);
+      return all.isEmpty() || all.getFirst().root().isPresent()
+          ? new Outcome.Rejected<>("unknown-thread", "no such thread")
+          : page(all.subList(1, all.size()), part)
+              .map(page -> new ThreadPage(all.getFirst(), page, random.nextInt(10 + log.size())));
+    }
+
+    /** Bob replies in the open thread, or in the reader's last one. */
+    private void replyInThread() {
+      c.model
+          .chat()
+          .panes()
+          .thread()
+          .map(Pane::place)
+          .or(
+              () ->
+                  log.reversed().stream()
+                      .map(entry -> Place.of(entry.event()))
+                      .filter(Place::isThread)
+                      .findFirst())
+          .ifPresent(
+              place ->
+                  commit(
+                      new Command.Say("reply-" + log.size(), "bob", place.conversation(), "hi @ann")
+                          .in(
+                              place
+                                  .thread()
+                                  .map(root -> new ThreadRef(root, random.nextInt(4) == 0)))));
+    }
+
+    private Outcome<MessagePage> page(List<ChatEvent> all, Part part) {
       long index =
           switch (part) {
             case Part.Before(long before) -> before;
@@ -237,7 +323,7 @@ class UpdatePropertyTest {
     }
 
     private void act() {
-      switch (random.nextInt(17)) {
+      switch (random.nextInt(20)) {
         case 0, 1 -> c.press(randomKey());
         case 2 -> c.type(randomText());
         case 3 -> c.enter(randomText());
@@ -250,6 +336,8 @@ class UpdatePropertyTest {
         case 12 -> changeCluster();
         case 13 -> restart();
         case 14 -> session();
+        case 16 -> c.press(Key.control('t'));
+        case 17, 18 -> replyInThread();
         case 15 ->
             commit(
                 new Command.Say(
@@ -456,6 +544,12 @@ class UpdatePropertyTest {
         "/next",
         "/mute",
         "/activity",
+        "/thread",
+        "/thread bob",
+        "/threads",
+        "/threads 1",
+        "/also",
+        "/close",
         "/users an",
         "/notify all",
         "/theme light",
@@ -471,7 +565,7 @@ class UpdatePropertyTest {
 
     /** Ends all faults, so that commands in flight are answered and pending ones are sent. */
     void recover() {
-      c.press(Key.Name.ESCAPE).press(Key.Name.ESCAPE).signedIn(SESSION);
+      c.press(Key.Name.ESCAPE).press(Key.Name.ESCAPE).signedIn(SESSION).press(Key.control('t'));
       c.stream(new StreamEvent.Live(NODE)).heartbeat(Optional.of("node1"));
       collect();
       for (int i = 0; i < 1000 && (c.model.outbox().waiting() > 0 || !inFlight.isEmpty()); i++) {
@@ -520,20 +614,21 @@ class UpdatePropertyTest {
   }
 
   /** Nothing is missing or outdated between the first and the last message that are shown. */
-  private static void checkUnbroken(RandomCluster cluster, Conversation talk, long seed) {
+  private static void checkUnbroken(RandomCluster cluster, Place place, long seed) {
+    Conversation talk = cluster.c.model.chat().in(place);
     List<Line> shown = talk.lines().stream().filter(Line::isSaid).toList();
     long first = talk.loaded().older() && !shown.isEmpty() ? shown.getFirst().index() : 0;
     long last =
         talk.loaded().live() ? Long.MAX_VALUE : talk.loaded().last().map(Line::index).orElse(0L);
     boolean known = !talk.loaded().older() || !shown.isEmpty();
     List<String> said =
-        cluster.log(talk.id()).stream()
+        cluster.log(place).stream()
             .filter(e -> e.type() == ChatEvent.Type.CHAT && known)
             .filter(e -> e.index() >= first && e.index() <= last)
             .map(e -> e.id() + e.text())
             .toList();
     assertThat(shown.stream().map(line -> line.id() + line.text()))
-        .as("seed %d: an unbroken part of %s", seed, talk.id())
+        .as("seed %d: an unbroken part of %s", seed, place)
         .containsExactlyElementsOf(said);
   }
 
@@ -548,9 +643,14 @@ class UpdatePropertyTest {
     }
     for (ConversationId talk : List.of(ConversationId.GENERAL, ConversationId.direct("bob"))) {
       if (chat.has(talk)) {
-        checkUnbroken(cluster, chat.room(talk), seed);
+        checkUnbroken(cluster, Place.of(talk), seed);
       }
     }
+    chat.panes()
+        .thread()
+        .map(Pane::place)
+        .filter(place -> chat.thread(place).orElseThrow().isCounted())
+        .ifPresent(place -> checkUnbroken(cluster, place, seed));
     outbox.pending().forEach(p -> assertThat(cluster.committed).doesNotContainKey(p.id()));
   }
 }

@@ -1,0 +1,76 @@
+package dchat.client.tui.model;
+
+import dchat.client.api.ConversationId;
+import java.util.List;
+import java.util.Optional;
+
+/** Changes what the panes show. Each draft stays in its place; text that was cut comes along. */
+public final class PaneChanges {
+  private PaneChanges() {}
+
+  /** Opens a conversation, and closes the thread. */
+  static Chat entering(Chat before, ConversationId id) {
+    if (!before.has(id)) {
+      return before;
+    }
+    Chat chat = closingThread(before);
+    if (chat.isOpen(id)) {
+      return chat;
+    }
+    Pane pane = chat.pane().withoutEarlierLine();
+    Conversation left = chat.currentRoom().left(pane.draft());
+    Pane next = pane.place(Place.of(id)).draft(chat.room(id).draft()).withCutOf(pane).scroll(0, 0);
+    Chat rest =
+        (left.gone().isPresent() || left.isArchived()) && !left.hasDraft()
+            ? chat.removing(left.id())
+            : chat.update(left);
+    return rest.panes(Panes.of(next)).update(chat.room(id).entered());
+  }
+
+  /** Opens a thread of the open conversation in the second pane, which gets the keyboard. */
+  public static Chat openingThread(Chat before, String root) {
+    Place place = Place.of(before.current(), root);
+    if (before.panes().showing(place).isPresent()) {
+      return focusing(before, place);
+    }
+    Chat chat = closingThread(before);
+    Conversation room = chat.currentRoom();
+    ThreadState kept = room.threads().get(root).orElseGet(() -> ThreadState.empty(room.id()));
+    ThreadState opened =
+        new ThreadState(
+            room.message(root).or(kept::root), kept.replies().reloaded().draft(Draft.EMPTY), false);
+    Pane pane = Pane.of(place).draft(kept.replies().draft()).withCutOf(chat.pane());
+    return chat.update(room.threads(room.threads().with(root, opened)))
+        .panes(new Panes(chat.pane(), Optional.of(pane), true));
+  }
+
+  /** Gives the keyboard to an open pane. */
+  public static Chat focusing(Chat chat, Place place) {
+    return chat.panes(
+        chat.panes().focusing(place).change(place, pane -> pane.withCutOf(chat.pane())));
+  }
+
+  /** Closes the thread, if one is open. */
+  public static Chat closingThread(Chat chat) {
+    if (chat.panes().thread().isEmpty()) {
+      return chat;
+    }
+    Pane thread = chat.panes().thread().get().withoutEarlierLine();
+    Pane room = chat.panes().room().withoutEarlierLine();
+    Pane next = room.history(thread.history().after(room.history())).withCutOf(chat.pane());
+    String root = thread.place().thread().orElseThrow();
+    return chat.change(thread.place(), replies -> replies.left(thread.draft()).latest(List.of()))
+        .change(chat.current(), open -> ThreadChanges.tidied(open, root))
+        .panes(Panes.of(chat.panes().inThread() ? withPrompt(next, thread.mode()) : next));
+  }
+
+  /** An open prompt moves along, because otherwise a password would be typed as a message. */
+  private static Pane withPrompt(Pane room, Mode mode) {
+    return switch (mode) {
+      case Mode.Asking asking -> room.mode(asking);
+      case Mode.Confirming asked ->
+          room.draft(Draft.EMPTY).mode(new Mode.Confirming(asked.question(), room.draft()));
+      default -> room.mode(new Mode.Typing());
+    };
+  }
+}

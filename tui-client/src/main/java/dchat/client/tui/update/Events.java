@@ -1,0 +1,97 @@
+package dchat.client.tui.update;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.tui.model.Chat;
+import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.Marks;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Renames;
+import dchat.client.tui.model.Step;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Applies an event of the log to the chat, the outbox, the badges and the panes. */
+final class Events {
+  private Events() {}
+
+  static Step apply(Model model, ChatEvent event, Scrolling scrolling) {
+    return onEvent(followName(model, event), event, scrolling);
+  }
+
+  /** Moves a renamed room, or a direct conversation that the reader has spelled differently. */
+  private static Model followName(Model model, ChatEvent event) {
+    ConversationId id = event.conversation();
+    Optional<ConversationId> old =
+        id.isDirect() && !model.chat().has(id)
+            ? model.chat().roomNamed(id.key())
+            : event.renamedFrom();
+    return old.map(from -> Renames.follow(model, from, id)).orElse(model);
+  }
+
+  private static Step onEvent(Model model, ChatEvent event, Scrolling scrolling) {
+    ConversationId conversation = event.conversation();
+    if (conversation.isDirect() && !(model.identity() instanceof Identity.Member)) {
+      return Step.of(model);
+    }
+    boolean own = model.outbox().find(event.id()).isPresent();
+    Model after =
+        model
+            .chat(
+                model
+                    .chat()
+                    .with(event, model.reader(), model.now(), model.link().isNew(event.index())))
+            .link(model.link().reached(event.index()))
+            .outbox(model.outbox().without(event.id()))
+            .committed(event.id());
+    if (event.type() == ChatEvent.Type.ROOM_DELETE) {
+      after =
+          after.outbox(
+              after
+                  .outbox()
+                  .heldBack(conversation, conversation.label() + " was closed meanwhile"));
+    }
+    after =
+        scrolling.keepPlace(
+            model, Rooms.settle(model, missed(after, event), Optional.of(event)), event);
+    if (own && event.type() == ChatEvent.Type.ROOM_ADD) {
+      after = Rooms.enter(after, conversation);
+    }
+    if (event.type() == ChatEvent.Type.ROOM_DELETE && own) {
+      after = after.note(conversation.label() + " is deleted");
+    }
+    if (event.archived().isPresent() && conversation.equals(after.chat().current())) {
+      after = RoomLookup.sayIfArchived(after);
+    }
+    boolean wrote =
+        event.type() == ChatEvent.Type.CHAT
+            && model.reader().is(event.user())
+            && model.link().isNew(event.index())
+            && model.chat().isOpen(conversation);
+    return Notifications.onEvent(model, Badges.onEvent(model, after, event), event)
+        .then(m -> wrote ? OwnRooms.wrote(m, conversation) : Step.of(m))
+        .then(m -> RoomLookup.check(m, reappeared(model, event)))
+        .then(Outgoing::pump);
+  }
+
+  /** Returns the room that an event puts back on the list, without its topic or its state. */
+  private static Stream<ConversationId> reappeared(Model before, ChatEvent event) {
+    boolean back = Chat.isReturn(event) || event.archived().equals(Optional.of(false));
+    return Stream.of(event.conversation()).filter(id -> back && !before.chat().has(id));
+  }
+
+  /** Marks where the reader stopped reading an open conversation or thread. */
+  private static Model missed(Model model, ChatEvent event) {
+    Model marked = model;
+    for (Pane pane : model.chat().panes().all()) {
+      boolean missed =
+          event.type() == ChatEvent.Type.CHAT
+              && !model.reader().is(event.user())
+              && pane.place().shows(event)
+              && !(model.isVisible(pane.place()) && Marks.isAttentive(model));
+      marked = missed ? marked.change(pane.place(), there -> there.missed(event.index())) : marked;
+    }
+    return marked;
+  }
+}

@@ -1,0 +1,134 @@
+package dchat.client.tui.view;
+
+import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.threads.ThreadSummary;
+import dchat.client.text.Formats;
+import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.ThreadState;
+import dchat.client.tui.model.Threads;
+import dchat.client.tui.text.Row;
+import dchat.client.tui.text.Tone;
+import dchat.client.unicode.Grapheme;
+import dchat.client.unicode.Sanitizer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a timeline shows about threads: below a root, below a reply, and around a thread's pane. */
+public final class ThreadRows {
+  private ThreadRows() {}
+
+  /** Returns the rows that follow a message. */
+  static List<Row> below(Timeline timeline, Model model, Line line, int indent, int width) {
+    boolean inThread = model.chat().place().isThread();
+    if (line.root().isPresent()) {
+      String words =
+          inThread
+              ? "(also sent to " + label(model, width / 3) + ")"
+              : "in the thread of "
+                  + excerpt(model, line.root().get().user(), line.root().get().text());
+      return line.isOnlyInThread() || line.isTakenBack()
+          ? List.of()
+          : List.of(
+              Row.of(
+                  " ".repeat(indent) + Grapheme.fit(words, Math.max(4, width - indent)),
+                  Tone.QUIET));
+    }
+    if (inThread) {
+      return List.of(Timeline.rule(" " + count(line.summary()) + " ", width, Tone.QUIET));
+    }
+    Threads threads = model.chat().currentRoom().threads();
+    List<Row.Span> spans = summary(timeline, model, line, threads.isNew(line));
+    if (threads.get(line.id()).filter(state -> !state.replies().draft().isEmpty()).isPresent()) {
+      spans.add(new Row.Span(spans.isEmpty() ? "(draft of a reply)" : " (draft)", Tone.WARNING));
+    }
+    return spans.isEmpty() ? List.of() : Row.wrap(Row.indent(indent), spans, width);
+  }
+
+  /** Returns an alert's state, and how many replies a root has, when and by whom. */
+  public static List<Row.Span> summary(Timeline timeline, Model model, Line root, boolean isNew) {
+    ThreadSummary summary = root.summary();
+    List<Row.Span> spans = new ArrayList<>(state(summary).stream().toList());
+    if (summary.replies() > 0) {
+      String names =
+          summary.repliedBy().stream()
+              .map(name -> ", " + model.chat().displayNames().of(name))
+              .collect(Collectors.joining());
+      String last =
+          summary.lastReplyAt().map(at -> ", last " + timeline.recent(at, model.now())).orElse("");
+      spans.add(
+          new Row.Span(
+              count(summary) + (isNew ? " (new)" : ""), isNew ? Tone.MENTION : Tone.NOTICE));
+      spans.add(new Row.Span(last + names, Tone.QUIET));
+    }
+    return spans;
+  }
+
+  private static Optional<Row.Span> state(ThreadSummary summary) {
+    return summary
+        .state()
+        .map(
+            state ->
+                switch (state) {
+                  case FIRING -> new Row.Span("[FIRING] ", Tone.ERROR);
+                  case RESOLVED -> new Row.Span("[RESOLVED] ", Tone.GOOD);
+                });
+  }
+
+  private static String count(ThreadSummary summary) {
+    return summary.replies() == 0
+        ? "no replies"
+        : Formats.count(summary.replies(), "reply", "replies");
+  }
+
+  /** Returns the author and the text of a root in one line. */
+  static String excerpt(Model model, String user, String text) {
+    return model.chat().displayNames().of(user)
+        + ": "
+        + (text.isEmpty() ? "(deleted)" : Sanitizer.line(text));
+  }
+
+  /** Returns the first row of a thread's pane. It names the root, which may be far above. */
+  static Row heading(Model model, boolean hasKeyboard, int width) {
+    Optional<Line> root = model.chat().thread(model.chat().place()).flatMap(ThreadState::root);
+    List<Row.Span> spans =
+        new ArrayList<>(
+            List.of(
+                new Row.Span("THREAD", hasKeyboard ? Tone.SELECTED : Tone.HEADING),
+                new Row.Span(" ", Tone.NORMAL)));
+    if (root.isPresent()) {
+      Line line = root.get();
+      state(line.summary()).ifPresent(spans::add);
+      spans.add(
+          new Row.Span(
+              count(line.summary())
+                  + (line.details().is(MessageDetails.FOLLOWING) ? ", following  " : "  "),
+              Tone.HEADING));
+      int space = Math.max(1, width - new Row(spans).width());
+      spans.add(
+          new Row.Span(Grapheme.fit(excerpt(model, line.user(), line.text()), space), Tone.QUIET));
+    }
+    return new Row(spans);
+  }
+
+  /** Returns the last row of a thread's pane: where a reply goes, and as many keys as fit. */
+  static Row footer(Model model, int width) {
+    boolean also = model.pane().alsoInRoom();
+    String box = (also ? "[x]" : "[ ]") + " also send to " + label(model, Math.max(8, width - 40));
+    String keys =
+        Stream.of(": Alt-s   ^T other pane, Esc closes", ": Alt-s  Esc closes", ": Alt-s")
+            .filter(words -> Grapheme.width(box + words) <= width)
+            .findFirst()
+            .orElse("");
+    return new Row(
+        List.of(
+            new Row.Span(box, also ? Tone.WARNING : Tone.QUIET), new Row.Span(keys, Tone.QUIET)));
+  }
+
+  private static String label(Model model, int width) {
+    return model.chat().displayNames().label(model.chat().current(), width);
+  }
+}
