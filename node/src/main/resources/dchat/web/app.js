@@ -15,26 +15,24 @@ import { Nodes } from './api/nodes.js';
 import { isSeen } from './notifications/notify.js';
 import { Outbox, newId } from './composer/outbox.js';
 import { pushes } from './notifications/push.js';
-import { Reach } from './api/reach.js';
 import { keep, onKept, recall } from './storage/storage.js';
 import { onWritten, read, write } from './storage/store.js';
 import { update } from './state/update.js';
-import { later, loadTheRest } from './page/lazy.js';
+import { later, lazyActions, loadTheRest } from './page/lazy.js';
 import { App } from './page/view.js';
 import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
-import { GENERAL, conversationOf, directKey, keyIn, roomKey } from './state/conversation.js';
-import { MAIN, inputId } from './state/panes.js';
+import { GENERAL, conversationOf, keyIn } from './state/conversation.js';
+import { MAIN, inputId, linesIn, openThread, threadOf, threadPane } from './state/panes.js';
+import { hashOf, routeOf } from './page/route.js';
 import { acceptFiles } from './composer/composer.js';
 import { api } from './api/calls.js';
 import { requests } from './page/requests.js';
-import { roomActions } from './rooms/room-actions.js';
-import { moderationActions } from './moderation/moderation-actions.js';
 import { following, nextUnread } from './rooms/sections.js';
 import { isTimeToOffer } from './notifications/offer.js';
 import { presentKey } from './rooms/renaming.js';
 /** @import { Key } from './state/conversation.js' */
 
-const route = readRoute();
+const route = routeOf(location.hash);
 const demo = readDemo();
 const kept = recall('me', null);
 const me = kept?.ended ? null : kept;
@@ -52,6 +50,7 @@ let model = firstModel({
 
 const narrow = matchMedia('(max-width: 700px)');
 model = { ...model, narrow: narrow.matches, linked: route.linked };
+if (route.thread) [model] = update(model, { type: 'thread', thread: route.thread });
 narrow.addEventListener('change', () => actions.set({ narrow: narrow.matches }));
 
 const nodes = new Nodes(location.origin, recall('nodes', []));
@@ -63,13 +62,12 @@ const world = {
   restart: () => connection.restart(),
   outbox: new Outbox(nodes, current, dispatch, { upload, forget }),
   markers: new Markers(nodes),
-  reach: new Reach({ nodes, model: current, dispatch }),
 };
 const keeper = new Keeper(world, { read, write });
 const run = effects(world);
 const watcher = later(() => import('./cluster/watcher.js').then(({ Watcher }) => new Watcher(world)));
 let watching = false;
-const { ask, read: load, change, submit } = requests(world);
+const { ask, read: load, change, submit, fail } = requests(world);
 const push = pushes(world);
 const connection = new Connection(world, () => {
   run({ do: 'deliver' });
@@ -84,19 +82,23 @@ const connection = new Connection(world, () => {
 let preparing = 0;
 let attaching = Promise.resolve();
 
-/** The actions of one pane. Those of the main pane also serve the rest of the page. @param {string} pane */
-function actionsIn(pane) {
-  const here = () => model.panes[pane].chat;
-  const tell = (message) => dispatch({ pane, ...message });
+/** The actions of one pane. Those of the main pane also serve the rest of the page. @param {string} pane @param {import('./state/update.js').Handlers} [handlers] */
+function actionsIn(pane, handlers) {
+  const thread = threadOf(pane);
+  /** The pane that shows the conversation. */
+  const host = thread ? MAIN : pane;
+  const here = () => model.panes[host].chat;
+  const tell = (message) => dispatch({ pane, ...message }, handlers);
   /** Something that the reader does and that gets its own id. */
   const act = (type, more) => tell({ type, id: newId(Date.now()), at: new Date().toISOString(), ...more });
   return {
     ...shared,
     dispatch: tell,
     current: here,
-    open: (chat) => tell({ type: 'open', chat, panel: panelBeside() }),
-    /** Shows a message, as nodes send it, in its conversation. */
-    jump: (line) => tell({ type: 'open', chat: keyIn(line, model.me?.name), line, panel: panelBeside() }),
+    thread,
+    open: (chat) => tell({ type: 'open', pane: host, chat, panel: panelBeside() }),
+    /** Shows a message, as nodes send it, in its conversation, perhaps with its thread beside it. */
+    jump: (line, thread) => tell({ type: 'open', pane: host, chat: keyIn(line, model.me?.name), line, thread, panel: panelBeside() }),
     markUnread: (chat, line) => tell({ type: 'mark-unread', chat, line }),
     send: (chat, text, who) => act('send', { chat, text, who }),
     tell: (chat, text) => act('tell', { chat, text }),
@@ -114,8 +116,11 @@ function actionsIn(pane) {
     archived: () => Boolean(model.chats[here()]?.archived),
     about: (what, line) => tell({ type: 'about', about: { act: what, line } }),
     toQuoted(line) {
-      const quoted = model.chats[here()].lines.find((other) => other.id === line.replyTo);
-      if (quoted) tell({ type: 'open', chat: here(), line: quoted });
+      const quoted = linesIn(model, here()).find((other) => other.id === line.replyTo);
+      if (thread && line.replyTo === thread) tell({ type: 'first' });
+      else if (quoted?.thread && (thread || !quoted.alsoInRoom)) actions.openThread(quoted.thread, quoted);
+      else if (quoted) tell({ type: 'open', pane: host, chat: here(), line: { id: quoted.id, index: quoted.index } });
+      else if (line.thread && !thread) actions.openThread(line.thread, line);
       else actions.set({ problem: 'That message is older than those loaded here. Scroll up to find it.' });
     },
   };
@@ -142,8 +147,10 @@ function attach(pane, chat, files) {
 
 const shared = {
   ...accounts(world),
-  ...roomActions(world),
-  ...moderationActions(world),
+  ...lazyActions(() => import('./rooms/room-actions.js').then(({ roomActions }) => roomActions(world)),
+    ['createRoom', 'deleteRoom', 'renameRoom', 'unarchiveRoom', 'restoreRoom', 'setRoom'], fail),
+  ...lazyActions(() => import('./moderation/moderation-actions.js').then(({ moderationActions }) => moderationActions(world)),
+    ['keepFor', 'setAdmission', 'invite', 'restrict', 'lift'], fail),
   ...push,
   read: load,
   change,
@@ -153,9 +160,17 @@ const shared = {
   dialog: (dialog) => dispatch({ type: 'dialog', dialog }),
   /** @param {number} index of a message */
   openMessage: (index) => dispatch({ type: 'link', index }),
+  /** @param {string} thread id of a root in the open conversation @param {import('./state/model.js').Line} [line] a reply to go to */
+  openThread(thread, line) {
+    if (!line && thread === openThread(model)?.id) run({ do: 'focus', pane: threadPane(thread) });
+    dispatch({ type: 'thread', thread, line, panel: panelBeside() });
+  },
+  closeThread: () => dispatch({ type: 'thread' }),
   nextUnread(step = 1) {
     const next = nextUnread(model, step);
+    const thread = model.unreadThreads.find(({ id }) => id !== openThread(model)?.id);
     if (next) actions.open(next.key);
+    else if (thread) actions.jump({ ...thread, index: thread.root }, thread.id);
     else actions.set({ notice: 'No other conversation is unread.' });
   },
   /** Asks first if that would clear a mention or a direct message, because it can't be undone. */
@@ -163,7 +178,7 @@ const shared = {
     const waiting = model.personal ? calls(model) : 0;
     if (!waiting) return dispatch({ type: 'mark-all-read' });
     const words = `This includes ${waiting === 1 ? 'one mention or direct message' : `${waiting} mentions and direct messages`} that you haven’t read.`;
-    actions.dialog({ kind: 'confirm', question: { title: 'Mark everything as read?', words, done: 'Mark as read' }, call: api.markAllRead(model.cursor) });
+    actions.dialog({ kind: 'confirm', question: { title: 'Mark everything as read?', words, done: 'Mark as read' }, call: api.markAllRead(model.cursor), change: { allReadTo: model.cursor } });
   },
   /** Someone who pastes a picture and presses Enter wants to send it. @returns {Promise<unknown> | null} */
   attaching: () => (preparing ? attaching : null),
@@ -198,15 +213,15 @@ const shared = {
   demo: (deed) => watcher().then((loaded) => loaded.askDemo(deed)),
 };
 const actions = actionsIn(MAIN);
-acceptFiles((files, pane) => actionsIn(pane).attachHere(files));
+acceptFiles((files, pane, thread = openThread(model)) => actionsIn(thread?.covers ? threadPane(thread.id) : pane).attachHere(files));
 
 /** On a small screen, a panel covers the conversation, so it closes when one is opened. */
 const panelBeside = () => (matchMedia('(max-width: 1000px)').matches ? null : model.panel);
 
-/** @param {import('./state/update.js').Message} message */
-function dispatch(message) {
+/** @param {import('./state/update.js').Message} message @param {import('./state/update.js').Handlers} [handlers] */
+function dispatch(message, handlers) {
   const before = model;
-  const [next, commands] = update(model, { now: Date.now(), ...message });
+  const [next, commands] = update(model, { now: Date.now(), ...message }, handlers);
   model = next;
   if (model !== before) {
     keeper.follow(before, model);
@@ -230,8 +245,9 @@ function dispatch(message) {
 
 /** Whether typing goes to another place now, or means something else. @param {typeof model} before @param {typeof model} after */
 const takesKeysElsewhere = (before, after) =>
-  before.dialog !== after.dialog || before.panel !== after.panel || before.me !== after.me
-  || Object.values(after.panes).some(({ id, chat }) => before.panes[id]?.chat !== chat || draftOf(before, chat, id).about !== draftOf(after, chat, id).about);
+  before.dialog !== after.dialog || before.panel !== after.panel || before.me !== after.me || openThread(before)?.id !== openThread(after)?.id
+  || Object.keys({ ...before.drafts, ...after.drafts }).some((key) => before.drafts[key]?.about !== after.drafts[key]?.about)
+  || Object.values(after.panes).some(({ id, chat }) => before.panes[id]?.chat !== chat);
 
 let painting = false;
 
@@ -250,7 +266,7 @@ function paint() {
   const drawn = model;
   draw();
   // What has just got on the screen is read, and must not flash as unread.
-  if (model.chats !== drawn.chats) draw();
+  if (model.chats !== drawn.chats || model.threads !== drawn.threads) draw();
   const title = titleOf(model, conversationOf(actions.current()));
   document.title = `${calls(model) ? `(${calls(model)}) ` : hasUnread(model) ? '· ' : ''}${title} – DChat`;
   showRoute();
@@ -274,27 +290,19 @@ async function people() {
 }
 setInterval(people, 10_000);
 
-function readRoute() {
-  const [, linked] = location.hash.match(/^#\/message\/(\d{1,15})$/) ?? [];
-  if (linked) return { chat: null, line: null, linked: Number(linked) };
-  const [, chat, panel, index, id] = location.hash.replace(/^[^/]*\/[^/]*/, (start) => start.replace(/%2C/gi, ',')).match(/^#\/(@[\w.-]+(?:,[\w.-]+)*|[\w.-]+)(?:\/(\w+))?(?:\/(\d+)-(.+))?$/) ?? [];
-  // A notification leads to its message.
-  const line = index ? { index: Number(index), id: decodeURIComponent(id) } : null;
-  return { chat: chat ? (chat.startsWith('@') ? directKey(chat.slice(1)) : roomKey(chat)) : null, panel, line, linked: 0 };
-}
-
 let routed = false;
 
 function showRoute() {
   // The link has to outlast a reload before the reader signs in.
   if (model.linked) return;
-  const { kind, name, key } = conversationOf(actions.current());
-  const hash = `#/${kind === 'room' ? name : key}${model.panel ? '/' + model.panel : ''}`;
+  const key = actions.current();
+  const hash = hashOf(model);
   if (location.hash !== hash) {
-    const shown = readRoute();
+    const shown = routeOf(location.hash);
     // Neither the first address nor a former name of this room is a step to which anybody wants to go back.
     const renamed = shown.chat && shown.chat !== key && presentKey(model, shown.chat) === key;
-    history[routed && !renamed && !shown.linked ? 'pushState' : 'replaceState'](null, '', hash);
+    const pushed = routed && !renamed && !shown.linked;
+    history[pushed ? 'pushState' : 'replaceState']({ pushed }, '', hash);
   }
   routed = true;
 }
@@ -311,9 +319,11 @@ function readDemo() {
 }
 
 addEventListener('popstate', () => {
-  const { chat, panel = null, linked } = readRoute();
+  const { chat, panel = null, thread, linked } = routeOf(location.hash);
   if (linked) actions.openMessage(linked);
-  else if (chat) dispatch({ type: 'open', chat, panel });
+  // The conversation stays where it is while a thread opens or closes.
+  else if (chat === actions.current() && (thread || openThread(model))) dispatch({ type: 'thread', thread, panel });
+  else if (chat) dispatch({ type: 'open', chat, panel, thread });
 });
 addEventListener('keydown', (event) => {
   if (isComposing(event)) return;

@@ -39,6 +39,7 @@ final class WebFiles {
           "messages/chat.css",
           "files/files.css",
           "page/panels.css",
+          "threads/threads.css",
           "cluster/cluster.css");
 
   private static final Pattern IMPORT = Pattern.compile("(?m)^(?:import|}) .*?from '(\\.[^']+)';$");

@@ -7,7 +7,7 @@ import { faceOf, nameWithAccount } from './faces.js';
 import { Status } from './people.js';
 import { StatusDialog } from './status-dialog.js';
 import { NAME_HINT, Remote, advanced, copyable, field, form, submitTo } from '../page/forms.js';
-import { NotificationChoice } from '../notifications/push.js';
+import { NotificationChoice } from '../notifications/notification-dialogs.js';
 import { momentOf } from '../messages/text.js';
 import { api } from '../api/calls.js';
 

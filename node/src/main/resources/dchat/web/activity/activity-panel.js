@@ -19,6 +19,7 @@ import { mentionsInAll } from '../state/model.js';
 const CAUSES = {
   mention: 'mentioned you',
   reply: 'replied to you',
+  thread: 'replied in a thread',
   group: 'mentioned your group',
   here: 'wrote to @here',
   channel: 'wrote to @channel',
@@ -38,7 +39,9 @@ export class ActivityPanel extends Component {
     const filter = (label, only) =>
       h('button', { 'aria-pressed': unread === only, onClick: () => this.setState({ unread: only }) }, label);
     const count = mentionsInAll(model);
-    const nothing = unread ? 'You have read everything.' : 'Mentions of you and replies to your messages appear here.';
+    const nothing = unread
+      ? 'You have read everything.'
+      : 'Mentions of you, replies to your messages and your threads appear here.';
     return h(
       'div',
       { class: 'activity-list' },
@@ -77,7 +80,8 @@ function row({ index, cause, read, message }, model, actions) {
     message.from ?? message.user,
     Boolean(message.from || message.member || cause === 'added'),
   );
-  const { at, quote, text } = message;
+  const { at, quote, root, text } = message;
+  const asked = (cause === 'reply' ? quote : root)?.text;
   return h(
     'button',
     { class: read ? 'item' : 'item fresh', onClick: open },
@@ -88,8 +92,15 @@ function row({ index, cause, read, message }, model, actions) {
       h('bdi', null, titleOf(model, chat)),
       at && h('time', { dateTime: at, title: momentOf(at) }, `${dayWords(at, model.now)}, ${timeOf(at)}`),
     ),
-    h('span', null, h('b', null, h('bdi', null, author)), ' ', CAUSES[cause] ?? CAUSES.mention),
-    cause === 'reply' && quote?.text && h('span', { class: 'asked', dir: 'auto' }, oneLine(quote.text)),
+    h(
+      'span',
+      null,
+      h('b', null, h('bdi', null, author)),
+      ' ',
+      CAUSES[cause] ?? CAUSES.mention,
+      root && cause !== 'thread' && ' in a thread',
+    ),
+    asked && h('span', { class: 'asked', dir: 'auto' }, oneLine(asked)),
     text && h('span', { class: 'said', dir: 'auto' }, oneLine(text)),
   );
 }

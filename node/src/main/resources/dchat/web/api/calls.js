@@ -19,6 +19,8 @@ const zoneFor = (search) =>
 /** @satisfies {Record<string, (chat: Key, ...values: any[]) => Call>} */
 const IN_CONVERSATIONS = {
   messages: (chat, parameters) => get(`${chatPath(chat)}/messages${query(parameters)}`),
+  replies: (chat, id, parameters) => get(`${messagePath(chat, id)}/replies${query(parameters)}`),
+  setFollowing: (chat, id, on) => (on ? put : remove)(`${messagePath(chat, id)}/follow`),
   putMessage: (chat, id, message) => put(messagePath(chat, id), message),
   editMessage: (chat, id, text) => patch(messagePath(chat, id), { text }),
   deleteMessage: (chat, id) => remove(messagePath(chat, id)),
@@ -30,7 +32,8 @@ const IN_CONVERSATIONS = {
   pinning: (chat) => get(`${chatPath(chat)}/pinning`),
   setPinning: (chat, restricted) => put(`${chatPath(chat)}/pinning`, { restricted }),
   typing: (chat) => put(`${chatPath(chat)}/typing`),
-  markRead: (chat, index) => put(`${chatPath(chat)}/read-marker`, { index }),
+  markRead: (chat, index, root = '') =>
+    put(`${root ? messagePath(chat, root) : chatPath(chat)}/read-marker`, { index }),
   markUnread: (chat, index) => put(`${chatPath(chat)}/unread`, { index }),
   setStar: (chat, on) => (on ? put : remove)(`${chatPath(chat)}/star`),
   setLevel: (chat, level) => put(`${chatPath(chat)}/notifications`, { level }),
@@ -43,6 +46,7 @@ export const api = {
   unread: () => get('/v1/unread?scope=joined'),
   markAllRead: (index) => put('/v1/read-markers', { index }),
   activity: (parameters) => get(`/v1/activity${query({ limit: 50, ...parameters })}`),
+  threads: (parameters) => get(`/v1/threads${query({ limit: 50, ...parameters })}`),
   readActivity: (index) => put(path`/v1/activity/${index}/read`),
   message: (index) => get(path`/v1/messages/${index}`),
   pause: (until) => put('/v1/accounts/me/pause', { until }),

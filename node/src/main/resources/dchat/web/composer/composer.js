@@ -18,6 +18,7 @@ import { MembersOnly, Welcome } from '../page/welcome.js';
 import { attachedTo, draftOf, obstacle } from './writing.js';
 import { isGroup, GENERAL } from '../state/conversation.js';
 import { MAIN, inputId } from '../state/panes.js';
+import { ThreadDrafts } from '../threads/summary.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /** How long a typing notice stays visible. */
@@ -51,21 +52,22 @@ export class Composer extends Component {
       return h('footer', { class: 'composer' }, h('p', null, 'Direct messages need an account. ',
         h('button', { onClick: () => actions.dialog({ kind: 'register', name: model.me?.name }) }, 'Create one')));
     }
-    const label = chat.archived ? 'This room is archived' : `Write to ${isGroup(chat) ? 'the group' : titleOf(model, chat)}`;
+    const label = chat.archived ? 'This room is archived' : actions.thread ? 'Reply in the thread' : `Write to ${isGroup(chat) ? 'the group' : titleOf(model, chat)}`;
     const { text, about } = draftIn(this.props);
     const files = attachedTo(model, chat.key, pane.id);
     const typing = Object.keys(chat.typing).filter((name) => model.now - chat.typing[name] < TYPING).map((name) => shownName(model, name));
     return h('footer', { class: 'composer' },
       h('p', { class: 'typing' }, typing.length > 3 ? 'Several people are typing …' : typing.length > 0 &&
         `${typing.join(' and ')} ${typing.length === 1 ? 'is' : 'are'} typing …`),
-      h(Statuses, this.props),
+      !actions.thread && [h(Statuses, this.props), h(ThreadDrafts, this.props)],
       h(Obstacle, { ...this.props, text }),
       h(Question, this.props),
       problem && h('p', { class: 'problem', role: 'alert' }, problem),
       about && h('p', { class: 'about' },
-        h('span', null, about.act === 'edit' ? 'Editing your message' : ['Replying to ', h('b', null, shownName(model, about.line.user)), ': ', oneLine(about.line.text)]),
+        h('span', null, about.act === 'edit' ? 'Editing your message' : !about.line.user ? 'Replying to an earlier reply' : ['Replying to ', h('b', null, shownName(model, about.line.user)), ': ', oneLine(about.line.text)]),
         h('button', { class: 'quiet', 'aria-label': 'Stop', onClick: () => this.leave() }, '×')),
       files.length > 0 && h(Attached, { files, actions, remove: (file) => actions.dispatch({ type: 'detach', chat: chat.key, id: file.id }) }),
+      this.props.children,
       choices.length > 0 && h(Suggestions, { choices, at, choose: (value) => this.complete(value) }),
       h('textarea', {
         id: inputId(pane.id),
@@ -166,7 +168,7 @@ export class Composer extends Component {
     // The cursor leaves the word that they complete.
     if (choices.length && /^(Arrow(Left|Right)|Home|End)$/.test(event.key)) this.setState({ choices: [] });
     const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
-    const asking = askingIn(this.props.model, this.props.chat);
+    const asking = askingIn(this.props.model, this.props.pane);
     const chooses = event.key === 'Tab' || (isEnter(event) && `@${choices[at]?.value}` !== begunIn(input));
     if (choices.length && (step || chooses || event.key === 'Escape')) {
       event.preventDefault();
@@ -193,6 +195,8 @@ export class Composer extends Component {
     } else if (event.key === 'Escape' && asking) {
       event.preventDefault();
       this.props.actions.dispatch({ type: 'rewrite', id: asking.id });
+    } else if (event.key === 'Escape' && !event.shiftKey && !event.repeat && this.props.actions.thread) {
+      this.props.actions.closeThread();
     } else if (event.key === 'ArrowUp' && !input.value && !event.altKey) {
       event.preventDefault();
       this.editLast();
@@ -269,7 +273,7 @@ export class Composer extends Component {
     const { model, actions, chat } = this.props;
     if (who !== whoOf(model.me)) return;
     const typed = parse(this.ready(actions.draft(key)));
-    if (key === chat.key) this.send();
+    if (key === chat.key && this.input) this.send();
     else if ('text' in typed && actions.attached(key).length) actions.send(key, typed.text, who);
   }
 

@@ -4,7 +4,7 @@
 import { accountsLike, guestsWrite, isCalled } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { conversationOf } from '../state/conversation.js';
-import { MAIN } from '../state/panes.js';
+import { MAIN, linesIn } from '../state/panes.js';
 import { EVERYBODY } from './audience.js';
 
 const MOST = 6;
@@ -27,7 +27,7 @@ export function namesFor(model, begun, registered = [], chat = model.panes[MAIN]
   const isComplete = (/** @type {string} */ one) => one.toLowerCase() === name.toLowerCase();
   // A webhook reads nothing.
   const reads = (/** @type {{member?: boolean}} */ { member }) => member || guestsWrite(model);
-  const lines = (model.chats[chat]?.lines ?? []).filter(reads);
+  const lines = linesIn(model, chat).filter(reads);
   const all = [...lines.map((line) => line.user).reverse(), ...model.people.connected, ...model.people.spoke.filter(reads).map(({ user }) => user), ...accountsLike(model, name), ...registered];
   const inRoom = model.me?.token && conversationOf(chat).kind === 'room';
   const several = [...(inRoom ? EVERYBODY.filter((one, index) => index < 2 || isComplete(one)) : []), ...groupsOf(model).map((group) => group.name)];

@@ -3,6 +3,7 @@
  * What the writer should know, above the input.
  *
  * @import { Chat, Model } from '../state/model.js'
+ * @import { Pane } from '../state/panes.js'
  */
 
 import { h } from '../preact.js';
@@ -10,14 +11,15 @@ import { shownName, statusOf } from '../accounts/directory.js';
 import { statusWords } from '../accounts/faces.js';
 import { whoOf } from '../state/model.js';
 import { oneLine } from '../messages/text.js';
+import { isShownIn } from './writing.js';
 
-/** Returns the message that waits for its sender's confirmation. @param {Model} model @param {Chat} chat */
-export const askingIn = (model, chat) =>
-  model.outbox.find((line) => line.chat === chat.key && line.state === 'asking' && line.who === whoOf(model.me));
+/** Returns the message that waits for its sender's confirmation. @param {Model} model @param {Pane} pane */
+export const askingIn = (model, pane) =>
+  model.outbox.find((line) => isShownIn(model, line, pane) && line.state === 'asking' && line.who === whoOf(model.me));
 
-/** It isn't a dialog, which would take the keys of the next message. @param {{model: Model, chat: Chat, actions: any}} props */
-export function Question({ model, chat, actions }) {
-  const line = askingIn(model, chat);
+/** It isn't a dialog, which would take the keys of the next message. @param {{model: Model, pane: Pane, actions: any}} props */
+export function Question({ model, pane, actions }) {
+  const line = askingIn(model, pane);
   if (!line) return null;
   const answer = (/** @type {string} */ type) => () => actions.dispatch({ type, id: line.id });
   return h(

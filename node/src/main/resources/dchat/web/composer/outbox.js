@@ -40,15 +40,16 @@ export function newId(now) {
 }
 
 /** @param {Outgoing} line */
-function requestFor({ id, kind, target = '', emoji = '', chat, user, text, replyTo, files }) {
+function requestFor({ id, kind, target = '', emoji = '', chat, who, user, text, replyTo, files, thread, alsoInRoom }) {
   const { kind: place, name: room } = conversationOf(chat);
+  const message = { text, replyTo, ...(thread && { thread, alsoInRoom }) };
   switch (kind) {
     case 'edit': return api.editMessage(chat, target, text);
     case 'delete': return api.deleteMessage(chat, target);
     case 'react': case 'unreact': return api.setReaction(chat, target, emoji, kind === 'react');
     default:
-      if (files?.length) return api.putMessage(chat, id, { text, replyTo, files: files.map((file) => file.id) });
-      return place === 'room' ? api.command({ type: 'chat', user, room, text, id, replyTo }) : api.putMessage(chat, id, { text, replyTo });
+      if (files?.length) return api.putMessage(chat, id, { ...message, files: files.map((file) => file.id) });
+      return place === 'room' && (!thread || who.startsWith('~')) ? api.command({ type: 'chat', user, room, id, ...message }) : api.putMessage(chat, id, message);
   }
 }
 
@@ -62,8 +63,8 @@ const isLarge = ({ files = [] }) => files.reduce((sum, file) => sum + file.size,
 const patienceFor = ({ files = [] }) =>
   files.reduce((sum, { size }) => sum + (size > MOST_STORED ? Infinity : size / SLOW), FOREIGN_AFTER);
 
-/** Messages of a conversation keep their order, and so do changes of one message. Large files hold up nothing. @param {Outgoing} line */
-const laneOf = (line) => line.target ?? (isLarge(line) ? line.id : line.chat);
+/** Messages of a conversation or a thread keep their order, and so do changes of one message. Large files hold up nothing. @param {Outgoing} line */
+const laneOf = (line) => line.target ?? (isLarge(line) ? line.id : `${line.chat}/${line.thread ?? ''}`);
 
 export class Outbox {
   /**
@@ -193,6 +194,7 @@ function refusal({ text, replyTo }, answer) {
   if (answer.code === 'unknown-message' && replyTo) {
     return { state: 'rejected', replyTo: undefined, reason: 'The message that you answered was deleted. Try again to send yours without it.' };
   }
+  if (answer.code === 'unknown-thread') return { state: 'rejected', reason: 'Its thread doesn’t exist any more, or you can’t read it.' };
   const limit = answer.data?.detail?.match(/at most ([\d,.]+)/)?.[1];
   const tooLong = answer.status === 413;
   const reason = tooLong

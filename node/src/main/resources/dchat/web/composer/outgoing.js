@@ -6,7 +6,7 @@ import { whoOf } from '../state/model.js';
 import { content } from '../messages/content.js';
 import { Files } from '../files/attachments.js';
 import { faceOf, nameTag } from '../accounts/faces.js';
-import { MOST_FILES } from './writing.js';
+import { MOST_FILES, isShownIn } from './writing.js';
 /** @import { Key } from '../state/conversation.js' */
 
 const MOST_OF_A_REFUSED_LINE = 600;
@@ -16,11 +16,11 @@ const MOST_OF_A_REFUSED_LINE = 600;
 /** Whether a line stands here: a new message, or an edit that was refused. Others are shown in the message itself. @param {Outgoing} line */
 const standsHere = (line) => !line.kind || line.kind === 'edit' && line.state === 'rejected';
 
-/** @param {{model: import('../state/model.js').Model, chat: import('../state/model.js').Chat, actions: any}} props */
-export function OutgoingLines({ model, chat, actions }) {
+/** @param {{model: import('../state/model.js').Model, pane: import('../state/panes.js').Pane, actions: any}} props */
+export function OutgoingLines({ model, pane, actions }) {
   // A screen reader reads the message when it arrives.
   return h('div', { 'aria-live': 'off' },
-    model.outbox.filter((line) => line.chat === chat.key && standsHere(line)).map((line) => outgoing(line, model, actions)));
+    model.outbox.filter((line) => isShownIn(model, line, pane) && standsHere(line)).map((line) => outgoing(line, model, actions)));
 }
 
 /** @param {Outgoing} line @param {import('../state/model.js').Model} model @param {any} actions */
@@ -39,7 +39,9 @@ function outgoing(line, model, actions) {
     h('div', { class: 'head' },
       h('span', { class: 'who' }, faceOf(model, line.user, !line.who.startsWith('~'), actions), nameTag(model, line.user, !line.who.startsWith('~'))),
       h('span', { class: 'mark', title: words }, mark, h('span', { class: 'unseen' }, words))),
-    h('div', { class: 'what', dir: 'auto' }, content({ id: line.id, text: shown }, model),
+    h('div', { class: 'what', dir: 'auto' },
+      line.thread && !actions.thread && h('button', { class: 'in-thread', onClick: () => actions.openThread(line.thread) }, 'Your reply in ', h('bdi', null, 'a thread')),
+      content({ id: line.id, text: shown }, model),
       line.files && h(Files, { files: line.files, actions }),
       uploading && h('progress', { value: line.progress ?? 0, 'aria-label': 'Sent' }),
       line.state !== 'asking' && (refused || line.reason || idle || uploading) && h('p', { class: 'reason' },

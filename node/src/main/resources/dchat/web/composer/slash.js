@@ -81,6 +81,12 @@ function group(typed, model, actions) {
   return isName(name) ? actions.dialog({ kind: 'edit-group', name }) : 'Write /group NAME, and then choose its members.';
 }
 
+/** @param {boolean} on @returns {Command['run']} */
+const following = (on) => (_, model, actions) => {
+  if (!actions.thread) return 'Open a thread, and write this there.';
+  return model.personal ? actions.dispatch({ type: 'follow', following: on }) : 'Following a thread needs an account.';
+};
+
 /** @type {Command[]} */
 export const COMMANDS = [
   ...ROOM_COMMANDS,
@@ -123,6 +129,9 @@ export const COMMANDS = [
     actions.dispatch({ type: 'search', text });
   } },
   { names: ['saved'], does: 'list the messages that you have saved', run: (_, model, actions) => actions.set({ panel: 'saved' }) },
+  { names: ['threads'], does: 'list the threads that you follow', run: (_, model, actions) => actions.set({ panel: 'threads' }) },
+  { names: ['follow'], does: 'in a thread: get notified of its replies', run: following(true) },
+  { names: ['unfollow'], does: 'in a thread: leave it', run: following(false) },
   { names: ['status', 'away'], what: '[3d] [TEXT]', does: 'set or clear your status, such as “on holiday”, and when it expires', run: status },
   { names: ['group', 'groups'], what: '[NAME]', does: 'list groups such as @oncall; for moderators, with a name: create or change one', run: group },
   { names: ['who', 'users', 'names'], does: 'show who is here', run: (_, model, actions) => actions.set({ panel: 'people' }) },
@@ -159,6 +168,7 @@ export function parse(typed) {
 export function run({ name, what }, model, actions, pane = model.panes[MAIN]) {
   const command = COMMANDS.find(({ names }) => names.includes(name));
   if (!command) return `There is no command /${name} here; /help lists them. To send this as a text, begin with two slashes.`;
+  if (actions.thread && command.names[0] === 'leave' && !what) return 'Write /unfollow to leave this thread, or press Esc to close it.';
   if (command.what && !command.what.startsWith('[') && !what) return `Something is missing: ${usageOf(command)}`;
   return command.run(what, model, actions, chatOf(model, pane.chat)) || '';
 }

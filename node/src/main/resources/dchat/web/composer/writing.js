@@ -7,9 +7,10 @@
 
 import { NOTHING_UNREAD, chatOf, whoOf, withChat, withoutPast, withoutSecrets } from '../state/model.js';
 import { GENERAL, conversationOf } from '../state/conversation.js';
-import { MAIN, chatOfDraft, draftKey, isOpen, panesOn, turned, withPane } from '../state/panes.js';
+import { MAIN, chatOfDraft, draftKey, isOpen, linesIn, openThread, panesOn, threadOf, threadOfDraft, threadPane, turned, withPane, withThread } from '../state/panes.js';
 import { followRenames } from '../rooms/renaming.js';
 import { findMissing } from '../rooms/archiving.js';
+import { withOpened } from '../threads/threads.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /**
@@ -27,7 +28,7 @@ export const draftOf = (model, chat = model.panes[MAIN].chat, pane = MAIN) => mo
 function withDraft(model, chat, pane, draft) {
   const key = draftKey(chat, pane);
   const { [key]: before, ...drafts } = model.drafts;
-  return { ...model, drafts: draft.text || draft.about || draft.files?.length ? { ...drafts, [key]: draft } : drafts };
+  return { ...model, drafts: draft.text || draft.about || draft.alsoInRoom || draft.files?.length ? { ...drafts, [key]: draft } : drafts };
 }
 
 /** A message has at most so many files. */
@@ -40,7 +41,8 @@ export function attachedTo(model, chat, pane = MAIN) {
 }
 
 /** The draft without the message that it answers or edits. @param {Draft} draft @returns {Draft} */
-const alone = ({ text, about, aside = '', files }) => ({ text: about?.act === 'edit' ? aside : text, ...(files?.length && { files }) });
+const alone = ({ text, about, aside = '', files, alsoInRoom }) =>
+  ({ text: about?.act === 'edit' ? aside : text, ...(files?.length && { files }), ...(alsoInRoom && { alsoInRoom }) });
 
 /** @param {Draft} draft @param {import('../files/files.js').SharedFile[]} more @returns {Draft} */
 const withFiles = (draft, more) => ({ ...draft, files: [...(draft.files ?? []), ...more].slice(0, MOST_FILES) });
@@ -51,6 +53,10 @@ export const obstacle = (model, chat) => model.me?.ended || model.chats[chat]?.g
 
 /** @param {Outgoing} line */
 const isText = (line) => !line.kind || line.kind === 'edit';
+
+/** Whether a pane shows an unsent message. A closed thread leaves its own to the conversation. @param {Model} model @param {Outgoing} line @param {import('../state/panes.js').Pane} pane */
+export const isShownIn = (model, { chat, thread }, pane) =>
+  chat === pane.chat && threadOf(pane.id) === (thread === openThread(model)?.id ? thread : undefined);
 
 /** Whether a conversation has a text that nobody else has. @param {Model} model @param {Key} chat */
 export const hasText = (model, chat) =>
@@ -142,12 +148,15 @@ const queued = (model, line) => {
   return [{ ...model, outbox: [...model.outbox, whole] }, [{ do: 'deliver' }]];
 };
 
+/** Where a pane goes when the reader sends something. */
+const AT_END = { atEnd: true, jump: null, start: null, screen: null, held: false };
+
 /** @type {Record<string, (model: Model, message: any) => Model | Result>} */
 export const WRITING = {
   /** A slash command is removed from the input after it has led elsewhere. */
   draft: (model, { pane, chat, text }) => [
     withoutLeft(withDraft(model, chat, pane, { ...draftOf(model, chat, pane), text }), chat),
-    [{ do: 'check' }, ...(text && !obstacle(model, chat) && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat }] : [])],
+    [{ do: 'check' }, ...(text && !threadOf(pane) && !obstacle(model, chat) && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat }] : [])],
   ],
 
   /** The reader adds files to the next message, or removes one. */
@@ -157,9 +166,11 @@ export const WRITING = {
     return withDraft(model, chat, pane, { ...draft, files: draft.files?.filter((file) => file.id !== id) });
   },
 
+  'also-in-room': (model, { pane, chat, alsoInRoom }) => withDraft(model, chat, pane, { ...draftOf(model, chat, pane), alsoInRoom }),
+
   /** Answers or edits a message, or stops with null. */
   about(model, { pane, about }) {
-    const { chat } = model.panes[pane];
+    const { chat } = model.panes[pane] ?? model.panes[MAIN];
     const draft = alone(draftOf(model, chat, pane));
     // With a correction that waits for a node.
     const shown = about && changed(about.line, changesIn(model.outbox).get(about.line.id));
@@ -174,21 +185,26 @@ export const WRITING = {
   send(model, { pane, chat, text, id, at, who }) {
     if (who !== whoOf(model.me) || obstacle(model, chat)) return model;
     const draft = draftOf(model, chat, pane);
-    const { about } = draft;
+    const { about, alsoInRoom } = draft;
+    const thread = threadOf(pane);
     if (about?.act === 'edit') {
       const next = withDraft(model, chat, pane, alone(draft));
-      const target = chatOf(model, chat).lines.find((line) => line.id === about.line.id);
+      const target = linesIn(model, chat).find((line) => line.id === about.line.id);
       const same = target && text === changed(target, changesIn(model.outbox).get(target.id)).text;
-      return same ? next : queued(next, { id, chat, at, text, kind: 'edit', target: about.line.id });
+      return same ? next : queued(next, { id, chat, at, text, kind: 'edit', target: about.line.id, ...(thread && { thread }) });
     }
     const files = attachedTo(model, chat, pane);
     const [next, commands] = queued(
       withDraft(model, chat, pane, { text: '' }),
-      { id, chat, text, at, replyTo: about?.line.id, ...(files.length && { files }) });
+      { id, chat, text, at, replyTo: about?.line.id, ...(files.length && { files }), ...(thread && { thread }), ...(alsoInRoom && { alsoInRoom }) });
+    const open = openThread(model);
+    if (open && open.id === thread) {
+      return [withThread(next, { ...AT_END, newAfter: null }), open.live ? commands : [...commands, { do: 'replies', latest: true }]];
+    }
     // Files may be ready only after the reader has opened another conversation.
     if (chat !== model.panes[pane]?.chat) return [next, commands];
     const { live, unread } = chatOf(model, chat);
-    const here = withPane(unread ? next : withChat(next, chat, { newAfter: null }), pane, { atEnd: true, jump: null, start: null, screen: null, held: false });
+    const here = withPane(unread ? next : withChat(next, chat, { newAfter: null }), pane, AT_END);
     if (!live) commands.push({ do: 'load', chat, latest: true });
     return [here, commands];
   },
@@ -243,19 +259,28 @@ export const WRITING = {
     return [withLine(model, id, { text: '', files: [...files, file], state: 'waiting', reason: '', tooLong: false }), [{ do: 'deliver' }]];
   },
 
-  /** Takes a line back into the input, above the present draft. */
-  rewrite(model, { pane, id }) {
+  /** Takes a line back into the input where it was written, above the present draft. */
+  rewrite(model, { pane: asking, id }) {
     const line = model.outbox.find((waiting) => waiting.id === id);
     if (!line) return model;
-    const { chat, text } = line;
-    const { text: before, files = [] } = alone(draftOf(model, chat, pane));
-    const target = chatOf(model, chat).lines.find((other) => other.id === line.target && !other.deleted);
-    const answered = chatOf(model, chat).lines.find((other) => other.id === line.replyTo && !other.deleted);
+    const { chat, text, thread } = line;
+    const pane = thread ? threadPane(thread) : asking;
+    const { text: before, files = [], alsoInRoom = line.alsoInRoom } = alone(draftOf(model, chat, pane));
+    /** @param {string} [wanted] */
+    function find(wanted) {
+      const found = linesIn(model, chat).find((other) => other.id === wanted);
+      // The replies of a closed thread aren't loaded.
+      if (!found && wanted && thread && thread !== openThread(model)?.id) return { id: wanted, user: '', text: '' };
+      return found?.deleted ? undefined : found;
+    }
+    const [target, answered] = [find(line.target), find(line.replyTo)];
     const about = answered && { act: /** @type {const} */ ('reply'), line: { id: answered.id, user: answered.user, text: answered.text } };
     const draft = target
       ? { text, about: { act: /** @type {const} */ ('edit'), line: { id: target.id, user: target.user, text } }, aside: before, files }
       : withFiles({ text: [text, before].filter(Boolean).join('\n'), files: line.files, ...(about && { about }) }, files);
-    return [withDraft(withLine(model, id), chat, pane, draft), [{ do: 'focus', pane }, { do: 'deliver' }]];
+    const next = withDraft(withLine(model, id), chat, pane, alsoInRoom ? { ...draft, alsoInRoom } : draft);
+    const [shown, commands] = thread && chat === model.panes[MAIN].chat ? withOpened(next, thread) : [next, []];
+    return [shown, [...commands, { do: 'focus', pane }, { do: 'deliver' }]];
   },
 
   /** Gives up what was written in a conversation that is gone, and goes to #general. */
@@ -308,6 +333,7 @@ export const WRITING = {
 const leftBehind = (model, who, id) =>
   Object.entries(model.drafts).filter(([, draft]) => draft.text.trim()).map(([key, { text }], index) => ({
     id: `${id}-${index}`, chat: chatOfDraft(key), who, user: who.slice(1), cluster: model.cluster, text, at: new Date(model.now).toISOString(), state: 'rejected', reason: '',
+    ...(threadOfDraft(key) && { thread: threadOfDraft(key) }),
   }));
 
 /** @param {Model} model @param {string} before @param {string} after @param {boolean} elsewhere */

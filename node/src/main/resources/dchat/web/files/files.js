@@ -77,8 +77,8 @@ export function forget(files) {
 
 /** Forgets old files that no message needs, for example because the reader has removed them. */
 export async function forgetUnused() {
-  const [files, lines, drafts] = await Promise.all([read('file'), read('line'), read('drafts')]);
-  const used = new Set([...lines, ...drafts].flatMap(([, text]) => (text?.files ?? []).map((/** @type {SharedFile} */ file) => file.id)));
+  const [files, ...texts] = await Promise.all(['file', 'line', 'reply', 'drafts'].map((part) => read(part)));
+  const used = new Set(texts.flat().flatMap(([, text]) => (text?.files ?? []).map((/** @type {SharedFile} */ file) => file.id)));
   // Another tab may be about to use a new one. Ids begin with the time.
   const old = newId(Date.now() - DAY);
   const unused = files.filter(([[, id]]) => !used.has(id) && id < old);

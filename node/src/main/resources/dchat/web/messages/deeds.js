@@ -5,6 +5,8 @@ import { REACTIONS } from '../emoji/emoji.js';
 import { Component, h } from '../preact.js';
 import { api } from '../api/calls.js';
 import { copied } from '../page/forms.js';
+import { PATHS } from '../page/icons.js';
+import { summaryOf } from '../threads/threads.js';
 import { linkTo } from './links.js';
 import { isSaved } from './saved.js';
 
@@ -12,6 +14,7 @@ const IN_BAR = 3;
 
 export const ICONS = {
   reply: 'M8 5L3.5 9.5L8 14M4 9.5h7.5c3 0 5 2 5 5.5',
+  thread: PATHS.thread,
   edit: 'M12.5 4.5l3 3L7 16H4v-3zM10.8 6.200l3 3',
   remove: 'M4 6h12M8 6V4h4v2M5.5 6l.7 10.5h7.600L14.5 6',
   report: 'M5 17V3.5h9.5l-2 3.5l2 3.5H5',
@@ -58,9 +61,12 @@ export function deedsFor(line, model, actions) {
   };
   const save = () => actions.change(api.setSaved(actions.current(), line.id, !saved), api.saved());
   const pin = () => actions.change(api.setPin(actions.current(), line.id, !line.pinned));
+  const hasThread = line.thread || summaryOf(model, line).replies;
+  const openThread = () => actions.openThread(line.thread ?? line.id, line.thread && line);
   return [
     ...(writes && me.token ? [...react, { key: '+', label: 'Other reactions', icon: 'react', act: dialog('react') }] : []),
     writes && { key: 'r', label: 'Reply', icon: 'reply', act: () => actions.about('reply', line) },
+    !actions.thread && (hasThread || !actions.archived()) && { key: 't', label: hasThread ? 'Open thread' : 'Start a thread', icon: 'thread', act: openThread },
     writes && own && { key: 'e', label: 'Edit', icon: 'edit', act: () => actions.about('edit', line) },
     { key: 'l', label: 'Copy link', icon: 'link', act: copyLink },
     me?.token && { key: 'b', label: saved ? 'Remove from Saved' : 'Save for later', icon: 'save', on: saved, act: save },
@@ -95,7 +101,7 @@ export class DeedBar extends Component {
     const close = () => this.setState({ menu: '' });
     return deeds.length > 0 && h('span', { class: 'deeds', onKeyDown: (event) => event.key === 'Escape' && close() },
       front.map(({ key, label, icon = '', emoji, on, act }) =>
-        h('button', { key, title: `${label} (${key})`, 'aria-label': label, onClick: act }, emoji ?? iconOf(icon, on))),
+        h('button', { key, title: `${label} (${key})`, 'aria-label': label, 'aria-keyshortcuts': key, onClick: act }, emoji ?? iconOf(icon, on))),
       rest.length > 0 && h('button', { title: 'More', 'aria-label': 'More', 'aria-expanded': Boolean(menu), onClick: (event) => this.toggle(event) }, iconOf('more')),
       menu && h('span', { class: `others ${menu}`, onClick: close }, rest.map(({ key, label, icon = '', act }) =>
         h('button', { key, 'aria-label': label, onClick: act }, iconOf(icon), label, h('kbd', null, key.toUpperCase())))));

@@ -16,7 +16,7 @@ export class Markers {
   /** @param {import('../api/nodes.js').Nodes} nodes */
   constructor(nodes) {
     this.nodes = nodes;
-    /** The last message that was read, by conversation. @type {Map<Key, number>} */
+    /** The last message that was read, by conversation and thread. @type {Map<string, {chat: Key, thread?: string, index: number}>} */
     this.waiting = new Map();
     /** Whose markers they are. */
     this.token = '';
@@ -26,11 +26,12 @@ export class Markers {
     for (const leaving of ['pagehide', 'blur']) addEventListener(leaving, () => this.send());
   }
 
-  /** @param {{chat: Key, index: number, calm?: boolean}} read @param {string} token */
-  add({ chat, index, calm = false }, token) {
+  /** @param {{chat: Key, thread?: string, index: number, calm?: boolean}} read @param {string} token */
+  add({ chat, thread, index, calm = false }, token) {
     if (token !== this.token) this.send();
     this.token = token;
-    this.waiting.set(chat, Math.max(index, this.waiting.get(chat) ?? 0));
+    const key = `${chat}/${thread ?? ''}`;
+    this.waiting.set(key, { chat, thread, index: Math.max(index, this.waiting.get(key)?.index ?? 0) });
     const at = Date.now() + (calm ? LATER + SPREAD * Math.random() : SOON);
     if (at > this.due) return;
     clearTimeout(this.timer);
@@ -42,7 +43,7 @@ export class Markers {
   async settle(chat) {
     this.send();
     await this.sending;
-    this.waiting.delete(chat);
+    for (const [key, marker] of this.waiting) if (marker.chat === chat) this.waiting.delete(key);
   }
 
   /** Sends them now, and waits until a node has them. */
@@ -50,11 +51,11 @@ export class Markers {
     clearTimeout(this.timer);
     this.due = Infinity;
     const { token } = this;
-    const markers = [...this.waiting];
+    const markers = [...this.waiting.values()];
     this.waiting.clear();
-    const sent = Promise.all(markers.map(async ([chat, index]) => {
-      const answer = await send(this.nodes, api.markRead(chat, index), { token, lasting: true });
-      if (answer.passing && token === this.token) this.add({ chat, index, calm: true }, token);
+    const sent = Promise.all(markers.map(async ({ chat, thread, index }) => {
+      const answer = await send(this.nodes, api.markRead(chat, index, thread), { token, lasting: true });
+      if (answer.passing && token === this.token) this.add({ chat, thread, index, calm: true }, token);
     }));
     this.sending = Promise.all([this.sending, sent]).then(() => {});
     await sent;

@@ -7,6 +7,7 @@ import { EmojiPicker } from '../emoji/emoji-picker.js';
 import { Remote, field, form } from '../page/forms.js';
 import { shownName } from '../accounts/directory.js';
 import { chatOf } from '../state/model.js';
+import { linesIn } from '../state/panes.js';
 import { clean, momentOf } from './text.js';
 import { conversationOf } from '../state/conversation.js';
 import { api } from '../api/calls.js';
@@ -36,7 +37,7 @@ export const MESSAGE_DIALOGS = {
 
   /** Who has reacted. */
   reactions: ({ actions, model, chat, id }) => {
-    const line = chatOf(model, chat).lines.find((other) => other.id === id);
+    const line = linesIn(model, chat).find((other) => other.id === id);
     const all = Object.entries(line?.reactions ?? {});
     return [
       h('h2', null, 'Reactions'),

@@ -12,7 +12,10 @@ import { PEOPLE, POLICY, shownName, statusOf } from '../accounts/directory.js';
 import { faceOf, nameTag, statusTag } from '../accounts/faces.js';
 import { h } from '../preact.js';
 import { SAVED, isSaved } from './saved.js';
-import { mentions, momentOf, oneLine, timeOf } from './text.js';
+import { dayOf, mentions, momentOf, oneLine, timeOf } from './text.js';
+import { openThread } from '../state/panes.js';
+import { summaryButton, threadNote } from '../threads/summary.js';
+import { hasNew, summaryOf } from '../threads/threads.js';
 
 /** One person's messages within this time are shown without repeating the name. */
 const TOGETHER = 5 * 60_000;
@@ -27,6 +30,10 @@ export const inputsOf = (line, model) => [
   model.data[POLICY],
   model.data[SAVED],
   statusOf(model, line.user),
+  summaryOf(model, line),
+  summaryOf(model, line).replies && dayOf(model.now),
+  hasNew(model, line),
+  line.id === openThread(model)?.id,
 ];
 
 /** Alerts of several lines would run together. @param {Line} line @param {Line} before */
@@ -38,7 +45,10 @@ const continues = (line, before) =>
 
 /** Nodes don't know the names of guests. @param {Line} line @param {Model['me']} me */
 const reaches = (line, me) =>
-  !line.deleted && (me && !me.token && !me.ended ? line.user !== me.name && mentions(line.text, me.name) : line.cause);
+  !line.deleted &&
+  (me && !me.token && !me.ended
+    ? line.user !== me.name && mentions(line.text, me.name)
+    : line.cause && line.cause !== 'thread');
 
 /**
  * @param {Line} line @param {Line | null} before @param {Model['me']} me
@@ -47,7 +57,9 @@ const reaches = (line, me) =>
 export function drawLine(line, before, me, { active, found, pending, model }, actions) {
   const follows = Boolean(before && continues(line, before));
   const saved = !line.deleted && isSaved(model, line);
-  const looks = Object.entries({ line: true, follows, called: reaches(line, me), found, pending });
+  const root = line.id === actions.thread;
+  const opened = !root && line.id === openThread(model)?.id;
+  const looks = Object.entries({ line: true, follows, called: reaches(line, me), found, pending, root, opened });
   const showVersions = () => actions.dialog({ kind: 'versions', line, chat: actions.current() });
   return h(
     'article',
@@ -66,6 +78,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       h('time', { dateTime: line.at, title: momentOf(line.at) }, timeOf(line.at)),
       !follows && line.member && statusTag(model, line.user),
     ),
+    threadNote(line, actions),
     h(
       'div',
       { class: 'what', dir: 'auto' },
@@ -81,6 +94,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       saved && h('small', { class: 'pin', title: 'Only you see that you have saved it' }, ' saved'),
       line.reactions && reactions(line, model, actions),
     ),
+    summaryButton(line, model, actions),
     active && h(DeedBar, { deeds: deedsFor(line, model, actions) }),
   );
 }

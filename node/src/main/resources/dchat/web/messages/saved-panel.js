@@ -48,7 +48,7 @@ function Entry({ message, model, actions }) {
         'span',
         { class: 'place' },
         nameTag(model, from ?? user, Boolean(from || member)),
-        ' in ',
+        message.thread ? ' in a thread in ' : ' in ',
         h('bdi', null, titleOf(model, chat)),
       ),
       h('span', { class: 'what', dir: 'auto' }, oneLine(text)),

@@ -31,7 +31,7 @@ export class Timeline extends Component {
     this.touchedAt = 0;
   }
 
-  render({ model, actions, chat, pane }, { active }) {
+  render({ model, actions, chat, pane, belowRoot }, { active }) {
     const rows = [];
     let before = null;
     if (this.outbox !== model.outbox) this.changes = changesIn((this.outbox = model.outbox));
@@ -42,11 +42,12 @@ export class Timeline extends Component {
     let marked = chat.newAfter === null || !covers(chat, chat.newAfter);
     for (const line of chat.lines) {
       const newDay = !before || dayOf(before.at) !== dayOf(line.at);
-      if (newDay) rows.push(h('h2', { key: 'day ' + line.id, class: 'day' }, h('span', null, dayWords(line.at, model.now))));
+      if (newDay && (before || !actions.thread || chat.older || dayOf(line.at) !== dayOf(model.now))) rows.push(h('h2', { key: 'day ' + line.id, class: 'day' }, h('span', null, dayWords(line.at, model.now))));
       const isNew = !marked && line.index > chat.newAfter && counts(model, line);
       marked ||= isNew;
       if (isNew) rows.push(h('h2', { key: 'new', class: 'day new' }, h('span', null, 'New')));
-      rows.push(this.line(line, newDay || isNew ? null : before, model, line.id === active, actions));
+      rows.push(this.line(line, newDay || isNew || before?.id === actions.thread ? null : before, model, line.id === active, actions));
+      if (line.id === actions.thread) rows.push(h('h2', { key: 'count', class: 'day count' }, belowRoot));
       before = line;
     }
     return h('div', { class: chat.gone || model.me?.ended ? 'timeline gone' : 'timeline' },
@@ -54,7 +55,7 @@ export class Timeline extends Component {
         class: 'lines',
         role: 'log',
         tabIndex: 0,
-        'aria-label': 'Messages',
+        'aria-label': actions.thread ? 'Replies' : 'Messages',
         'aria-live': live,
         'aria-busy': String(chat.loading),
         ref: (list) => (this.list = list),
@@ -68,7 +69,7 @@ export class Timeline extends Component {
         h('div', { class: 'inner', ref: (inner) => (this.inner = inner) },
           chat.lines.length === 0 && !chat.loading && !chat.older && !chat.gone && h(FirstSteps, { model, actions, chat }),
           rows,
-          chat.live && h(OutgoingLines, { model, actions, chat }))),
+          chat.live && h(OutgoingLines, { model, actions, pane }))),
       h(UnreadBar, { model, actions, chat, pane }));
   }
 
@@ -86,12 +87,16 @@ export class Timeline extends Component {
     return row;
   }
 
-  /** Remembers a line on the screen, because others may come and go above it. */
+  /** Remembers a line on the screen, because others may come and go above it, and a thread beside it changes all heights. */
   getSnapshotBeforeUpdate(old) {
     const [now, then] = [this.props.chat.lines, old.chat.lines];
-    if (!this.list || this.props.pane.atEnd || now[0] === then[0]) return null;
-    const top = this.list.getBoundingClientRect().top;
-    const row = [...this.inner.children].find(
+    const [thread, left] = [this.props.pane.thread, old.pane.thread];
+    const resized = !thread !== !left;
+    if (!this.list || this.props.pane.atEnd || (now[0] === then[0] && !resized)) return null;
+    const { top, bottom } = this.list.getBoundingClientRect();
+    const root = resized && this.row((thread ?? left).id);
+    const at = root && root.getBoundingClientRect().top;
+    const row = root && at > top && at < bottom ? root : [...this.inner.children].find(
       (child) => child.dataset.id && child.getBoundingClientRect().bottom > top && now.some((line) => line.id === child.dataset.id));
     return row ? { id: row.dataset.id, top: row.getBoundingClientRect().top } : null;
   }
@@ -114,7 +119,7 @@ export class Timeline extends Component {
     if (target) {
       this.jumped = pane.jump;
       target.scrollIntoView({ block: 'center' });
-      target.focus({ preventScroll: true });
+      if (!pane.jump.quiet) target.focus({ preventScroll: true });
     } else if (this.isWaiting()) {
       return;
     } else if (pane.start) {

@@ -11,8 +11,8 @@ import { levelOf } from '../state/model.js';
 /** The levels of a conversation: name, label and effect. */
 export const LEVELS = [
   ['all', 'All messages', 'Every message notifies you.'],
-  ['mentions', 'Mentions', 'Mentions, replies to you, @here and @channel notify you.'],
-  ['muted', 'Muted', 'Never bold. Only your name, your groups and replies to you notify you.'],
+  ['mentions', 'Mentions', 'Mentions, replies to you, threads that you follow, @here and @channel notify you.'],
+  ['muted', 'Muted', 'Never bold. Only your name, your groups, replies to you and your threads notify you.'],
   ['nothing', 'Nothing', 'Never bold, and nothing notifies you. Mentions still get a number.'],
 ];
 
@@ -25,10 +25,21 @@ export const isPaused = (model) => Date.parse(model.pausedUntil) > model.now;
  * @param {Model} model @param {Chat} chat @param {Line} line @param {boolean} calls whether it is meant for the reader
  * @returns {import('../state/update.js').Command[]}
  */
-export function notification(model, chat, { user, member, text, id, index }, calls) {
+export function notification(model, chat, { user, member, text, id, index, thread, cause }, calls) {
   const level = levelOf(model, chat);
-  if (isPaused(model) || level === 'nothing' || !(calls || (level === 'all' && chat.joined !== false))) return [];
-  return [{ do: 'notify', chat: chat.key, user: shownName(model, user, Boolean(member)), text, id, index }];
+  if (isPaused(model) || level === 'nothing' || !(calls || cause || (level === 'all' && chat.joined !== false)))
+    return [];
+  return [
+    {
+      do: 'notify',
+      chat: chat.key,
+      user: shownName(model, user, Boolean(member)),
+      text,
+      id,
+      index,
+      ...(thread && { thread }),
+    },
+  ];
 }
 
 /** @type {Record<string, number>} */

@@ -7,7 +7,7 @@ import { choice, form } from '../page/forms.js';
 import { h } from '../preact.js';
 import { chatOf, levelOf } from '../state/model.js';
 import { LEVELS, isPaused, pauseEnd } from './levels.js';
-import { NotificationChoice } from './push.js';
+import { HOME_SCREEN, chosen, needsHomeScreen } from './push.js';
 
 /** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/conversation.js').Key}} Props */
 
@@ -67,3 +67,41 @@ function Pause({ model, actions }) {
 }
 
 export const NOTIFICATION_DIALOGS = { levels: Levels, pause: Pause };
+
+/** Lets the reader turn notifications on and off, and pause them. @param {{model: import('../state/model.js').Model, actions: any}} props */
+export const NotificationChoice = ({ model, actions }) => [
+  h(DeviceChoice, { model, actions }),
+  model.personal &&
+    h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'pause' }) }, 'Pause notifications …')),
+];
+
+/** @param {{model: import('../state/model.js').Model, actions: any}} props */
+function DeviceChoice({ model, actions }) {
+  if (!('Notification' in window)) return needsHomeScreen() && h('p', { class: 'faint' }, HOME_SCREEN);
+  const { permission } = Notification;
+  if (permission === 'denied')
+    return h(
+      'p',
+      { class: 'faint' },
+      'This browser blocks notifications of the chat. You can allow them in its settings for this site.',
+    );
+  const { who, off } = chosen();
+  const on = permission === 'granted' && !off && (!model.me?.token || who === model.me.name);
+  return on
+    ? h(
+        'p',
+        null,
+        'This device notifies you of mentions and direct messages. ',
+        h('button', { onClick: actions.notifyNoMore }, 'Turn off'),
+      )
+    : [
+        h('p', null, h('button', { onClick: actions.notifyMe }, 'Notify me on this device')),
+        h(
+          'p',
+          { class: 'faint' },
+          model.me?.token
+            ? 'Of mentions and direct messages, even while the chat is closed.'
+            : 'Of mentions, while the chat is open.',
+        ),
+      ];
+}

@@ -9,8 +9,8 @@ import { conversationOf, isGroup } from '../state/conversation.js';
 const TOGETHER = 400;
 
 /**
- * @typedef {{chat: Key, user: string, text: string, id: string, index: number}} News
- * @typedef {(chat: Key, line: {id: string, index: number}) => void} Open
+ * @typedef {{chat: Key, user: string, text: string, id: string, index: number, thread?: string}} News
+ * @typedef {(chat: Key, line: {id: string, index: number, thread?: string}) => void} Open
  */
 
 /** Returns a function that notifies of the latest message in a conversation. @param {Open} open */
@@ -37,12 +37,12 @@ export function notifier(open) {
 export const isSeen = () => !document.hidden && document.hasFocus();
 
 /** @param {News} news @param {Open} open */
-function showAlone({ chat, user, text, id, index }, open) {
+function showAlone({ chat, user, text, id, index, thread }, open) {
   try {
     const note = new Notification(conversationOf(chat).kind === 'room' || isGroup(conversationOf(chat)) ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: chat });
     note.onclick = () => {
       window.focus();
-      open(chat, { id, index });
+      open(chat, { id, index, thread });
       note.close();
     };
   } catch {

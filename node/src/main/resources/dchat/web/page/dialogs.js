@@ -26,8 +26,8 @@ const KINDS = {
   ...NOTIFICATION_DIALOGS,
   ...DIRECT_DIALOGS,
   ...MESSAGE_DIALOGS,
-  confirm: ({ actions, question: { title, words, done }, call, stale = [], ...state }) =>
-    form({ title, done, careful: true, submit: () => actions.submit(call, ...stale), ...state }, h('p', null, words)),
+  confirm: ({ actions, question: { title, words, done }, call, stale = [], change = {}, ...state }) =>
+    form({ title, done, careful: true, submit: async () => (await actions.submit(call, ...stale)).ok && actions.set(change), ...state }, h('p', null, words)),
   help: Help,
 };
 

@@ -4,7 +4,8 @@
 import { h } from '../preact.js';
 
 /** @type {Record<string, string>} */
-const PATHS = {
+export const PATHS = {
+  thread: 'M3.500 4h13v9.500H9L5.500 16.500v-3h-2zM6.500 7.300h7M6.500 10.200h4.500',
   more: 'M4.500 10h.01M10 10h.01M15.500 10h.01',
   manage: 'M10 2.5l6 2v5c0 4-2.5 6.5-6 8c-3.5-1.5-6-4-6-8v-5z',
   archive: 'M3 4.500h14v3H3zM4.500 7.500V16h11V7.500M8 10.500h4',

@@ -6,6 +6,8 @@ import { Component, h } from '../preact.js';
 /** For each part that isn't loaded yet, the function that loads it. @type {(() => void)[]} */
 const waiting = [];
 
+const MISSING = 'This part of the page couldn’t be loaded. ';
+
 /** Called when the first screen is drawn. Parts don't wait until they are needed, because this node may be down by then. */
 export function loadTheRest() {
   if (waiting.length) performance.mark('first-screen');
@@ -25,6 +27,25 @@ export function later(load) {
   // Whoever needs it learns of a failure.
   waiting.push(() => get().catch(() => {}));
   return get;
+}
+
+/**
+ * Returns actions whose script isn't part of the first screen.
+ *
+ * @param {() => Promise<Record<string, (...values: any[]) => unknown>>} load @param {string[]} names
+ * @param {(problem: string) => void} fail
+ */
+export function lazyActions(load, names, fail) {
+  const get = later(load);
+  /** @param {string} name */
+  const action =
+    (name) =>
+    (/** @type {unknown[]} */ ...values) =>
+      get().then(
+        (loaded) => loaded[name](...values),
+        () => fail(`${MISSING}Reload the page.`),
+      );
+  return Object.fromEntries(names.map((name) => [name, action(name)]));
 }
 
 /**
@@ -55,9 +76,4 @@ export function lazy(script, name) {
 
 /** Browsers don't ask for a script again that they have failed to load. */
 const Missing = () =>
-  h(
-    'p',
-    { class: 'missing', role: 'alert' },
-    'This part of the page couldn’t be loaded. ',
-    h('button', { onClick: () => location.reload() }, 'Reload'),
-  );
+  h('p', { class: 'missing', role: 'alert' }, MISSING, h('button', { onClick: () => location.reload() }, 'Reload'));

@@ -5,7 +5,7 @@
  * @typedef {object} World
  * @prop {import('../api/nodes.js').Nodes} nodes
  * @prop {() => import('../state/model.js').Model} model
- * @prop {(message: import('../state/update.js').Message) => void} dispatch
+ * @prop {(message: import('../state/update.js').Message, own?: import('../state/update.js').Handlers) => void} dispatch
  * @import { Call } from '../api/calls.js'
  */
 
@@ -56,5 +56,5 @@ export function requests({ nodes, model, dispatch }) {
     return outcome;
   }
 
-  return { ask, key, dialog, notify, attempt, read, change, submit };
+  return { ask, key, dialog, notify, fail, attempt, read, change, submit };
 }

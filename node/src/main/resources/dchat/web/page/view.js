@@ -14,14 +14,16 @@ import { Sidebar } from '../rooms/sidebar.js';
 import { JoinBar, Newcomer } from './welcome.js';
 import { Timeline } from '../messages/timeline.js';
 import { Trouble } from './trouble.js';
-import { MAIN } from '../state/panes.js';
+import { MAIN, openThread } from '../state/panes.js';
 import { conversationOf, isGroup, isNotes } from '../state/conversation.js';
 
 const Dialogs = lazy(() => import('./dialogs.js'), 'Dialogs');
+const ThreadPane = lazy(() => import('../threads/thread-pane.js'), 'ThreadPane');
 
 /** @type {Record<string, [string, any]>} */
 const PANELS = {
   activity: ['Activity', lazy(() => import('../activity/activity-panel.js'), 'ActivityPanel')],
+  threads: ['Threads', lazy(() => import('../threads/threads-panel.js'), 'ThreadsPanel')],
   people: ['People', lazy(() => import('./panels.js'), 'PeoplePanel')],
   search: ['Search', lazy(() => import('../search/search-panel.js'), 'SearchPanel')],
   pins: ['Pinned', lazy(() => import('./panels.js'), 'PinsPanel')],
@@ -36,7 +38,9 @@ export function App({ model, actions }) {
   return h('div', { class: `page ${model.drawer ? 'with-drawer' : ''} ${Panel ? 'with-' + model.panel : ''}` },
     h(Sidebar, { model, actions }),
     h('div', { class: 'shade', onClick: () => actions.set({ drawer: false }) }),
-    h('main', null, Object.values(model.panes).map((pane) => h(Pane, { key: pane.id, model, pane, actions: actions.inPane(pane.id) }))),
+    h('main', null,
+      Object.values(model.panes).map((pane) => h(Pane, { key: pane.id, model, pane, actions: actions.inPane(pane.id) })),
+      h(Beside, { model, actions, thread: openThread(model) })),
     Panel && h('aside', { class: model.panel, 'aria-label': title },
       h('header', null,
         h('h2', null, title),
@@ -48,11 +52,14 @@ export function App({ model, actions }) {
       : model.dialog && h(Dialogs, { model, actions }));
 }
 
+/** Always there, so that a thread leaves the page only after the timeline has noted its position. */
+const Beside = (props) => props.thread && h(ThreadPane, { ...props, key: props.thread.id });
+
 function Pane({ model, pane, actions }) {
   const props = { model, pane, actions, chat: chatOf(model, pane.chat) };
   return h('div', { class: 'pane', 'data-pane': pane.id },
     h(Header, props),
-    pane.id === MAIN && [h(Trouble, props), h(Newcomer, props), h(NotificationOffer, props)],
+    pane.id === MAIN && [!pane.thread?.covers && h(Trouble, props), h(Newcomer, props), h(NotificationOffer, props)],
     h(Timeline, { ...props, key: pane.visit }),
     h(JoinBar, props),
     h(Composer, props));

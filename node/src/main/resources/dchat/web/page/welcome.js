@@ -17,8 +17,8 @@ export const MembersOnly = ({ actions }) =>
 export const Welcome = ({ actions }) =>
   h('footer', { class: 'composer' },
     h('form', { class: 'welcome', onSubmit: submitTo(actions.talkAsGuest) },
-      h('label', { for: 'name' }, 'Join in as'),
-      h('input', { id: 'name', name: 'name', required: true, pattern: NAME, placeholder: 'your name', title: NAME_HINT, autocomplete: 'username', maxLength: 64,
+      h('label', { for: actions.thread ? 'name-thread' : 'name' }, 'Join in as'),
+      h('input', { id: actions.thread ? 'name-thread' : 'name', name: 'name', required: true, pattern: NAME, placeholder: 'your name', title: NAME_HINT, autocomplete: 'username', maxLength: 64,
         // Names of guests are like those of accounts.
         onChange: (/** @type {any} */ { target }) => (target.value = accountFor(target.value) || target.value) }),
       h('button', { class: 'main' }, 'Start talking'),

@@ -36,7 +36,10 @@ export const counts = (model, line) => line.user !== model.me?.name && !line.del
 /** Whether a message is meant for the reader. Nodes decide that only for accounts. @param {Model} model @param {Line} line */
 export const reaches = (model, line) =>
   counts(model, line) &&
-  Boolean(line.cause || (!model.personal && line.room && model.me && mentions(line.text, model.me.name)));
+  Boolean(
+    (line.cause && line.cause !== 'thread') ||
+    (!model.personal && line.room && model.me && mentions(line.text, model.me.name)),
+  );
 
 /** @param {Model} model @param {Chat} chat @param {number} after @returns {Line[]} those that can be unread */
 const between = (model, chat, after, upTo = Infinity) =>
@@ -201,8 +204,10 @@ export function withRevision(model, key, event) {
     isCountable && { ...countedHere(model, chat, readTo(chat)), marker: chat.marker, firstUnread: chat.firstUnread };
   // Only the node knows whether the message has reached the reader before this edit.
   const line = { ...event, id: event.message, user: event.from ?? event.user, member: true };
-  const edit = event.cause && { edit: { at: event.index, line } };
-  const isOpenQuestion = edit || (model.personal && chat.mentions > 0) || (isDeleted && chat.unread && !isCountable);
+  const edit = event.cause && event.cause !== 'thread' && { edit: { at: event.index, line } };
+  const inThreads = model.threadActivity + model.unreadThreads.length;
+  const isOpenQuestion =
+    edit || (model.personal && chat.mentions + inThreads > 0) || (isDeleted && chat.unread && !isCountable);
   const next = withChat(model, key, { ...counted, ...edit });
   return [
     { ...next, activityAt: event.cause || isDeleted ? event.index : next.activityAt },

@@ -87,7 +87,12 @@ export function readingEffects(world, spread) {
         changed(await change(api.markUnread(chat, index)));
       }),
 
-    'mark-all-read': ({ index }) => inTurn(async () => changed(await change(api.markAllRead(index)))),
+    'mark-all-read': ({ index }) =>
+      inTurn(async () => {
+        const outcome = await change(api.markAllRead(index));
+        if (outcome.ok) dispatch({ type: 'set', change: { allReadTo: index } });
+        changed(outcome);
+      }),
 
     /** Marks the items about some messages as read, or all of a conversation. An item's index may be that of an edit. */
     'read-items': ({ chat, messages }) => {

@@ -85,6 +85,23 @@ export function seen(model) {
   return [next, commands];
 }
 
+/**
+ * Returns the position after a timeline's report, or null if it is the same. What the reader scrolls past was on the
+ * screen, but not what the page has moved over.
+ *
+ * @param {Pick<Pane, 'atEnd' | 'screen' | 'start'>} old @param {any} report
+ * @returns {Pick<Pane, 'atEnd' | 'screen' | 'start'> | null}
+ */
+export function scrolledTo(old, { atEnd = old.atEnd, shown, moved, started }) {
+  const before = moved ? null : old.screen;
+  const screen =
+    shown && before ? { from: Math.min(shown.from, before.from), to: Math.max(shown.to, before.to) } : (shown ?? null);
+  const start = started === old.start ? null : old.start;
+  const isSame =
+    atEnd === old.atEnd && start === old.start && screen?.from === old.screen?.from && screen?.to === old.screen?.to;
+  return isSame ? null : { atEnd, screen, start };
+}
+
 /** @param {Model} model @param {Key} key @returns {Model} */
 function withAllRead(model, key) {
   const estimated = chatOf(model, key).mentions > 0;
@@ -97,18 +114,9 @@ function withAllRead(model, key) {
 export const READING = {
   visible: (model, { visible }) => seen({ ...model, visible }),
 
-  /** The timeline reports what it shows. What the reader scrolls past was on the screen, but not what the page has moved over. */
-  scrolled(model, { pane, atEnd = model.panes[pane].atEnd, shown, moved, started }) {
-    const old = model.panes[pane];
-    const before = moved ? null : old.screen;
-    const screen =
-      shown && before
-        ? { from: Math.min(shown.from, before.from), to: Math.max(shown.to, before.to) }
-        : (shown ?? null);
-    const start = started === old.start ? null : old.start;
-    const isSame =
-      atEnd === old.atEnd && start === old.start && screen?.from === old.screen?.from && screen?.to === old.screen?.to;
-    return seen(isSame ? model : withPane(model, pane, { atEnd, screen, start }));
+  scrolled(model, report) {
+    const position = scrolledTo(model.panes[report.pane], report);
+    return seen(position ? withPane(model, report.pane, position) : model);
   },
 
   latest(model, { pane }) {
@@ -138,6 +146,7 @@ export const READING = {
     const keys = Object.values(model.chats)
       .filter((chat) => chat.unread)
       .map((chat) => chat.key);
-    return [keys.reduce(withAllRead, model), keys.map((chat) => ({ do: 'mark-read', chat, index: model.cursor }))];
+    const next = keys.reduce(withAllRead, { ...model, allReadTo: model.cursor });
+    return [next, keys.map((chat) => ({ do: 'mark-read', chat, index: model.cursor }))];
   },
 };

@@ -7,7 +7,7 @@
  */
 
 import { conversations, isBold, numberOf } from '../state/model.js';
-import { MAIN, isOpen } from '../state/panes.js';
+import { MAIN, chatOfDraft, isOpen } from '../state/panes.js';
 
 /** Older direct conversations would push the rooms off the screen. */
 const RECENT_DIRECTS = 5;
@@ -35,7 +35,9 @@ export function sections(model) {
 }
 
 /** @param {Model} model @param {Key} key */
-const hasUnsent = (model, key) => model.drafts[key] || model.outbox.some((line) => line.chat === key);
+const hasUnsent = (model, key) =>
+  Object.keys(model.drafts).some((draft) => chatOfDraft(draft) === key) ||
+  model.outbox.some((line) => line.chat === key);
 
 /** Returns the conversations from the top of the sidebar to its bottom. @param {Model} model */
 export function inOrder(model) {

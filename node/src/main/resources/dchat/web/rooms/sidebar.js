@@ -15,6 +15,7 @@ import { PATIENCE } from '../page/trouble.js';
 import { h } from '../preact.js';
 import { isGroup } from '../state/conversation.js';
 import { isBold, isMuted, mentionsInAll, numberOf, showsCluster } from '../state/model.js';
+import { chatOfDraft } from '../state/panes.js';
 import { nextUnread, sections } from './sections.js';
 
 /** @param {Props} props */
@@ -85,6 +86,7 @@ function Shortcuts({ model, actions }) {
     h(
       'button',
       {
+        class: `for-${panel}`,
         'aria-pressed': model.panel === panel,
         onClick: () => actions.set({ panel: model.panel === panel ? null : panel, drawer: false }),
       },
@@ -96,13 +98,18 @@ function Shortcuts({ model, actions }) {
     'div',
     { class: 'shortcuts' },
     row('activity', 'Activity', 'bell', mentionsInAll(model)),
+    row('threads', 'Threads', 'thread', model.unreadThreads.length),
     row('saved', 'Saved', 'saved'),
     h(
       'p',
       null,
       h(
         'button',
-        { title: 'Alt Shift ↓', disabled: !nextUnread(model), onClick: () => actions.nextUnread() },
+        {
+          title: 'Alt Shift ↓',
+          disabled: !nextUnread(model) && !model.unreadThreads.length,
+          onClick: () => actions.nextUnread(),
+        },
         'Next unread',
       ),
       h('button', { title: 'Shift Esc', onClick: () => actions.markAllRead() }, 'Mark all read'),
@@ -142,8 +149,11 @@ const reveal = (button) => button?.scrollIntoView({ block: 'nearest' });
 function entry({ model, actions }, chat, online, isTabStop) {
   const muted = isMuted(model, chat);
   const current = chat.key === actions.current();
-  const { text, files } = model.drafts[chat.key] ?? {};
-  const draft = Boolean(text || files?.length) && !current;
+  const draft =
+    !current &&
+    Object.entries(model.drafts).some(
+      ([key, { text, files }]) => chatOfDraft(key) === chat.key && (text || files?.length),
+    );
   const refused = model.outbox.some((line) => line.chat === chat.key && /rejected|asking/.test(line.state));
   const number = numberOf(model, chat);
   const bold = isBold(model, chat);

@@ -19,7 +19,13 @@ export function hit(message, model, actions) {
   // After an edit, the positions belong to another text.
   const inText = (matches?.searched === text && matches.text) || [];
   const author = nameTag(model, message.user, Boolean(message.member));
-  const place = h('span', null, author, ' in ', h('bdi', null, titleOf(model, chat)));
+  const place = h(
+    'span',
+    null,
+    author,
+    message.thread ? ' in a thread in ' : ' in ',
+    h('bdi', null, titleOf(model, chat)),
+  );
   const time = h('time', { dateTime: at, title: momentOf(at) }, `${dayWords(at, model.now)}, ${timeOf(at)}`);
   const names = files.map((/** @type {{name: string}} */ { name }, /** @type {number} */ i) =>
     h('span', { class: 'file-name' }, h('bdi', null, marked(parts(name, matches?.files?.[i] ?? [])))),

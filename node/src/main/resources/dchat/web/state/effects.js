@@ -9,15 +9,12 @@ import { keep } from '../storage/storage.js';
 import { readingEffects } from '../reading/reading-effects.js';
 import { missingStart } from '../reading/screen.js';
 import { conversationOf } from './conversation.js';
-import { MAIN, inputId } from './panes.js';
+import { MAIN, inputId, openThread } from './panes.js';
+import { PAGE, inLines, pageReader } from './pages.js';
+import { later } from '../page/lazy.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
 /** @import { Key } from './conversation.js' */
-
-const PAGE = 100;
-
-/** How long to look for a node that knows all messages shown here. */
-const MOST_BEHIND = 3000;
 
 /** After some events, the pages of all people read the same, so they spread their requests: milliseconds for each person. */
 const SPREAD = 10;
@@ -30,19 +27,19 @@ const NAMES_PAUSE = 5000;
  * @param {{
  *   nodes: import('../api/nodes.js').Nodes,
  *   outbox: import('../composer/outbox.js').Outbox,
- *   reach: import('../api/reach.js').Reach,
  *   markers: import('../messages/markers.js').Markers,
  *   model: () => import('./model.js').Model,
- *   dispatch: (message: import('./update.js').Message) => void,
+ *   dispatch: import('../page/requests.js').World['dispatch'],
  *   restart: () => void,
  * }} world
  * @returns {(command: import('./update.js').Command) => void}
  */
-export function effects({ nodes, outbox, reach, markers, model, dispatch, restart }) {
+export function effects({ nodes, outbox, markers, model, dispatch, restart }) {
   /** @param {object} change */
   const set = (change) => dispatch({ type: 'set', change });
   const token = () => model().me?.token;
   const get = sessionClient({ nodes, model });
+  const readPage = pageReader({ nodes, model });
 
   const spread = () => Math.random() * Math.min(LONGEST_SPREAD, SPREAD * (model().data[PEOPLE]?.people?.length ?? 0));
   /** Requests that wait for their turn. @type {Set<string>} */
@@ -63,11 +60,9 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
 
   /** @param {Key} chat @param {{before?: number, after?: number}} range */
   async function page(chat, range) {
-    const call = api.messages(chat, { limit: PAGE, ...range });
-    // The stream doesn't repeat what a node lacks that is behind.
-    let answer = await get(call, { after: model().cursor, patience: MOST_BEHIND });
-    // Without a majority, some messages may be on dead nodes only.
-    if (answer.passing) answer = await get(call);
+    let answer = await readPage(api.messages(chat, { limit: PAGE, ...range, threads: 'collapsed' }));
+    // A node of 0.3.0 refuses that parameter.
+    if (answer.status === 400) answer = await readPage(api.messages(chat, { limit: PAGE, ...range }));
     if (answer === OBSOLETE) return null;
     if (answer.ok) return answer.data;
     dispatch({ type: 'page-failed', chat, gone: answer.status === 404, reason: answer.reason });
@@ -76,16 +71,20 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
     return null;
   }
 
-  /** @param {any[]} messages */
-  const inLines = (messages) => messages
-    .filter((line) => !line.type || line.type === 'chat' || line.type === 'dm')
-    .map((line) => (line.from ? { ...line, user: line.from, member: true } : line));
+  const reach = later(() => import('../api/reach.js').then(({ Reach }) => new Reach({ nodes, model, dispatch })));
+  const threads = later(() => import('../threads/thread-effects.js').then(({ threadEffects }) => threadEffects({ nodes, model, dispatch })));
+  /** If the script can't be loaded, the thread's pane can't either, and says so. @param {any} command */
+  const inThread = (command) => threads().then((loaded) => loaded[command.do](command), () => {});
 
   /** @type {Record<string, (command: any) => void>} */
   const commands = {
     ...readingEffects({ nodes, markers, model, dispatch }, spread),
 
+    replies: inThread,
+    follow: inThread,
+
     async open({ chat }) {
+      if (openThread(model())) inThread({ do: 'replies' });
       keep('current', { chat: model().panes[MAIN].chat, who: whoOf(model().me) });
       const known = model().chats[chat];
       const start = known?.gone ? undefined : missingStart(model(), chat);
@@ -161,7 +160,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
 
     'know-nodes'({ nodes: urls }) {
       if (nodes.learn(urls)) keep('nodes', urls);
-      reach.learned(urls);
+      reach().then((loaded) => loaded.learned(urls), () => {});
     },
     'know-cluster': ({ id }) => id && keep('cluster', id),
 
@@ -182,7 +181,7 @@ export function effects({ nodes, outbox, reach, markers, model, dispatch, restar
     },
     focus: ({ pane }) => queueMicrotask(() => document.getElementById(inputId(pane))?.focus()),
 
-    notify: notifier((chat, line) => dispatch({ type: 'open', chat, line })),
+    notify: notifier((chat, line) => dispatch(line.thread ? { type: 'link', index: line.index } : { type: 'open', chat, line })),
   };
 
   return (command) => {

@@ -1,17 +1,18 @@
 // @ts-check
 /** What an event from a node changes. Pure: returns the next model and the commands to run. */
 
-import { MOST_LINES, MOST_LINES_IN_BACKGROUND, aboutRoom, chatOf, isFollowed, newChat, numberOf, withChat } from './model.js';
+import { MOST_LINES, MOST_LINES_IN_BACKGROUND, aboutRoom, chatOf, isFollowed, newChat, numberOf, withChat, withoutThreads } from './model.js';
 import { roleWords } from '../messages/text.js';
 import { RECOUNT, countedHere, withArrival, withCounts, withMarker, withRevision } from '../reading/counts.js';
 import { withStart } from '../reading/screen.js';
 import { joined, withLocalSaved } from '../rooms/preferences.js';
 import { goneWords, hasText, lost, placed, withReaction } from '../composer/writing.js';
 import { GENERAL, conversationOf, directKey, keyIn, roomKey } from './conversation.js';
-import { isOpen, panesOn, turned, withPane } from './panes.js';
+import { MAIN, isOpen, openThread, panesOn, turned, withPane, withThread } from './panes.js';
 import { api } from '../api/calls.js';
 import { followRenames, presentKey, withNameTaken, withRenamed } from '../rooms/renaming.js';
 import { findMissing, withArchived } from '../rooms/archiving.js';
+import { withReply, withSummary, withThreadCounts } from '../threads/threads.js';
 /** @import { Key } from './conversation.js' */
 
 /**
@@ -20,6 +21,9 @@ import { findMissing, withArchived } from '../rooms/archiving.js';
  * @typedef {import('./model.js').Line} Line
  * @typedef {import('./update.js').Result} Result
  */
+
+/** So many messages fill a screen. */
+const SCREENFUL = 40;
 
 /** @param {Model} model @param {import('../api/stream.js').StreamEvent} event @returns {Result} */
 export function onEvent(model, event) {
@@ -114,10 +118,13 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   for (const room of rooms) {
     const { name } = room;
     const key = roomKey(name);
-    const own = lines.filter((/** @type {any} */ line) => line.type === 'chat' && line.room === name);
+    const all = lines.filter((/** @type {any} */ line) => line.type === 'chat' && line.room === name);
+    const own = all.filter(isInRoom);
     const chat = { ...newChat(key), ...aboutRoom(room), lines: own, lastIndex: own.at(-1)?.index ?? 0, countedTo: cursor };
     // Guests' read positions are only known in this browser. What was there before the first visit isn't new.
     chats[key] = unread ? chat : { ...chat, ...countedHere(model, chat, (marks[key] ??= cursor)) };
+    // Replies have taken the place of the room's messages, so a page is read when it is opened.
+    if (own.length < Math.min(all.length, SCREENFUL)) chats[key].lines = [];
   }
   for (const { user, lastIndex } of livingFirst(unread?.dms ?? [])) {
     chats[directKey(user)] ??= { ...newChat(directKey(user)), lastIndex };
@@ -125,8 +132,8 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   // Only a copy of the chat, such as a restored backup, knows this session. So the texts were meant for it.
   const same = model.me?.token && model.cluster && model.cluster !== clusterId;
   const outbox = same ? model.outbox.map((line) => (line.cluster === model.cluster ? { ...line, cluster: clusterId } : line)) : model.outbox;
-  const fresh = { ...model, chats, marks, cursor, outbox, cluster: clusterId, countedAt: 0, started: false };
-  const [counted] = unread ? withCounts(fresh, { cursor, ...unread }) : [fresh];
+  const fresh = { ...withoutThreads(model), chats, marks, cursor, outbox, cluster: clusterId, countedAt: 0, started: false };
+  const [counted] = unread ? withCounts(withThreadCounts(fresh, unread), { cursor, ...unread }) : [fresh];
   const next = followRenames({ ...counted, started: true });
   const listed = placed(Object.values(next.panes).reduce((rest, { chat }) => (next.chats[chat] ? rest : withUnlisted(rest, chat, model)), next));
   const whole = Object.values(listed.panes).reduce((rest, { id, chat }) =>
@@ -172,8 +179,15 @@ function cluster(model, { leader, term, node, nodes, clusterId, commitIndex = In
   ];
 }
 
+/** @param {Line} line */
+const isInRoom = (line) => !line.thread || line.alsoInRoom;
+
 /** A new message, from someone else or from the reader. @param {Model} model @param {Key} key @param {Line} line @returns {Result} */
-function arrived(model, key, line) {
+const arrived = (model, key, line) =>
+  withReply(isInRoom(line) ? arrivedInRoom(model, key, line) : [withoutKnown(model, [line]), []], key, line);
+
+/** @param {Model} model @param {Key} key @param {Line} line @returns {Result} */
+function arrivedInRoom(model, key, line) {
   const chat = chatOf(model, key);
   if (line.index <= Math.min(chat.lastIndex, chat.lines.at(-1)?.index ?? 0)) return [withoutKnown(model, [line]), []];
   // It may have been read from the history a moment ago.
@@ -204,8 +218,14 @@ export function withoutKnown(model, lines) {
 }
 
 /** @param {Model} model @param {Key} key @param {(line: Line) => Line} change @returns {Model} */
-const withLines = (model, key, change) =>
-  model.chats[key] ? withChat(model, key, { lines: model.chats[key].lines.map(change) }) : model;
+function withLines(model, key, change) {
+  const thread = key === model.panes[MAIN].chat && openThread(model);
+  const next = thread && thread.root ? withThread(model, { root: change(thread.root), lines: thread.lines.map(change) }) : model;
+  return model.chats[key] ? withChat(next, key, { lines: model.chats[key].lines.map(change) }) : next;
+}
+
+/** A reply shows the beginning of its root. @param {Line} line @param {string} id @param {string} [text] @returns {Line} */
+const withRootText = (line, id, text) => (line.thread === id && line.root ? { ...line, root: { ...line.root, text } } : line);
 
 /** The same for a change that the list of pins may show, even if the message isn't loaded. @type {typeof withLines} */
 const revised = (model, key, change) =>
@@ -220,13 +240,17 @@ function withHit(model, key, id, text) {
 }
 
 /** What remains of a deleted message, without any of its other properties. @param {Line} line @returns {Line} */
-const stubOf = ({ index, id, user, at, room, member, replyTo, quote }) =>
-  ({ index, id, user, at, room, member, replyTo, quote, text: '', deleted: true });
+const stubOf = (line) => /** @type {Line} */ (
+  { ...Object.fromEntries(Object.entries(line).filter(([name]) => IN_STUB.includes(name))), text: '', deleted: true });
+
+const IN_STUB = ['index', 'id', 'user', 'at', 'room', 'member', 'replyTo', 'quote', 'thread', 'alsoInRoom', 'root',
+  'replies', 'lastReply', 'lastReplyAt', 'repliedBy', 'state', 'threadVersion', 'following', 'newReplies'];
 
 /** @param {Model} model @param {any} event @returns {Model | Result} */
 function deleted(model, event) {
   const [key, id] = [chatIn(model, event), event.message];
-  const next = revised(withHit(model, key, id), key, (line) => {
+  const next = revised(withSummary(withHit(model, key, id), event.root), key, (old) => {
+    const line = withRootText(old, id);
     if (line.id === id) return stubOf(line);
     return line.replyTo === id ? { ...line, quote: { user: line.quote?.user ?? '' } } : line;
   });
@@ -237,7 +261,8 @@ function deleted(model, event) {
 function edited(model, event) {
   const { message, text, at, mentions, cause } = event;
   const key = chatIn(model, event);
-  const next = revised(withHit(model, key, message, text), key, (line) => {
+  const next = revised(withHit(model, key, message, text), key, (old) => {
+    const line = withRootText(old, message, text);
     if (line.id === message) return line.deleted ? line : { ...line, text, mentions, cause, editedAt: at };
     return line.replyTo === message && line.quote?.text ? { ...line, quote: { ...line.quote, text } } : line;
   });

@@ -2,7 +2,9 @@
 /**
  * The state of the page: plain values without clock, network or storage.
  *
- * @typedef {object} Line         a committed message
+ * @typedef {LineState & import('../threads/threads.js').Summary} Line
+ *
+ * @typedef {object} LineState    a committed message
  * @prop {number} index           its place in the log
  * @prop {string} id
  * @prop {string} user
@@ -19,6 +21,11 @@
  * @prop {boolean} [imported]
  * @prop {string[]} [mentions]   the names in the text that the node has resolved, in lower case
  * @prop {string} [cause]        why it reaches the reader
+ * @prop {string} [thread]       id of the root, if this is a reply in a thread
+ * @prop {boolean} [alsoInRoom]
+ * @prop {{index: number, user: string, text?: string} & import('../threads/threads.js').Summary} [root]
+ * @prop {boolean} [following]   the reader followed this message's thread when it was loaded
+ * @prop {boolean} [newReplies]
  * @prop {import('../files/files.js').SharedFile[]} [files]
  *
  * @import { Conversation, Key } from './conversation.js'
@@ -64,6 +71,7 @@
  * @prop {string} text
  * @prop {About} [about]
  * @prop {string} [aside]         the text that an edit has put aside
+ * @prop {boolean} [alsoInRoom]   in a thread: the next reply goes to the room, too
  * @prop {import('../files/files.js').SharedFile[]} [files]   sent with the next message
  *
  * @typedef {object} About        the message that is being answered or edited
@@ -82,6 +90,8 @@
  * @prop {string} text
  * @prop {string} at
  * @prop {string} [replyTo]
+ * @prop {string} [thread]        id of the root of the thread in which it was written
+ * @prop {boolean} [alsoInRoom]
  * @prop {import('../files/files.js').SharedFile[]} [files]
  * @prop {number} [progress]      the part of the files that the cluster has, from 0 to 1
  * @prop {'waiting' | 'asking' | 'sending' | 'unknown' | 'sent' | 'rejected'} state   asking: its sender has to confirm whom it notifies
@@ -102,7 +112,7 @@
  */
 
 import { GENERAL, conversationOf } from './conversation.js';
-import { MAIN, isOpen, newPane, panesOn } from './panes.js';
+import { MAIN, chatOfDraft, isOpen, newPane, newThread, openThread, panesOn, withThread } from './panes.js';
 import { api } from '../api/calls.js';
 
 /** How many lines the open conversation keeps, and how many all others; the rest is read again when needed. */
@@ -110,6 +120,14 @@ export const MOST_LINES = 500;
 export const MOST_LINES_IN_BACKGROUND = 100;
 
 const NO_SEARCH = { text: '', found: null, more: null, busy: false, problem: '' };
+
+const NO_THREADS = {
+  /** By the index of the root. @type {ReadonlyMap<number, import('../threads/threads.js').Known>} */ threads: new Map(),
+  /** The followed threads with unread replies. @type {import('../threads/threads.js').UnreadThread[]} */ unreadThreads: [],
+  /** Roots of threads that this page has read to the end, until a node knows that. @type {number[]} */ justRead: [],
+  /** The unread items of Activity that are only in threads. */ threadActivity: 0,
+  /** Up to where everything was marked as read on this page. */ allReadTo: 0,
+};
 
 /**
  * @param {{now: number, me: Me | null, current: Key, panel: string | null, cluster: string | null, demo: any,
@@ -123,6 +141,7 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
   cursor: 0,
   /** @type {Record<string, Chat>} */ chats: {},
   /** @type {Record<string, import('./panes.js').Pane>} */ panes: { [MAIN]: newPane(MAIN, current) },
+  ...NO_THREADS,
   /** What stands beside the conversation. @type {string | null} */ panel,
   /** The list of conversations is open on a small screen. */ drawer: false,
   /** @type {{kind: string, [more: string]: any} | null} */ dialog: null,
@@ -217,9 +236,30 @@ export const withChat = (model, key, change) => ({
   chats: { ...model.chats, [key]: { ...chatOf(model, key), ...change } },
 });
 
+/** Returns the loaded part of a conversation or a thread after a page was read. @param {Pick<ChatState, 'lines' | 'older' | 'live'>} old @param {string} place @param {Line[]} lines @param {boolean} more */
+export function withPage(old, place, lines, more) {
+  if (place === 'before') {
+    const first = old.lines[0]?.index ?? Infinity;
+    const joined = [...lines.filter((line) => line.index < first), ...old.lines];
+    const kept = joined.slice(0, Math.max(MOST_LINES, lines.length * 2));
+    return { lines: kept, older: more, live: old.live && kept.length === joined.length };
+  }
+  if (place !== 'after') return { lines, older: more, live: place === 'latest' };
+  const last = old.lines.at(-1)?.index ?? 0;
+  const joined = [...old.lines, ...lines.filter((line) => line.index > last)];
+  const kept = joined.slice(-MOST_LINES);
+  return { lines: kept, older: old.older || kept.length < joined.length, live: !more };
+}
+
+/** Forgets what was read about threads. The open one stays open, and is read again. @param {Model} model @returns {Model} */
+export function withoutThreads(model) {
+  const { id = '', root, jump } = openThread(model) ?? {};
+  return withThread({ ...model, ...NO_THREADS }, { ...newThread(id), problem: '', gone: false, ...(!root && { jump }) });
+}
+
 /** Forgets what only the previous session could see. @param {Model} model @returns {Model} */
 export const withoutSecrets = (model) =>
-  ({ ...model, started: false, cursor: 0, chats: {}, data: {}, search: NO_SEARCH, personal: false, countedAt: 0, pausedUntil: '' });
+  ({ ...withoutThreads(model), started: false, cursor: 0, chats: {}, data: {}, search: NO_SEARCH, personal: false, countedAt: 0, pausedUntil: '' });
 
 /** @param {Chat} chat */
 export const defaultLevel = (chat) => (chat.kind === 'room' ? 'mentions' : 'all');
@@ -251,7 +291,7 @@ const BY_NAME = new Intl.Collator(undefined, { numeric: true });
  * @param {Model} model
  */
 export function conversations(model) {
-  const unsent = new Set([...Object.keys(model.drafts), ...model.outbox.map((line) => line.chat)]);
+  const unsent = new Set([...Object.keys(model.drafts).map(chatOfDraft), ...model.outbox.map((line) => line.chat)]);
   const all = Object.values(model.chats).filter((chat) =>
     isJoined(model, chat) || chat.gone || unsent.has(chat.key) || isOpen(model, chat.key) || numberOf(model, chat) > 0);
   return {
@@ -261,21 +301,25 @@ export function conversations(model) {
   };
 }
 
-/** Whether the reader sees the panes. @param {Model} model */
-export const isLooking = (model) => model.visible && !(model.narrow && (model.drawer || model.panel));
+/** Whether the reader sees the middle of the page. @param {Model} model */
+export const isPageSeen = (model) => model.visible && !(model.narrow && (model.drawer || model.panel));
+
+/** Whether the reader sees the conversations there. @param {Model} model */
+export const isLooking = (model) => isPageSeen(model) && !openThread(model)?.covers;
 
 /** Whether the reader sees the newest line of a conversation. @param {Model} model @param {Key} key */
 export const isWatching = (model, key) =>
   isLooking(model) && chatOf(model, key).live && panesOn(model, key).some((pane) => pane.atEnd && !pane.held);
 
 /** @param {Model} model @returns {number} unread mentions and direct messages */
-export const calls = (model) => Object.values(model.chats).reduce((sum, chat) => sum + numberOf(model, chat), 0);
+export const calls = (model) => Object.values(model.chats).reduce((sum, chat) => sum + numberOf(model, chat), 0)
+  + model.unreadThreads.reduce((sum, { room, unread, mentions }) => sum + (room ? mentions : unread), 0);
 
 /** @param {Model} model @returns {number} the unread items of Activity */
-export const mentionsInAll = (model) => Object.values(model.chats).reduce((sum, chat) => sum + chat.mentions, 0);
+export const mentionsInAll = (model) => Object.values(model.chats).reduce((sum, chat) => sum + chat.mentions, model.threadActivity);
 
 /** @param {Model} model */
-export const hasUnread = (model) => Object.values(model.chats).some((chat) => isBold(model, chat));
+export const hasUnread = (model) => model.unreadThreads.length > 0 || Object.values(model.chats).some((chat) => isBold(model, chat));
 
 /** Returns the open rooms that the stream has to include although the reader may not have joined them. @param {Model} model */
 export const visitedRooms = (model) =>

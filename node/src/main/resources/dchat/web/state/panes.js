@@ -7,15 +7,33 @@
  * @prop {Key} chat
  * @prop {number} visit                 grows each time the pane turns to another conversation
  * @prop {boolean} atEnd                the newest message is on the screen
- * @prop {{id: string} | null} jump     the message to which a search has led, a new object each time
+ * @prop {{id: string, quiet?: boolean} | null} jump   the message to which a search has led, a new object each time; quiet: it doesn't get the focus
  * @prop {{index: number} | null} start where the unread messages begin, until the timeline has gone there
  * @prop {{from: number, to: number} | null} screen   the messages that were on the screen since the last jump
  * @prop {boolean} held                 messages were marked as unread, so showing them doesn't read them
  * @prop {number[] | null} noted        messages whose mentions were reported as read
  * @prop {boolean} called               the conversation had a number when it was opened
+ * @prop {Thread | null} thread         the thread beside it, which closes when the pane turns to another conversation
+ *
+ * @typedef {Pick<Pane, 'atEnd' | 'start' | 'screen' | 'held'> & ThreadState} Thread
+ *
+ * @typedef {object} ThreadState
+ * @prop {string} id                    of its root
+ * @prop {Line | null} root             null until the first page has arrived
+ * @prop {Line[]} lines                 an unbroken part of the replies, oldest first
+ * @prop {boolean} older
+ * @prop {boolean} live
+ * @prop {boolean} loading
+ * @prop {number} lastIndex             the last reply that has arrived since a page was requested
+ * @prop {number} marker                the last reply that was read
+ * @prop {number | null} newAfter
+ * @prop {{id: string, index: number} | null} jump
+ * @prop {boolean} [covers]             there is no room for the conversation beside it
+ * @prop {string} [problem]             why a page is missing
+ * @prop {boolean} [gone]
  *
  * @import { Key } from './conversation.js'
- * @import { Model } from './model.js'
+ * @import { Line, Model } from './model.js'
  */
 
 export const MAIN = 'main';
@@ -32,7 +50,47 @@ export const newPane = (id, chat, visit = 0) => ({
   held: false,
   noted: null,
   called: false,
+  thread: null,
 });
+
+/** @param {string} id of its root @returns {Thread} */
+export const newThread = (id) => ({
+  id,
+  root: null,
+  lines: [],
+  older: true,
+  live: true,
+  loading: false,
+  lastIndex: 0,
+  marker: 0,
+  newAfter: null,
+  atEnd: true,
+  jump: null,
+  start: null,
+  screen: null,
+  held: false,
+});
+
+/** @param {Model} model */
+export const openThread = (model) => model.panes[MAIN].thread;
+
+/** Changes the open thread, if there is one. @param {Model} model @param {Partial<Thread>} change */
+export function withThread(model, change) {
+  const thread = openThread(model);
+  return thread ? withPane(model, MAIN, { thread: { ...thread, ...change } }) : model;
+}
+
+/** Returns the loaded messages of a conversation, and those of its open thread. @param {Model} model @param {Key} chat */
+export function linesIn(model, chat) {
+  const { root, lines = [] } = (chat === model.panes[MAIN].chat && openThread(model)) || {};
+  return [...(model.chats[chat]?.lines ?? []), ...(root ? [root] : []), ...lines];
+}
+
+/** Each thread has a pane id, so that it has its own draft. @param {string} root */
+export const threadPane = (root) => `thread/${root}`;
+
+/** Returns the id of the root if this is a thread's pane. @param {string} pane */
+export const threadOf = (pane) => (pane.startsWith('thread/') ? pane.slice('thread/'.length) : undefined);
 
 /** @param {Model} model @param {string} id @param {Partial<Pane>} change @returns {Model} */
 export function withPane(model, id, change) {
@@ -54,5 +112,8 @@ export const draftKey = (chat, pane) => (pane === MAIN ? chat : `${chat}/${pane}
 /** @param {string} key of a draft */
 export const chatOfDraft = (key) => /** @type {Key} */ (key.split('/')[0]);
 
+/** @param {string} key of a draft */
+export const threadOfDraft = (key) => threadOf(key.slice(key.indexOf('/') + 1));
+
 /** @param {string} pane */
-export const inputId = (pane) => (pane === MAIN ? 'line' : `line-${pane}`);
+export const inputId = (pane) => (pane === MAIN ? 'line' : `line-${pane.split('/')[0]}`);

@@ -2,15 +2,16 @@
 /** What the reader's actions and the nodes' answers change. Pure, like events.js and writing.js. */
 
 import { onEvent, withoutKnown } from './events.js';
-import { MOST_LINES, aboutRoom, chatOf, numberOf, withChat, withoutPast } from './model.js';
+import { aboutRoom, chatOf, numberOf, withChat, withPage, withoutPast } from './model.js';
 import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.js';
 import { GENERAL, conversationOf, isGroup, keyIn, roomKey } from './conversation.js';
-import { MAIN, panesOn, turned, withPane } from './panes.js';
+import { MAIN, openThread, panesOn, turned, withPane } from './panes.js';
 import { followRenames, presentKey, withNameTaken } from '../rooms/renaming.js';
 import { withCounts } from '../reading/counts.js';
 import { READING, withNewLine, withStart } from '../reading/screen.js';
 import { PREFERENCES, withLocalSaved, withoutLocal } from '../rooms/preferences.js';
 import { roomFound, roomMissing } from '../rooms/archiving.js';
+import { withOpened, withThreadCounts } from '../threads/threads.js';
 
 /**
  * @typedef {import('./model.js').Model} Model
@@ -18,15 +19,16 @@ import { roomFound, roomMissing } from '../rooms/archiving.js';
  * @typedef {{do: string, [more: string]: any}} Command   run by effects.js
  * @typedef {[Model, Command[]]} Result
  * @typedef {{type: string, [more: string]: any}} Message
+ * @typedef {Record<string, (model: Model, message: any) => Model | Result>} Handlers
  */
 
-/** @param {Model} model @param {Message} message @returns {Result} */
-export function update(model, message) {
-  const result = HANDLERS[message.type](model, { pane: MAIN, ...message, chat: message.chat && presentKey(model, message.chat) });
+/** @param {Model} model @param {Message} message @param {Handlers} [own] those of a part that is loaded later, which come first @returns {Result} */
+export function update(model, message, own) {
+  const result = (own?.[message.type] ?? HANDLERS[message.type])(model, { pane: MAIN, ...message, chat: message.chat && presentKey(model, message.chat) });
   return Array.isArray(result) ? result : [result, []];
 }
 
-/** @type {Record<string, (model: Model, message: any) => Model | Result>} */
+/** @type {Handlers} */
 const HANDLERS = {
   ...WRITING,
   ...READING,
@@ -69,19 +71,21 @@ const HANDLERS = {
   cut: (model, { now }) =>
     model.link.phase === 'offline' ? model : { ...model, link: { ...model.link, phase: 'offline', since: now } },
 
-  /** Shows a conversation in a pane, which may be a new one: its first unread message, its end, or a given message. */
-  open(model, { pane, chat, panel = model.panel, line = null }) {
-    const left = model.panes[pane]?.chat;
-    const same = chat === left;
-    const there = same ? model : entered(model, pane, chat, line);
-    const shown = { ...withoutLocal(there, 'closed', chat), panel, drawer: false, linked: 0 };
-    const position = { jump: line && { id: line.id }, atEnd: !line && there.panes[pane].atEnd, held: false, ...(line && { start: null, screen: null }) };
-    const placed = withPane(shown, pane, position);
-    const opened = line || (same && !chatOf(model, chat).unread && !chatOf(model, chat).mentions) ? placed : withStart(placed, pane);
-    const known = !line || chatOf(there, chat).lines.some((other) => other.id === line.id);
-    const commands = known ? (same && chatOf(model, chat).lines.length && !opened.panes[pane].start ? [] : [{ do: 'open', chat }]) : [{ do: 'load', chat, around: line.index }];
-    if (model.chats[chat]) return [opened, commands];
-    return conversationOf(chat).kind === 'room' ? [opened, [...commands, { do: 'find-room', chat }]] : [withChat(opened, chat, {}), commands];
+  /** Opens a conversation, perhaps with a thread. A reply opens in its thread, with the conversation at the root. */
+  open(model, message) {
+    const { line, thread = line?.thread } = message;
+    const reply = line?.thread ? line : null;
+    const root = reply ? { id: reply.thread, index: reply.root?.index ?? reply.index } : line;
+    const [next, commands] = shown(model, { ...message, line: root });
+    if (!thread) return [openThread(next)?.covers ? withPane(next, MAIN, { thread: null }) : next, commands];
+    const [both, more] = withOpened(root ? withPane(next, MAIN, { jump: { id: root.id, quiet: true } }) : next, thread, reply);
+    return [both, [...commands, ...more]];
+  },
+
+  /** Opens a thread of the main pane's conversation, which stays where it is, or closes it. */
+  thread(model, { thread, line, panel = model.panel }) {
+    const next = { ...model, panel, drawer: false };
+    return thread ? withOpened(next, thread, line) : withPane(next, MAIN, { thread: null });
   },
 
   /** Follows a link to a message. Before the first snapshot, that waits for it. */
@@ -116,20 +120,7 @@ const HANDLERS = {
     const old = model.chats[chat];
     // The reader has left an archived room meanwhile.
     if (!old) return model;
-    let next;
-    if (place === 'before') {
-      const first = old.lines[0]?.index ?? Infinity;
-      const joined = [...lines.filter((/** @type {Line} */ line) => line.index < first), ...old.lines];
-      const kept = joined.slice(0, Math.max(MOST_LINES, lines.length * 2));
-      next = { lines: kept, older: more, live: old.live && kept.length === joined.length };
-    } else if (place === 'after') {
-      const last = old.lines.at(-1)?.index ?? 0;
-      const joined = [...old.lines, ...lines.filter((/** @type {Line} */ line) => line.index > last)];
-      const kept = joined.slice(-MOST_LINES);
-      next = { lines: kept, older: old.older || kept.length < joined.length, live: !more };
-    } else {
-      next = { lines, older: more, live: place === 'latest' };
-    }
+    const next = withPage(old, place, lines, more);
     // Lines that arrived while the answer was on its way would leave a gap. The last index alone doesn't reveal one,
     // because in direct conversations it may belong to a reaction or a deleted message.
     const gap = next.live && old.lastIndex > old.askedAt && (next.lines.at(-1)?.index ?? 0) < old.lastIndex;
@@ -159,7 +150,7 @@ const HANDLERS = {
   },
 
   /** Unread messages, as a node has counted them. */
-  unread: withCounts,
+  unread: (model, answer) => withCounts(answer.cursor < model.countedAt ? model : withThreadCounts(model, answer), answer),
 
   /** Opens a dialog, changes the open one, or closes it with null. */
   dialog: (model, { dialog }) => ({
@@ -183,6 +174,21 @@ const HANDLERS = {
 
 /** @param {import('./conversation.js').Conversation} conversation */
 const missingWords = ({ kind, key, name }) => (kind === 'room' ? `There is no room ${key}.` : `There is no account ${name}.`);
+
+/** Shows a conversation in a pane, which may be a new one: its first unread message, its end, or a given message. @param {Model} model @param {any} message @returns {Result} */
+function shown(model, { pane, chat, panel = model.panel, line = null }) {
+  const left = model.panes[pane]?.chat;
+  const same = chat === left;
+  const there = same ? model : entered(model, pane, chat, line);
+  const listed = { ...withoutLocal(there, 'closed', chat), panel, drawer: false, linked: 0 };
+  const position = { jump: line && { id: line.id }, atEnd: !line && there.panes[pane].atEnd, held: false, ...(line && { start: null, screen: null }) };
+  const placed = withPane(listed, pane, position);
+  const opened = line || (same && !chatOf(model, chat).unread && !chatOf(model, chat).mentions) ? placed : withStart(placed, pane);
+  const known = !line || chatOf(there, chat).lines.some((other) => other.id === line.id);
+  const commands = known ? (same && chatOf(model, chat).lines.length && !opened.panes[pane].start ? [] : [{ do: 'open', chat }]) : [{ do: 'load', chat, around: line.index }];
+  if (model.chats[chat]) return [opened, commands];
+  return conversationOf(chat).kind === 'room' ? [opened, [...commands, { do: 'find-room', chat }]] : [withChat(opened, chat, {}), commands];
+}
 
 /** Turns a pane to another conversation. @param {Model} model @param {string} pane @param {import('./conversation.js').Key} key @param {Line | null} line */
 function entered(model, pane, key, line) {

@@ -23,10 +23,13 @@ const PARTS = /** @type {const} */ (['drafts', 'marks', 'muted', 'closed']);
 /** @param {Model} model */
 const ownerOf = (model) => [model.cluster ?? '', whoOf(model.me)];
 
+/** Replies have a separate part, because a tab of an earlier version would send them to the room. @param {string} part */
+const isLine = (part) => part === 'line' || part === 'reply';
+
 /** @param {Outgoing} line @returns {Item} */
-function lineItem({ id, kind, target, emoji, chat, who, user, cluster, text, at, replyTo, files, state, reason, tooLong, confirmed }) {
+function lineItem({ id, kind, target, emoji, chat, who, user, cluster, text, at, replyTo, files, state, reason, tooLong, confirmed, thread, alsoInRoom }) {
   const stopped = state === 'rejected' || state === 'asking';
-  return [['line', id], { id, kind, target, emoji, chat, who, user, cluster, text, at, replyTo, files, state: stopped ? state : 'waiting', reason: stopped ? reason : '', tooLong, confirmed }];
+  return [[thread ? 'reply' : 'line', id], { id, kind, target, emoji, chat, who, user, cluster, text, at, replyTo, files, state: stopped ? state : 'waiting', reason: stopped ? reason : '', tooLong, confirmed, thread, alsoInRoom }];
 }
 
 /** Everything on the page that has to be stored. @param {Model} model @returns {Item[]} */
@@ -46,7 +49,7 @@ export function withItems(model, items, foreign) {
   /** @type {any} */ const kept = { drafts: { ...drafts }, marks: { ...marks }, muted: { ...muted }, closed: { ...closed } };
   let lines = outbox;
   for (const [[part, ...place], value] of items) {
-    if (part === 'line') {
+    if (isLine(part)) {
       lines = lines.filter((line) => line.id !== place[0]);
       // A node may have it already.
       if (value) lines = [...lines, { ...value, stored: true, tried: true, foreign }];
@@ -58,7 +61,7 @@ export function withItems(model, items, foreign) {
 
 /** @param {Model} model @param {Item} item */
 const concerns = (model, [[part, ...place], value]) =>
-  part === 'line'
+  isLine(part)
     ? !value || value.who === whoOf(model.me) || value.who.startsWith('~')
     : place[0] === model.cluster && place[1] === whoOf(model.me);
 
@@ -92,7 +95,7 @@ export class Keeper {
     const owner = (this.owner = String(ownerOf(after)));
     this.stored = null;
     if (!after.cluster) return;
-    const found = await Promise.all([this.store.read('line'), ...PARTS.map((part) => this.store.read(part, ...ownerOf(after)))]);
+    const found = await Promise.all([this.store.read('line'), this.store.read('reply'), ...PARTS.map((part) => this.store.read(part, ...ownerOf(after)))]);
     if (this.owner !== owner) return;
     const model = this.model();
     const items = [...found.flat(), ...earlier(model)].filter((item) => concerns(model, item));
@@ -114,7 +117,7 @@ export class Keeper {
     for (const key of stored.keys()) if (!wanted.has(key)) items.push([JSON.parse(key), undefined]);
     if (!items.length) return;
     this.note(items);
-    const ids = items.filter(([[part], value]) => part === 'line' && value).map(([[, id]]) => id);
+    const ids = items.filter(([[part], value]) => isLine(part) && value).map(([[, id]]) => id);
     const done = await this.store.write(items, ids.length > 0);
     if (!done) for (const [key] of items) stored.delete(JSON.stringify(key));
     if (ids.length) this.dispatch({ type: 'stored', ids, stored: done });
@@ -134,7 +137,7 @@ export class Keeper {
     if (!this.stored) return;
     const mine = new Map(itemsOf(model).map(([key, value]) => [JSON.stringify(key), JSON.stringify(value)]));
     const news = items.filter((item) => concerns(model, item)).filter(([key]) =>
-      key[0] === 'line' || mine.get(JSON.stringify(key)) === this.stored?.get(JSON.stringify(key)));
+      isLine(key[0]) || mine.get(JSON.stringify(key)) === this.stored?.get(JSON.stringify(key)));
     this.note(news);
     if (news.length) this.dispatch({ type: 'kept', kept: withItems(model, news, true) });
   }

@@ -5,6 +5,7 @@ import static dchat.client.browser.DemoInBrowser.lines;
 import static dchat.client.browser.DemoInBrowser.say;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
@@ -117,6 +118,51 @@ class BrowserBasicsIT {
     assertThat(lines(maya).last()).hasText("still there?");
     say(maya, "yes");
     assertThat(maya.locator(".join")).hasCount(0);
+  }
+
+  @Test
+  void two_people_talk_in_a_thread_on_a_laptop_and_a_phone() {
+    Page ida = demo.member("ida");
+    say(ida, "/create incident");
+    DemoInBrowser.press(ida, "Create room");
+    assertThat(ida.locator("h1")).hasText("#incident");
+    say(ida, "Why is it slow?");
+    assertThat(lines(ida)).hasText("Why is it slow?");
+    for (String key : new String[] {"Shift+Tab", "ArrowUp", "t"}) {
+      ida.keyboard().press(key);
+    }
+    assertThat(ida.locator("#line-thread")).isFocused();
+    ida.keyboard().type("The disk?\nhalf a");
+    assertThat(ida.locator(".replies .number")).hasText("1 reply");
+    assertThat(ida.locator(".follow")).hasText("Following");
+    ida.keyboard().press("F6");
+    assertThat(ida.locator("#line")).isFocused();
+    assertThat(WebBrowser.accessibilityProblems(ida)).isEmpty();
+    ida.locator("#line-thread").press("Escape");
+    assertThat(lines(ida)).hasText("Why is it slow?");
+
+    var phone = new Browser.NewContextOptions().setViewportSize(390, 844);
+    Page tom = demo.browser.visit(demo.page("incident"), phone.setHasTouch(true).setIsMobile(true));
+    demo.register(tom, "tom");
+    tom.locator(".replies").tap();
+    assertThat(tom.locator("#line")).isHidden();
+    tom.getByLabel("Also send to #incident").tap();
+    tom.locator("#line-thread").fill("The network");
+    tom.locator(".thread .send").tap();
+    assertThat(tom.locator(".thread .count")).hasText("2 replies");
+    tom.goBack();
+    assertThat(lines(tom)).hasText(new String[] {"Why is it slow?", "The network"});
+
+    Locator unread = ida.locator("nav .for-threads .badge");
+    assertThat(unread).hasText("1 unread");
+    assertThat(ida.locator(".replies .new")).isVisible();
+    ida.locator("nav .for-threads").click();
+    ida.locator("aside .fresh").click();
+    assertThat(ida.locator("#line-thread")).hasValue("half a");
+    assertThat(unread).hasCount(0);
+    ida.reload();
+    assertThat(ida.locator(".thread [data-id] .what"))
+        .hasText(new String[] {"Why is it slow?", "The disk?", "The network"});
   }
 
   @Test

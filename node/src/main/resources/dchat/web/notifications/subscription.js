@@ -1,0 +1,56 @@
+// @ts-check
+/** Subscribes this browser with its push service, and sends the subscription to the nodes. */
+
+import { api } from '../api/calls.js';
+import { send } from '../api/client.js';
+import { newId } from '../composer/outbox.js';
+import { keep } from '../storage/storage.js';
+import { chosen } from './push.js';
+
+/**
+ * Subscribes again if something has changed. Returns why that isn't possible, or an empty text.
+ *
+ * @param {import('../api/nodes.js').Nodes} nodes @param {import('../state/model.js').Model} model
+ * @returns {Promise<string>}
+ */
+export async function renew(nodes, { me, muted }) {
+  const { who, sent } = chosen();
+  if (!me?.token || who !== me.name) return '';
+  if (!('PushManager' in window) || !(await navigator.serviceWorker?.getRegistration())) {
+    return 'This browser can only notify you while the chat is open.';
+  }
+  const state = await send(nodes, api.push(), { token: me.token });
+  if (!state.ok) return state.reason;
+  if (!state.data.key)
+    return 'An administrator has turned off notifications while the chat is closed. You get them while it is open.';
+  const subscription = await subscribed(state.data.key);
+  if (!subscription)
+    return 'The push service of this browser doesn’t answer. You get notifications while the chat is open.';
+  const { endpoint, keys } = subscription.toJSON();
+  const body = {
+    address: endpoint,
+    key: keys?.p256dh,
+    secret: keys?.auth,
+    muted: Object.keys(muted).sort().slice(0, 1000),
+  };
+  if (state.data.on && sent === JSON.stringify(body)) return '';
+  const answer = await send(nodes, api.subscribe(body), { token: me.token, key: newId(Date.now()) });
+  if (!answer.ok) return answer.reason;
+  keep('push', { who, sent: JSON.stringify(body) });
+  return '';
+}
+
+/** Subscribes this browser. A chat that was set up again has other keys. @param {string} key @returns {Promise<PushSubscription | null>} */
+async function subscribed(key) {
+  const { pushManager } = await navigator.serviceWorker.ready;
+  const old = await pushManager.getSubscription();
+  if (old && textOf(old.options.applicationServerKey) !== key) await old.unsubscribe();
+  return pushManager.subscribe({ userVisibleOnly: true, applicationServerKey: key }).catch(() => null);
+}
+
+/** Base64 for URLs. @param {ArrayBuffer | null} bytes */
+const textOf = (bytes) =>
+  btoa(String.fromCharCode(...new Uint8Array(bytes ?? new ArrayBuffer(0))))
+    .replace(/\+/g, '-')
+    .replace(/\//g, '_')
+    .replace(/=+$/, '');

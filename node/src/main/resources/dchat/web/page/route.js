@@ -1,0 +1,38 @@
+// @ts-check
+/** The page's URL: `#/ROOM`, then perhaps `/PANEL` and `/thread/ID`. Pure. */
+
+import { conversationOf, directKey, roomKey } from '../state/conversation.js';
+import { MAIN } from '../state/panes.js';
+
+/** People cut URLs off anywhere. @param {string} id */
+function decoded(id) {
+  try {
+    return decodeURIComponent(id);
+  } catch {
+    return id;
+  }
+}
+
+/** @param {string} hash */
+export function routeOf(hash) {
+  const [, linked] = hash.match(/^#\/message\/(\d{1,15})$/) ?? [];
+  if (linked) return { chat: null, line: null, linked: Number(linked) };
+  const [, place = hash, thread] = hash.match(/^(#\/.+?)\/thread\/([^/]+)$/) ?? [];
+  const [, chat, panel, index, id] =
+    place
+      .replace(/^[^/]*\/[^/]*/, (start) => start.replace(/%2C/gi, ','))
+      .match(/^#\/(@[\w.-]+(?:,[\w.-]+)*|[\w.-]+)(?:\/(\w+))?(?:\/(\d+)-(.+))?$/) ?? [];
+  if (!chat) return { chat: null, line: null, linked: 0 };
+  // A notification leads to its message.
+  const line = index ? { index: Number(index), id: decoded(id) } : null;
+  const key = chat.startsWith('@') ? directKey(chat.slice(1)) : roomKey(chat);
+  return { chat: key, panel, line, thread: thread && decoded(thread), linked: 0 };
+}
+
+/** @param {import('../state/model.js').Model} model */
+export function hashOf({ panes, panel }) {
+  const { chat, thread } = panes[MAIN];
+  const { kind, name, key } = conversationOf(chat);
+  const parts = ['#', kind === 'room' ? name : key, panel, thread && `thread/${encodeURIComponent(thread.id)}`];
+  return parts.filter(Boolean).join('/');
+}

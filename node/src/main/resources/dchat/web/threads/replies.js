@@ -1,0 +1,178 @@
+// @ts-check
+/**
+ * The open thread: its pages, its position, and what counts as read. Pure. These handlers replace those of update.js
+ * for the messages of a thread's pane.
+ *
+ * @import { Chat, Line, Model } from '../state/model.js'
+ * @import { Pane, Thread } from '../state/panes.js'
+ * @import { Result } from '../state/update.js'
+ */
+
+import { counts, covers } from '../reading/counts.js';
+import { READING, hasSkipped, scrolledTo } from '../reading/screen.js';
+import { withoutKnown } from '../state/events.js';
+import { NOTHING_UNREAD, chatOf, isPageSeen, withPage } from '../state/model.js';
+import { MAIN, draftKey, newPane, openThread, threadPane, withThread } from '../state/panes.js';
+import { isFollowing, summaryOf, withKnown, withSummary } from './threads.js';
+
+/** Returns a thread as a timeline and a composer need it. @param {Model} model @param {Thread} thread @returns {{chat: Chat, pane: Pane}} */
+export function viewOf(model, thread) {
+  const { id, root, older, live, loading, marker, newAfter, atEnd, jump, start, screen, held } = thread;
+  const { chat: key } = model.panes[MAIN];
+  const lines = root && !older ? [root, ...thread.lines] : thread.lines;
+  const own = { lines, older, live, loading, marker, newAfter, seenTo: 0, typing: {} };
+  const chat = { ...chatOf(model, key), ...NOTHING_UNREAD, ...own };
+  const isIncomplete = root && (summaryOf(model, root).lastReply ?? 0) > marker && !(live && covers(chat, marker));
+  const unread = lines.filter((line) => line.index > marker && counts(model, line)).length || (isIncomplete ? 1 : 0);
+  return { chat: { ...chat, unread }, pane: { ...newPane(threadPane(id), key), atEnd, jump, start, screen, held } };
+}
+
+/**
+ * Returns up to where a thread was read. A long one that the reader has neither followed nor read opens at its end.
+ *
+ * @param {Model} model @param {{root: Line, marker?: number, messages: Line[], more: boolean}} page the newest replies
+ */
+export function markerIn(model, { root, marker = 0, messages, more }) {
+  const { readTo = 0 } = model.threads.get(root.index) ?? {};
+  // This page's marker may be ahead, unless another device has marked replies as unread.
+  const isListed = model.unreadThreads.some((one) => one.root === root.index);
+  const read = Math.max(marker, isListed ? 0 : readTo);
+  const isKnown = Boolean(read || root.following);
+  const skipped = !isKnown && more ? (messages.at(-1)?.index ?? 0) - 1 : 0;
+  return { marker: Math.max(read, skipped, root.index), isKnown };
+}
+
+/** @param {Model} model @param {Thread} thread @param {number} index of the last reply that was read @returns {Result} */
+function withRead(model, { id, root }, index) {
+  if (!root) return [model, []];
+  const isAll = index >= (summaryOf(model, root).lastReply ?? 0);
+  const next = withKnown(withThread(model, { marker: index }), root.index, { readTo: index });
+  const counted = isAll && {
+    unreadThreads: model.unreadThreads.filter((one) => one.root !== root.index),
+    justRead: [...model.justRead.filter((other) => other !== root.index), root.index],
+  };
+  const isUrgent = isFollowing(model, root) || model.threadActivity > 0;
+  return [
+    { ...next, ...counted },
+    [{ do: 'mark-read', chat: model.panes[MAIN].chat, thread: id, index, calm: !isUrgent }],
+  ];
+}
+
+/** @param {Thread} thread @returns {Partial<Thread>} */
+const atFirstUnread = ({ root, marker }) => ({
+  // The first reply needs its question above it.
+  start: { index: marker === root?.index ? marker : marker + 1 },
+  atEnd: false,
+  jump: null,
+  screen: null,
+  held: false,
+});
+
+/** @type {Record<string, (model: Model, thread: Thread, message: any) => Model | Result>} */
+const HANDLERS = {
+  covers: (model, thread, { covers }) => (covers === thread.covers ? model : withThread(model, { covers })),
+
+  loading: (model) => withThread(model, { loading: true, problem: '', lastIndex: 0 }),
+
+  'page-failed': (model, thread, { reason, gone }) => withThread(model, { loading: false, problem: reason, gone }),
+
+  /** `place` is as in a conversation. A page `around` a reply also says whether there are `newer` ones. */
+  page(model, thread, { place, root, lines, more, newer, marker, isKnown }) {
+    const part = { ...withPage(thread, place, lines, more), ...(place === 'around' && { live: !newer }) };
+    // Replies that arrived while the answer was on its way would leave a gap.
+    const gap = part.live && thread.lastIndex > (part.lines.at(-1)?.index ?? 0);
+    const isReplaced = place === 'latest' || place === 'around';
+    let next = { ...thread, ...part, id: root.id, root, live: part.live && !gap, loading: false, gone: false };
+    if (isReplaced) next.screen = null;
+    const known = withKnown(withSummary(model, root), root.index, { following: Boolean(root.following) });
+    if (!thread.root) {
+      next = { ...next, marker, atEnd: !thread.jump };
+      const hasUnread = viewOf(known, next).chat.unread > 0;
+      if (hasUnread && isKnown) next.newAfter = marker;
+      if (hasUnread && !thread.jump && (isKnown || !next.older)) next = { ...next, ...atFirstUnread(next) };
+    }
+    return [withoutKnown(withThread(known, next), lines), gap ? [{ do: 'replies', newer: true }] : []];
+  },
+
+  more(model, thread, { newer = false }) {
+    const isUseful = newer ? !thread.live : thread.older;
+    return thread.loading || !thread.root || !isUseful ? model : [model, [{ do: 'replies', newer, older: !newer }]];
+  },
+
+  reload: (model, thread) => [model, [{ do: 'replies', latest: Boolean(thread.root) }]],
+
+  /** As in a conversation, only what was on the screen is read, and a marker can't pass what wasn't. */
+  scrolled(before, old, report) {
+    const position = scrolledTo(old, report);
+    const model = position ? withThread(before, position) : before;
+    const thread = { ...old, ...position };
+    const { chat, pane } = viewOf(model, thread);
+    if (!thread.root || !thread.screen || thread.held || thread.start || !isPageSeen(model)) return model;
+    const { to } = thread.screen;
+    if (to <= thread.marker || hasSkipped(model, chat, pane)) return model;
+    return withRead(model, thread, to);
+  },
+
+  latest: (model, thread) => [
+    withThread(model, { atEnd: true, jump: null, start: null, screen: null }),
+    thread.live ? [] : [{ do: 'replies', latest: true }],
+  ],
+
+  first: (model, { root, older }) => [
+    withThread(model, { jump: root && { id: root.id, index: root.index }, atEnd: false, start: null, screen: null }),
+    root && older ? [{ do: 'replies', around: root.index }] : [],
+  ],
+
+  'first-unread': (model, thread) => [
+    withThread(model, atFirstUnread(thread)),
+    covers(viewOf(model, thread).chat, thread.marker) ? [] : [{ do: 'replies', around: thread.marker }],
+  ],
+
+  'mark-read'(model, thread) {
+    const last = thread.root && summaryOf(model, thread.root).lastReply;
+    const next = withThread(model, { held: false, newAfter: null });
+    return last && last > thread.marker ? withRead(next, thread, last) : next;
+  },
+
+  'mark-unread'(model, { root }, message) {
+    const { chat, line } = message;
+    if (!root || !line.thread || line.alsoInRoom) return READING['mark-unread'](model, message);
+    const marker = line.index - 1;
+    const next = withKnown(withThread(model, { marker, newAfter: marker, held: true }), root.index, {
+      readTo: marker,
+      following: true,
+    });
+    const justRead = model.justRead.filter((other) => other !== root.index);
+    return [{ ...next, justRead }, [{ do: 'mark-unread', chat, index: line.index }]];
+  },
+
+  follow: (model, { root }, { following }) =>
+    root
+      ? [withKnown(model, root.index, { following }), [{ do: 'follow', chat: model.panes[MAIN].chat, root, following }]]
+      : model,
+
+  /** Moves the draft of a thread that is gone below that of its conversation, where its writer decides about it. */
+  'move-draft'(model, { id }) {
+    const { chat } = model.panes[MAIN];
+    const { [draftKey(chat, threadPane(id))]: moved, ...drafts } = model.drafts;
+    if (!moved) return model;
+    const there = drafts[chat] ?? { text: '' };
+    const part = there.about?.act === 'edit' ? 'aside' : 'text';
+    const files = [...(there.files ?? []), ...(moved.files ?? [])];
+    const text = [there[part], moved.aside, moved.text].filter(Boolean).join('\n');
+    const draft = { ...there, [part]: text, ...(files.length && { files }) };
+    const panes = { ...model.panes, [MAIN]: { ...model.panes[MAIN], thread: null } };
+    return [{ ...model, panes, drafts: { ...drafts, [chat]: draft } }, [{ do: 'focus', pane: MAIN }]];
+  },
+};
+
+/** The screen may be behind, so a message for a thread that was closed meanwhile changes nothing. @type {import('../state/update.js').Handlers} */
+export const IN_THREAD = Object.fromEntries(
+  Object.entries(HANDLERS).map(([type, handle]) => [
+    type,
+    (model, message) => {
+      const thread = openThread(model);
+      return thread && message.pane === threadPane(thread.id) ? handle(model, thread, message) : model;
+    },
+  ]),
+);

@@ -1,0 +1,68 @@
+// @ts-check
+/**
+ * How threads show in a conversation: the line below a root, and the ways back into a thread.
+ *
+ * @import { Chat, Line, Model } from '../state/model.js'
+ */
+
+import { shownName } from '../accounts/directory.js';
+import { faceOf } from '../accounts/faces.js';
+import { dayWords, momentOf, oneLine, timeOf } from '../messages/text.js';
+import { h } from '../preact.js';
+import { chatOfDraft, openThread, threadOfDraft } from '../state/panes.js';
+import { hasNew, summaryOf } from './threads.js';
+
+/** @param {number} count */
+export const repliesWords = (count) => `${count.toLocaleString('en')} ${count === 1 ? 'reply' : 'replies'}`;
+
+/** The style sheet adds a sign to the word. @param {string} [state] of an alert */
+export const stateTag = (state) =>
+  state && h('span', { class: `alert-state ${state}` }, state === 'firing' ? 'Firing' : 'Resolved');
+
+/** Returns the parts of a root's line, or null if it has no thread. @param {Line} root @param {Model} model @param {any} actions */
+export function summaryParts(root, model, actions) {
+  const { replies = 0, repliedBy = [], lastReplyAt: at, state } = summaryOf(model, root);
+  if (!replies && !state) return null;
+  const names = repliedBy.map((name) => shownName(model, name)).join(', ');
+  const faces = repliedBy.map((name) => faceOf(model, name.replace(/^~/, ''), !name.startsWith('~'), actions));
+  const day = at && dayWords(at, model.now);
+  return [
+    stateTag(state),
+    names && h('span', { class: 'faces', title: names }, faces),
+    h('span', { class: 'number' }, replies ? repliesWords(replies) : 'Reply in thread'),
+    names && h('span', { class: 'unseen' }, ` by ${names}, the last one: `),
+    at && h('time', { dateTime: at, title: momentOf(at) }, day === 'Today' ? timeOf(at) : day),
+    hasNew(model, root) && h('span', { class: 'badge new' }, 'New'),
+  ];
+}
+
+/** @param {Line} root @param {Model} model @param {any} actions */
+export function summaryButton(root, model, actions) {
+  const parts = !actions.thread && summaryParts(root, model, actions);
+  return parts && h('button', { class: 'replies', onClick: () => actions.openThread(root.id) }, parts);
+}
+
+/** Stands above a reply that is in the room, too. @param {Line} line @param {any} actions */
+export function threadNote(line, actions) {
+  if (!line.alsoInRoom) return null;
+  if (actions.thread) return h('small', { class: 'in-thread' }, 'Also sent to the conversation');
+  const text = line.root?.text;
+  return h(
+    'button',
+    { class: 'in-thread', onClick: () => actions.openThread(line.thread, line) },
+    'Replied in a thread: ',
+    h('bdi', null, text === undefined ? h('em', null, 'deleted') : oneLine(text)),
+  );
+}
+
+/** Leads to the drafts in closed threads, whose roots may be far away or gone. @param {{model: Model, chat: Chat, actions: any}} props */
+export function ThreadDrafts({ model, chat, actions }) {
+  const buttons = Object.entries(model.drafts).flatMap(([key, { text, files }]) => {
+    const id = threadOfDraft(key);
+    const words = oneLine(text) || files?.[0]?.name;
+    if (!id || !words || chatOfDraft(key) !== chat.key || id === openThread(model)?.id) return [];
+    const open = () => actions.openThread(id);
+    return h('button', { key, class: 'in-thread', onClick: open }, '✎ Draft in a thread: ', h('bdi', null, words));
+  });
+  return buttons.length ? h('p', { class: 'thread-drafts' }, buttons) : null;
+}

@@ -1,0 +1,83 @@
+// @ts-check
+/** The requests of the open thread. */
+
+import { api } from '../api/calls.js';
+import { OBSOLETE } from '../api/client.js';
+import { requests } from '../page/requests.js';
+import { PAGE, inLines, pageReader } from '../state/pages.js';
+import { MAIN, openThread, threadPane } from '../state/panes.js';
+import { IN_THREAD, markerIn } from './replies.js';
+import { withKnown } from './threads.js';
+
+const GONE = 'This thread doesn’t exist any more, or you can’t read it.';
+
+/** @param {import('../page/requests.js').World} world @returns {Record<string, (command: any) => unknown>} */
+export function threadEffects(world) {
+  const { model, dispatch } = world;
+  const { change } = requests(world);
+  const read = pageReader(world);
+  /** Only the answer to the latest request counts. */
+  let turn = 0;
+  let saving = Promise.resolve();
+
+  return {
+    /** Without a range, reads the part where the thread opens. */
+    async replies({ newer, older, latest, around }) {
+      const thread = openThread(model());
+      const isFirst = !newer && !older && !latest && around === undefined;
+      if (!thread || (isFirst && (thread.root || thread.loading))) return;
+      const { chat } = model().panes[MAIN];
+      const mine = ++turn;
+      /** @param {import('../state/update.js').Message} message */
+      const tell = (message) => mine === turn && dispatch({ pane: threadPane(thread.id), ...message }, IN_THREAD);
+
+      /** @param {{before?: number, after?: number}} range */
+      async function page(range) {
+        const answer = await read(api.replies(chat, thread?.id, { limit: PAGE, ...range }));
+        if (answer.ok)
+          return { ...answer.data, root: inLines([answer.data.root])[0], messages: inLines(answer.data.messages) };
+        const gone = answer.code === 'unknown-thread';
+        if (answer !== OBSOLETE) tell({ type: 'page-failed', gone, reason: gone ? GONE : answer.reason });
+        return null;
+      }
+
+      /** @param {number} index */
+      async function pagesAround(index) {
+        const [before, after] = await Promise.all([page({ before: index + 1 }), page({ after: index })]);
+        if (!before || !after) return null;
+        const found = { ...before, messages: [...before.messages, ...after.messages], newer: after.more };
+        return { ...found, place: 'around', ...markerIn(model(), before) };
+      }
+
+      /** @param {string} place @param {{before?: number, after?: number}} range */
+      async function pageAt(place, range) {
+        const found = await page(range);
+        return found && { ...found, place, ...markerIn(model(), found) };
+      }
+
+      async function wanted() {
+        const target = around ?? (isFirst ? thread?.jump?.index : undefined);
+        if (target !== undefined) return pagesAround(target);
+        if (newer) return pageAt('after', { after: thread?.lines.at(-1)?.index ?? 0 });
+        if (older) return pageAt('before', { before: thread?.lines[0]?.index });
+        const end = await pageAt('latest', {});
+        return isFirst && end?.more && end.marker < end.messages[0]?.index ? pagesAround(end.marker) : end;
+      }
+
+      tell({ type: 'loading' });
+      const found = await wanted();
+      // A new snapshot has reset the thread unless it is still loading.
+      if (found && openThread(model())?.loading) tell({ ...found, type: 'page', lines: found.messages });
+    },
+
+    /** Keeps the order of quick changes, and takes back one that is refused. */
+    follow({ chat, root, following }) {
+      saving = saving.then(async () => {
+        const outcome = await change(api.setFollowing(chat, root.id, following));
+        if (outcome === OBSOLETE) return;
+        const { threads } = withKnown(model(), root.index, { following: outcome.ok ? following : !following });
+        dispatch({ type: 'set', change: { threads } });
+      });
+    },
+  };
+}

@@ -1,0 +1,167 @@
+// @ts-check
+/**
+ * The open thread. It stands beside its conversation, or covers it if there isn't room for both.
+ *
+ * @import { Model } from '../state/model.js'
+ * @import { Thread } from '../state/panes.js'
+ * @typedef {{model: Model, thread: Thread, actions: any}} Props
+ */
+
+import { titleOf } from '../accounts/directory.js';
+import { Composer } from '../composer/composer.js';
+import { attachedTo, draftOf, obstacle } from '../composer/writing.js';
+import { oneLine } from '../messages/text.js';
+import { Timeline } from '../messages/timeline.js';
+import { Trouble } from '../page/trouble.js';
+import { Component, h } from '../preact.js';
+import { MAIN, inputId, threadPane } from '../state/panes.js';
+import { IN_THREAD, viewOf } from './replies.js';
+import { repliesWords, stateTag } from './summary.js';
+import { isFollowing, summaryOf } from './threads.js';
+
+/** @extends {Component<Props>} */
+export class ThreadPane extends Component {
+  /** @type {HTMLElement | null} */ box = null;
+  observer = new ResizeObserver(() => this.measure());
+
+  /** @param {Props} props */
+  constructor(props) {
+    super(props);
+    this.actions = props.actions.inPane(threadPane(props.thread.id), IN_THREAD);
+  }
+
+  /** F6 moves between the two inputs, as between the parts of a window. @param {KeyboardEvent} event */
+  switchPanes = (event) => {
+    if (event.key !== 'F6' || this.props.thread.covers || this.props.model.dialog) return;
+    event.preventDefault();
+    const pane = this.box?.contains(document.activeElement) ? MAIN : threadPane(this.props.thread.id);
+    document.getElementById(inputId(pane))?.focus();
+  };
+
+  componentDidMount() {
+    if (this.box?.parentElement) this.observer.observe(this.box.parentElement);
+    addEventListener('keydown', this.switchPanes);
+    // Screen readers have to arrive here, too, where focusing the input would open a keyboard.
+    if (!this.box?.contains(document.activeElement)) this.box?.focus({ preventScroll: true });
+  }
+
+  componentWillUnmount() {
+    this.observer.disconnect();
+    removeEventListener('keydown', this.switchPanes);
+    const { id } = this.props.thread;
+    queueMicrotask(() => {
+      if (document.activeElement !== document.body) return;
+      const input = matchMedia('(hover: hover)').matches && document.getElementById(inputId(MAIN));
+      const root = document.querySelector(`[data-id="${CSS.escape(id)}"]`);
+      /** @type {HTMLElement | null} */ (input || root)?.focus({ preventScroll: true });
+    });
+  }
+
+  /** The style sheet decides. What is covered doesn't count as read. */
+  measure() {
+    if (!this.box) return;
+    this.actions.dispatch({ type: 'covers', covers: getComputedStyle(this.box).position === 'absolute' });
+  }
+
+  render() {
+    const { model, thread } = this.props;
+    const { actions } = this;
+    const props = { model, actions, thread, ...viewOf(model, thread) };
+    const { replies = 0 } = thread.root ? summaryOf(model, thread.root) : {};
+    return h(
+      'section',
+      {
+        class: 'pane thread',
+        'data-pane': props.pane.id,
+        'aria-label': 'Thread',
+        tabIndex: -1,
+        ref: (/** @type {HTMLElement | null} */ box) => {
+          this.box = box;
+        },
+      },
+      h(Header, props),
+      thread.covers && h(Trouble, props),
+      thread.problem && h(Problem, props),
+      h(Timeline, { ...props, belowRoot: replies ? repliesWords(replies) : 'No replies yet' }),
+      h(Composer, props, h(AlsoInRoom, props)),
+    );
+  }
+}
+
+/** @typedef {Props & ReturnType<typeof viewOf>} Parts */
+
+/** @param {Parts} props */
+function Header({ model, actions, thread, chat }) {
+  const { root } = thread;
+  const following = root && isFollowing(model, root);
+  // On a phone, the arrow is the browser's Back, unless that would leave the chat.
+  const close = () => (model.narrow && history.state?.pushed ? history.back() : actions.closeThread());
+  const where = [h('bdi', null, titleOf(model, chat)), root?.text && [' · ', h('bdi', null, oneLine(root.text))]];
+  return h(
+    'header',
+    { class: 'top' },
+    h(
+      'button',
+      { class: 'quiet close', title: 'Esc', 'aria-label': thread.covers ? 'Back' : 'Close thread', onClick: close },
+      thread.covers ? '←' : '×',
+    ),
+    h(
+      'div',
+      { class: 'title' },
+      h(
+        'h2',
+        { 'aria-level': thread.covers ? 1 : undefined },
+        'Thread',
+        root && stateTag(summaryOf(model, root).state),
+      ),
+      h(
+        'button',
+        { class: 'topic', title: 'Go to the first message', onClick: () => actions.dispatch({ type: 'first' }) },
+        where,
+      ),
+    ),
+    root &&
+      model.personal &&
+      !chat.gone &&
+      h(
+        'button',
+        {
+          class: following ? 'follow on' : 'follow',
+          title: following ? 'Leave this thread: its replies won’t notify you' : 'Get notified of new replies',
+          onClick: () => actions.dispatch({ type: 'follow', following: !following }),
+        },
+        following ? 'Following' : 'Follow',
+      ),
+  );
+}
+
+/** @param {Parts} props */
+function Problem({ model, actions, thread, chat, pane }) {
+  const hasDraft = draftOf(model, chat.key, pane.id).text.trim() || attachedTo(model, chat.key, pane.id).length > 0;
+  /** @param {string} type @param {string} label */
+  const button = (type, label) => h('button', { onClick: () => actions.dispatch({ type }) }, label);
+  return h(
+    'p',
+    { class: 'trouble', role: 'alert' },
+    h('span', null, thread.problem),
+    thread.gone ? hasDraft && button('move-draft', 'Take my text back') : button('reload', 'Try again'),
+  );
+}
+
+/** @param {Parts} props */
+function AlsoInRoom({ model, actions, chat, pane }) {
+  const { about, alsoInRoom = false } = draftOf(model, chat.key, pane.id);
+  if (about?.act === 'edit' || obstacle(model, chat.key)) return null;
+  /** @param {any} event */
+  function change({ currentTarget }) {
+    actions.dispatch({ type: 'also-in-room', chat: chat.key, alsoInRoom: currentTarget.checked });
+  }
+  /** After a click, the next key is Enter. @param {any} event */
+  const refocus = (event) => event.pointerType === 'mouse' && document.getElementById(inputId(pane.id))?.focus();
+  return h(
+    'label',
+    { class: 'also' },
+    h('input', { type: 'checkbox', checked: alsoInRoom, onChange: change, onClick: refocus }),
+    `Also send to ${chat.kind === 'room' ? chat.key : 'the conversation'}`,
+  );
+}

@@ -1,0 +1,118 @@
+// @ts-check
+/**
+ * What the page knows about threads, open or not: their summaries, and which are followed and new. Pure. The rules of
+ * the open thread are in replies.js, which the first screen doesn't need.
+ *
+ * @typedef {object} Summary      a root's line, as nodes state it
+ * @prop {number} [replies]
+ * @prop {number} [lastReply]
+ * @prop {string} [lastReplyAt]
+ * @prop {string[]} [repliedBy]
+ * @prop {string} [state]         of an alert: "firing" or "resolved"
+ * @prop {number} [threadVersion]
+ *
+ * @typedef {object} Known        what may be newer than a loaded root
+ * @prop {Summary} [summary]
+ * @prop {boolean} [following]
+ * @prop {number} [newest]        the last reply by somebody else that arrived on this page
+ * @prop {number} [readTo]        the last reply that was read on this page
+ *
+ * @typedef {{root: number, id: string, room?: string, user?: string, unread: number, mentions: number}} UnreadThread
+ *
+ * @import { Key } from '../state/conversation.js'
+ * @import { Line, Model } from '../state/model.js'
+ * @import { Result } from '../state/update.js'
+ */
+
+import { notification } from '../notifications/levels.js';
+import { RECOUNT, counts, reaches } from '../reading/counts.js';
+import { MOST_LINES, chatOf } from '../state/model.js';
+import { MAIN, newThread, openThread, withPane, withThread } from '../state/panes.js';
+
+/** Nodes list at most so many unread threads. */
+const MAX_LISTED = 100;
+
+/** @param {Model} model @param {number} root @param {Known} change @returns {Model} */
+export const withKnown = (model, root, change) => ({
+  ...model,
+  threads: new Map(model.threads).set(root, { ...model.threads.get(root), ...change }),
+});
+
+/** A page may arrive after a newer event, so the higher version wins. @param {Model} model @param {Summary & {index: number}} root @returns {Summary} */
+export function summaryOf(model, root) {
+  const known = model.threads.get(root.index)?.summary;
+  return known && (known.threadVersion ?? 0) > (root.threadVersion ?? 0) ? known : root;
+}
+
+/** @param {Model} model @param {Summary & {index: number}} [root] */
+export const withSummary = (model, root) =>
+  root ? withKnown(model, root.index, { summary: summaryOf(model, root) }) : model;
+
+/** @param {Model} model @param {Line} root */
+export const isFollowing = (model, root) => Boolean(model.threads.get(root.index)?.following ?? root.following);
+
+/** Whether a thread has replies that the reader hasn't seen. @param {Model} model @param {Line} root */
+export function hasNew(model, root) {
+  const { lastReply } = summaryOf(model, root);
+  if (!lastReply) return false;
+  if (model.unreadThreads.some((one) => one.root === root.index)) return true;
+  const { newest = 0, readTo = 0 } = model.threads.get(root.index) ?? {};
+  const isCounted = isFollowing(model, root) && model.unreadThreads.length < MAX_LISTED;
+  const read = Math.max(readTo, model.allReadTo, isCounted ? model.countedAt : 0);
+  return Math.min(lastReply, Math.max(newest, (root.newReplies && root.lastReply) || 0)) > read;
+}
+
+/** Takes over the threads of an answer of /v1/unread. @param {Model} model @param {any} answer @returns {Model} */
+export function withThreadCounts(model, { rooms, dms, threads = [], activity = 0 }) {
+  /** @type {UnreadThread[]} */ const listed = threads;
+  // The node doesn't have their markers yet.
+  const justRead = model.justRead.filter((root) => listed.some((one) => one.root === root));
+  const rest = [...rooms, ...dms].reduce((sum, { mentions = 0 }) => sum - mentions, activity);
+  return {
+    ...model,
+    justRead,
+    unreadThreads: listed.filter(({ root }) => !justRead.includes(root)),
+    threadActivity: Math.max(0, justRead.length ? Math.min(rest, model.threadActivity) : rest),
+  };
+}
+
+/** Opens a thread of the main pane's conversation, perhaps at a reply. @param {Model} model @param {string} id @param {{id: string, index: number} | null} [reply] @returns {Result} */
+export function withOpened(model, id, reply) {
+  const old = openThread(model);
+  const jump = reply ? { id: reply.id, index: reply.index } : null;
+  if (old?.id === id && !jump) return [model, []];
+  if (old?.id === id && old.lines.some((line) => line.id === jump?.id)) {
+    return [withThread(model, { jump, atEnd: false, start: null, screen: null, held: false }), []];
+  }
+  const thread = { ...newThread(id), jump, covers: old?.covers ?? model.narrow };
+  return [withPane(model, MAIN, { thread }), model.started ? [{ do: 'replies' }] : []];
+}
+
+/** A reply has arrived. The room has already dealt with one that it shows, too. @param {Result} result @param {Key} key @param {Line} line @returns {Result} */
+export function withReply([before, earlier], key, line) {
+  const { index, root, cause = '' } = line;
+  if (!root) return [before, earlier];
+  const isNews = counts(before, line);
+  const follows = line.member && line.user === before.me?.name ? before.personal : !/^(here|channel|)$/.test(cause);
+  const noted = withKnown(withSummary(before, root), root.index, {
+    ...(isNews && { newest: index }),
+    ...(follows && { following: true }),
+  });
+  const model = {
+    ...noted,
+    ...(isNews && { justRead: noted.justRead.filter((other) => other !== root.index) }),
+    ...((cause || follows) && { activityAt: index }),
+  };
+  const commands = [...earlier, ...(cause || follows ? [RECOUNT] : [])];
+  if (!line.alsoInRoom && isNews && (cause || reaches(model, line))) {
+    commands.push(...notification(model, chatOf(model, key), line, true));
+  }
+  const thread = openThread(model);
+  if (!thread || thread.id !== line.thread || key !== model.panes[MAIN].chat) return [model, commands];
+  const grows = thread.root && thread.live && index > (thread.lines.at(-1)?.index ?? 0);
+  const isFull = thread.lines.length >= MOST_LINES;
+  // What somebody is reading further up must stay.
+  const full = thread.atEnd ? { lines: [...thread.lines.slice(1), line], older: true } : { live: false };
+  const change = grows && (isFull ? full : { lines: [...thread.lines, line] });
+  return [withThread(model, { ...change, lastIndex: index }), commands];
+}
