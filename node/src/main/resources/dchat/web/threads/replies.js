@@ -13,7 +13,7 @@ import { READING, hasSkipped, scrolledTo } from '../reading/screen.js';
 import { withoutKnown } from '../state/events.js';
 import { NOTHING_UNREAD, chatOf, isPageSeen, withPage } from '../state/model.js';
 import { MAIN, draftKey, newPane, openThread, threadPane, withThread } from '../state/panes.js';
-import { isFollowing, summaryOf, withKnown, withSummary } from './threads.js';
+import { hasNew, isFollowing, summaryOf, withKnown, withSummary } from './threads.js';
 
 /** Returns a thread as a timeline and a composer need it. @param {Model} model @param {Thread} thread @returns {{chat: Chat, pane: Pane}} */
 export function viewOf(model, thread) {
@@ -110,7 +110,8 @@ const HANDLERS = {
     if (!thread.root || !thread.screen || thread.held || thread.start || !isPageSeen(model)) return model;
     const { to } = thread.screen;
     if (to <= thread.marker || hasSkipped(model, chat, pane)) return model;
-    return withRead(model, thread, to);
+    // The reader's own replies need no marker.
+    return chat.unread || hasNew(model, thread.root) ? withRead(model, thread, to) : model;
   },
 
   latest: (model, thread) => [

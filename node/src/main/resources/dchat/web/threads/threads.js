@@ -25,7 +25,7 @@
  */
 
 import { notification } from '../notifications/levels.js';
-import { RECOUNT, counts, reaches } from '../reading/counts.js';
+import { counts, reaches } from '../reading/counts.js';
 import { MOST_LINES, chatOf } from '../state/model.js';
 import { MAIN, newThread, openThread, withPane, withThread } from '../state/panes.js';
 
@@ -103,7 +103,8 @@ export function withReply([before, earlier], key, line) {
     ...(isNews && { justRead: noted.justRead.filter((other) => other !== root.index) }),
     ...((cause || follows) && { activityAt: index }),
   };
-  const commands = [...earlier, ...(cause || follows ? [RECOUNT] : [])];
+  // After @here, everybody's page asks, so these requests are spread.
+  const commands = [...earlier, ...(cause || follows ? [{ do: 'unread', own: follows }] : [])];
   if (!line.alsoInRoom && isNews && (cause || reaches(model, line))) {
     commands.push(...notification(model, chatOf(model, key), line, true));
   }
