@@ -13,19 +13,23 @@ const TOGETHER = 400;
  * @typedef {(chat: Key, line: {id: string, index: number, thread?: string}) => void} Open
  */
 
-/** Returns a function that notifies of the latest message in a conversation. @param {Open} open */
+/** A notification replaces the one with the same tag. @param {{chat: Key, thread?: string}} news */
+const tagOf = ({ chat, thread }) => (thread ? `${chat} ${thread}` : chat);
+
+/** Returns a function that notifies of the latest message in a conversation or a thread. @param {Open} open */
 export function notifier(open) {
   /** @type {Map<string, News>} */ const latest = new Map();
-  navigator.serviceWorker?.addEventListener('message', ({ data }) => data.open && open(data.open, data.line));
+  navigator.serviceWorker?.addEventListener('message', ({ data }) => data.open && open(data.open, { ...data.line, thread: data.thread }));
   return (/** @type {News} */ news) => {
     if (isSeen() || !('Notification' in window) || Notification.permission !== 'granted' || isSilent()) return;
-    if (!latest.has(news.chat)) setTimeout(() => show(/** @type {News} */ (latest.get(news.chat))), TOGETHER);
-    latest.set(news.chat, news);
+    const tag = tagOf(news);
+    if (!latest.has(tag)) setTimeout(() => show(/** @type {News} */ (latest.get(tag))), TOGETHER);
+    latest.set(tag, news);
   };
 
   /** @param {News} news */
   async function show(news) {
-    latest.delete(news.chat);
+    latest.delete(tagOf(news));
     const worker = (await navigator.serviceWorker?.getRegistration())?.active;
     // The worker knows whether another tab is being read, and what this browser has shown already.
     if (worker) worker.postMessage({ news });
@@ -39,7 +43,7 @@ export const isSeen = () => !document.hidden && document.hasFocus();
 /** @param {News} news @param {Open} open */
 function showAlone({ chat, user, text, id, index, thread }, open) {
   try {
-    const note = new Notification(conversationOf(chat).kind === 'room' || isGroup(conversationOf(chat)) ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: chat });
+    const note = new Notification(conversationOf(chat).kind === 'room' || isGroup(conversationOf(chat)) ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: tagOf({ chat, thread }) });
     note.onclick = () => {
       window.focus();
       open(chat, { id, index, thread });

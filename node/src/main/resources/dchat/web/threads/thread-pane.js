@@ -81,7 +81,7 @@ export class ThreadPane extends Component {
       },
       h(Header, props),
       thread.covers && h(Trouble, props),
-      thread.problem && h(Problem, props),
+      h(Problem, props),
       h(Timeline, { ...props, belowRoot: replies ? repliesWords(replies) : 'No replies yet' }),
       h(Composer, props, h(AlsoInRoom, props)),
     );
@@ -137,14 +137,17 @@ function Header({ model, actions, thread, chat }) {
 
 /** @param {Parts} props */
 function Problem({ model, actions, thread, chat, pane }) {
+  const isEnded = thread.root?.deleted && !summaryOf(model, thread.root).replies;
+  const words = isEnded ? 'This message was deleted, so it can’t start a thread.' : thread.problem;
+  if (!words) return null;
   const hasDraft = draftOf(model, chat.key, pane.id).text.trim() || attachedTo(model, chat.key, pane.id).length > 0;
   /** @param {string} type @param {string} label */
   const button = (type, label) => h('button', { onClick: () => actions.dispatch({ type }) }, label);
   return h(
     'p',
     { class: 'trouble', role: 'alert' },
-    h('span', null, thread.problem),
-    thread.gone ? hasDraft && button('move-draft', 'Take my text back') : button('reload', 'Try again'),
+    h('span', null, words),
+    thread.gone || isEnded ? hasDraft && button('move-draft', 'Take my text back') : button('reload', 'Try again'),
   );
 }
 
