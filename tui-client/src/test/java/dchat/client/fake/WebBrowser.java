@@ -29,6 +29,33 @@ public final class WebBrowser implements AutoCloseable {
           "--disable-sync",
           "--no-first-run");
 
+  /**
+   * The address bar's pop-ups are pages, which take a second of CPU time for each window. This list
+   * replaces that of Playwright, so it continues with the features that Playwright turns off.
+   */
+  private static final List<String> DISABLED_FEATURES =
+      List.of(
+          "PreloadTopChromeWebUI",
+          "WebUIOmniboxAimPopup",
+          "WebUIOmniboxFullPopup",
+          "WebUIOmniboxPopup",
+          "AimEnabled",
+          "AutoDeElevate",
+          "AvoidCorsURLLoaderRestartOnRedirect",
+          "AvoidUnnecessaryBeforeUnloadCheckSync",
+          "BlockOriginHeaderModificationOnRedirect",
+          "DestroyProfileOnBrowserClose",
+          "DialMediaRouteProvider",
+          "GlobalMediaControls",
+          "HttpsUpgrades",
+          "LensOverlay",
+          "MediaRouter",
+          "NetworkTimeServiceQuerying",
+          "OptimizationHints",
+          "PaintHolding",
+          "ThirdPartyStoragePartitioning",
+          "Translate");
+
   /** For a machine that is busy with other tests. */
   private static final double LONGEST_MILLIS = 120_000;
 
@@ -52,6 +79,7 @@ public final class WebBrowser implements AutoCloseable {
     // Chromium's sandbox doesn't work for root, which is what tests in containers run as.
     boolean root = System.getProperty("user.name").equals("root");
     List<String> all = new ArrayList<>(QUIET);
+    all.add("--disable-features=" + String.join(",", DISABLED_FEATURES));
     all.addAll(options);
     if (root) {
       all.add("--no-sandbox");
