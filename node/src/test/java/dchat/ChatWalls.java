@@ -68,6 +68,7 @@ final class ChatWalls {
                   "erased_guest",
                   "reserved_name",
                   "shortened_retention",
+                  "expiry",
                   "clock",
                   "counted_time")),
           Map.entry(

@@ -58,6 +58,7 @@ final class Agreement {
       }
       assertThat(replica.events).isEqualTo(reference.events);
       assertEqual(replica, reference);
+      ThreadInvariants.check(reference);
       if (random.nextInt(8) == 0) {
         sendSnapshot(replica, replicas.getLast());
         replicas.add(replicas.removeFirst());

@@ -86,7 +86,7 @@ public record MessageTables(Statements sql) {
   public boolean mayRead(long message, long account) throws SQLException {
     return sql.exists(
         "SELECT 1 FROM chat_event, chat_account a WHERE log_index = ? AND a.id = ? AND "
-            + Visibility.READABLE.replace(":me", "a.id"),
+            + Visibility.readableBy("a.id"),
         message,
         account);
   }

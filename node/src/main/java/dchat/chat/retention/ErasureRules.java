@@ -23,6 +23,7 @@ import dchat.chat.file.FileTables;
 import dchat.chat.moderation.AuditLog;
 import dchat.chat.moderation.Moderation;
 import dchat.chat.moderation.PolicyRules;
+import dchat.chat.retention.ExpiryTables.Queue;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -31,6 +32,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * The rules for erasing people's data, deleted rooms, old messages and everything that has ended.
@@ -183,15 +185,15 @@ public class ErasureRules {
         || expiry.shortenAuditLog(dueAt - AUDIT_MILLIS)
         || forgetWhatHasEnded(dueAt)
         || eraseOldFiles(now, dueAt)
-        || files.proceed(dueAt - DAY_MILLIS);
+        || files.proceed(dueAt - DAY_MILLIS)
+        // Last, because it reads all roots that have stayed.
+        || eraseAbandonedRoots(now, dueAt);
   }
 
   private boolean eraseOldFiles(Moment now, long dueAt) throws SQLException {
     OptionalInt days = batch.retention().fileDays(batch.policy());
     OptionalLong last =
-        days.isPresent()
-            ? files.eraseBefore(dueAt - days.getAsInt() * DAY_MILLIS)
-            : OptionalLong.empty();
+        days.isPresent() ? files.eraseBefore(before(dueAt, days)) : OptionalLong.empty();
     last.ifPresent(index -> batch.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
     return last.isPresent();
   }
@@ -205,14 +207,10 @@ public class ErasureRules {
   }
 
   private void proceed(ErasureTaskTables.Task task, Moment now) throws SQLException {
-    long upTo = task.nextStop();
     if (task.account() == 0) {
-      new LeftoverTables(batch.tables().sql()).sweep(task.doneIndex(), upTo);
-      tasks.finish(task, upTo);
-      return;
-    }
-    people.eraseMessages(task, upTo);
-    if (tasks.finish(task, upTo)) {
+      new LeftoverTables(batch.tables().sql()).sweep(task.doneIndex(), task.nextStop());
+      tasks.finish(task, task.nextStop());
+    } else if (tasks.finish(task, people.eraseMessages(task, now.index()))) {
       people.eraseName(task);
       reloadNames();
       batch.historyChanged(now);
@@ -232,7 +230,7 @@ public class ErasureRules {
       return false;
     }
     DeletedRoomTables.Deleted room = due.get();
-    if (rooms.erase(room)) {
+    if (rooms.erase(room, now.index())) {
       forgetName(room.name());
     }
     batch.tell(new PersonalEvent.HistoryChanged(now.index(), room.deletedIndex()));
@@ -249,37 +247,62 @@ public class ErasureRules {
 
   private boolean eraseOldMessages(Moment now, long dueAt) throws SQLException {
     Map<String, Long> oldest = Map.of();
-    int rest = ErasureTables.PART;
-    long last = 0;
+    Erased erased = Erased.NOTHING;
     for (Room room : batch.roomsByAge()) {
       OptionalInt days = batch.retention().days(room, batch.policy());
+      int rest = ErasureTables.PART - erased.events();
       if (days.isEmpty() || rest <= 0) {
         continue;
       }
       if (oldest.isEmpty()) {
         oldest = expiry.oldestByRoom();
       }
-      long before = dueAt - days.getAsInt() * DAY_MILLIS;
+      long before = before(dueAt, days);
       if (oldest.get(room.name()) < before) {
-        ExpiryTables.Erased erased = expiry.eraseOldest(room, before, rest);
-        rest -= erased.events();
-        last = Math.max(last, erased.last());
+        erased = erased.and(expiry.eraseOldest(Queue.of(room), before, rest, now.index()));
       }
     }
-    if (last > 0) {
-      batch.tell(new PersonalEvent.HistoryChanged(now.index(), last));
-    }
-    return last > 0;
+    return announce(erased, now);
   }
 
   private boolean eraseOldDirectMessages(Moment now, long dueAt) throws SQLException {
     OptionalInt days = batch.retention().days(batch.policy());
-    OptionalLong last =
-        days.isPresent()
-            ? expiry.eraseOldestDirect(dueAt - days.getAsInt() * DAY_MILLIS)
-            : OptionalLong.empty();
-    last.ifPresent(index -> batch.tell(new PersonalEvent.HistoryChanged(now.index(), index)));
-    return last.isPresent();
+    return days.isPresent()
+        && announce(
+            expiry.eraseOldest(Queue.DIRECT, before(dueAt, days), ErasureTables.PART, now.index()),
+            now);
+  }
+
+  private boolean eraseAbandonedRoots(Moment now, long dueAt) throws SQLException {
+    Set<Long> keys = expiry.queuesWithRoots();
+    for (Room room : batch.roomsByAge()) {
+      if (keys.contains(room.createdIndex())
+          && eraseAbandonedRoots(
+              Queue.of(room), batch.retention().days(room, batch.policy()), now, dueAt)) {
+        return true;
+      }
+    }
+    return keys.contains(Queue.DIRECT.key())
+        && eraseAbandonedRoots(Queue.DIRECT, batch.retention().days(batch.policy()), now, dueAt);
+  }
+
+  private boolean eraseAbandonedRoots(Queue queue, OptionalInt days, Moment now, long dueAt)
+      throws SQLException {
+    return days.isPresent()
+        && announce(expiry.eraseAbandonedRoots(queue, before(dueAt, days), now.index()), now);
+  }
+
+  /** Returns the time before which everything has expired. */
+  private static long before(long dueAt, OptionalInt days) {
+    return dueAt - days.getAsInt() * DAY_MILLIS;
+  }
+
+  /** Returns whether a step has done anything. */
+  private boolean announce(Erased erased, Moment now) {
+    if (erased.last() > 0) {
+      batch.tell(new PersonalEvent.HistoryChanged(now.index(), erased.last()));
+    }
+    return erased.events() > 0;
   }
 
   /** Forgets sessions, restrictions, invitations and codes that have ended. */

@@ -18,8 +18,16 @@ public class EventErasureTables {
 
   /** Erases the rows of {@code chat_event} that meet a condition, and returns their number. */
   public int erase(String condition, Object... values) throws SQLException {
-    eraseChanges("SELECT log_index FROM chat_event WHERE " + condition, values);
+    String messages = "SELECT log_index FROM chat_event WHERE " + condition;
+    eraseChanges(messages, values);
+    delete(List.of("chat_thread.root", "chat_follower.root"), messages, values);
     return sql.update("DELETE FROM chat_event WHERE " + condition, values);
+  }
+
+  /** Turns messages into deleted ones, and returns how many of them still had a text. */
+  int empty(String condition) throws SQLException {
+    eraseChanges("SELECT log_index FROM chat_event WHERE " + condition);
+    return sql.update("UPDATE chat_event SET text = NULL WHERE text IS NOT NULL AND " + condition);
   }
 
   /**

@@ -1,114 +1,176 @@
 package dchat.chat.retention;
 
+import static dchat.chat.retention.ThreadErasureTables.IS_ROOT;
+import static dchat.chat.retention.ThreadErasureTables.among;
+
 import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.DirectTables;
 import dchat.chat.conversation.Room;
 import dchat.storage.Statements;
 import java.sql.SQLException;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Set;
 
-/** Erases messages and entries of the audit log that are too old, a part at a time. */
+/**
+ * Erases messages and entries of the audit log that are too old, a part at a time.
+ *
+ * <p>Messages go oldest first, but a root stays while it has replies. {@code chat_expiry} records
+ * how far erasure has passed such roots, so that no step has to read them again.
+ */
 public class ExpiryTables {
-  /** The condition of an index. With any other, SQLite would read the messages of rooms, too. */
-  private static final String DIRECT = "chat_event WHERE conversation < 0";
+  private static final int AUDIT_ENTRIES_PER_STEP = 5_000;
 
   /** The present topic of a room stays, however old it is. */
   private static final String EXCEPT_TOPIC = " AND type <> 'room_topic'";
 
-  private static final int AUDIT_ENTRIES_PER_STEP = 5_000;
+  /** Whether a row of {@code chat_event} has no replies, or only deleted ones. */
+  private static final String IS_UNANSWERED =
+      "NOT EXISTS (SELECT 1 FROM chat_thread t WHERE t.root = chat_event.log_index"
+          + " AND t.replies > 0)";
+
+  /**
+   * Events that expire in the order of the log.
+   *
+   * @param key in {@code chat_expiry}
+   * @param start the index after which they begin
+   * @param rows their condition in {@code chat_event}
+   */
+  record Queue(long key, long start, String rows) {
+    /** The condition of an index. With any other, SQLite would read the messages of rooms, too. */
+    static final Queue DIRECT = new Queue(-1, 0, "conversation < 0");
+
+    static Queue of(Room room) {
+      long id = room.createdIndex();
+      return new Queue(id, id, "conversation = " + id + EXCEPT_TOPIC);
+    }
+  }
+
+  /**
+   * @param thread the index of its root; 0 if it isn't in a thread
+   */
+  private record Event(long index, long thread, boolean isDue) {}
 
   private final Statements sql;
-  private final EventErasureTables events;
+  private final ThreadErasureTables threads;
 
   public ExpiryTables(Statements sql, EventErasureTables events) {
     this.sql = sql;
-    this.events = events;
+    threads = new ThreadErasureTables(sql, events);
   }
 
-  /** Returns the time of the oldest event in each room, besides its creation and its topic. */
+  /** Returns the time of the event in each room that expires next. */
   Map<String, Long> oldestByRoom() throws SQLException {
     Map<String, Long> oldest = new HashMap<>();
     sql.list(
         "SELECT name, coalesce((SELECT at FROM chat_event WHERE conversation = c.id AND log_index >"
-            + " c.id"
+            + " coalesce(x.passed_index, c.id)"
             + EXCEPT_TOPIC
             + " ORDER BY log_index LIMIT 1), "
             + Long.MAX_VALUE
-            + ") FROM chat_conversation c WHERE "
+            + ") FROM chat_conversation c LEFT JOIN chat_expiry x ON x.conversation = c.id WHERE "
             + Conversations.IS_ROOM,
         row -> oldest.put(row.getString(1), row.getLong(2)));
     return oldest;
   }
 
-  /** How many events were erased, and the index of the last one. */
-  record Erased(int events, long last) {}
-
   /**
-   * Erases events of a room from before this time, oldest first. The oldest must be one of them.
+   * Erases events from before this time, oldest first, and the roots whose last replies are among
+   * them.
    *
    * @param max how many of the oldest to look at
+   * @param index of the entry that erases
    */
-  Erased eraseOldest(Room room, long millis, int max) throws SQLException {
-    long last =
-        lastOfOldest(
-                "chat_event WHERE conversation = ? AND log_index > ?" + EXCEPT_TOPIC,
-                max,
-                millis,
-                room.createdIndex(),
-                room.createdIndex())
-            .orElseThrow();
-    int erased =
-        events.erase(
-            "conversation = ? AND log_index > ? AND log_index <= ? AND at < ?" + EXCEPT_TOPIC,
-            room.createdIndex(),
-            room.createdIndex(),
-            last,
-            millis);
-    return new Erased(erased, last);
-  }
-
-  /**
-   * Erases direct messages from before this time, oldest first.
-   *
-   * @return the index of the last one, or empty if there was none
-   */
-  OptionalLong eraseOldestDirect(long millis) throws SQLException {
-    OptionalLong last = lastOfOldest(DIRECT, ErasureTables.PART, millis);
-    if (last.isPresent()) {
-      events.erase(
-          "log_index IN (SELECT log_index FROM "
-              + DIRECT
-              + " ORDER BY log_index LIMIT "
-              + ErasureTables.PART
-              + ") AND at < ?",
-          millis);
-      new DirectTables(sql).unlistErased(last.getAsLong());
+  Erased eraseOldest(Queue queue, long millis, int max, long index) throws SQLException {
+    List<Event> oldest =
+        sql.list(
+            "SELECT log_index, thread, at FROM chat_event WHERE "
+                + queue.rows()
+                + " AND log_index > ? ORDER BY log_index LIMIT "
+                + max,
+            row -> new Event(row.getLong(1), row.getLong(2), row.getLong(3) < millis),
+            passed(queue));
+    List<Event> due = oldest.stream().filter(Event::isDue).toList();
+    if (due.isEmpty()) {
+      return Erased.NOTHING;
     }
-    return last;
+    Erased erased = expire(due.stream().map(Event::index).toList(), millis, index);
+    List<Long> roots = due.stream().map(Event::thread).filter(root -> root > 0).toList();
+    if (!roots.isEmpty()) {
+      erased = erased.and(expire(roots, millis, index));
+    }
+    List<Long> first = oldest.stream().takeWhile(Event::isDue).map(Event::index).toList();
+    return tidy(queue, erased).and(pass(queue, first));
   }
 
-  /**
-   * @param rows a table with the condition for its rows
-   */
-  private OptionalLong lastOfOldest(String rows, int max, long millis, Object... values)
-      throws SQLException {
-    List<Object> all = new ArrayList<>(List.of(values));
-    all.add(millis);
-    long last =
+  /** Returns the keys of the queues in which roots may be left behind. */
+  Set<Long> queuesWithRoots() throws SQLException {
+    return new HashSet<>(sql.list("SELECT conversation FROM chat_expiry", row -> row.getLong(1)));
+  }
+
+  /** Erases a part of the passed roots whose last replies were deleted before they expired. */
+  Erased eraseAbandonedRoots(Queue queue, long millis, long index) throws SQLException {
+    List<Long> roots =
+        sql.list(
+            "SELECT log_index FROM chat_event WHERE "
+                + queue.rows()
+                + " AND log_index > ? AND log_index <= ? AND at < ? AND "
+                + IS_UNANSWERED
+                + " AND (text IS NOT NULL OR NOT "
+                + IS_ROOT
+                + ") ORDER BY log_index LIMIT "
+                + ErasureTables.PART,
+            row -> row.getLong(1),
+            queue.start(),
+            passed(queue),
+            millis);
+    return roots.isEmpty() ? Erased.NOTHING : tidy(queue, expire(roots, millis, index));
+  }
+
+  /** Erases those of these events that are from before this time and have no replies. */
+  private Erased expire(List<Long> events, long millis, long index) throws SQLException {
+    Erased erased =
+        threads.erase(
+            index, "log_index" + among(events) + " AND at < ? AND " + IS_UNANSWERED, millis);
+    return erased.events() == 0
+        ? Erased.NOTHING
+        : erased.and(new Erased(0, Collections.max(events)));
+  }
+
+  /** Takes direct conversations off the lists if nothing is left of them. */
+  private Erased tidy(Queue queue, Erased erased) throws SQLException {
+    if (queue.equals(Queue.DIRECT) && erased.last() > 0) {
+      new DirectTables(sql).unlistErased(erased.last());
+    }
+    return erased;
+  }
+
+  private long passed(Queue queue) throws SQLException {
+    return sql.first(
+            "SELECT passed_index FROM chat_expiry WHERE conversation = ?",
+            row -> row.getLong(1),
+            queue.key())
+        .orElse(queue.start());
+  }
+
+  /** Lets the next step begin after the first events of a queue, if any of them has stayed. */
+  private Erased pass(Queue queue, List<Long> first) throws SQLException {
+    int roots =
         sql.first(
-                "SELECT max(log_index) FROM (SELECT log_index, at FROM "
-                    + rows
-                    + " ORDER BY log_index LIMIT "
-                    + max
-                    + ") AS oldest WHERE at < ?",
-                row -> row.getLong(1),
-                all.toArray())
-            .orElse(0L);
-    return last == 0 ? OptionalLong.empty() : OptionalLong.of(last);
+                "SELECT count(*) FROM chat_event WHERE log_index" + among(first),
+                row -> row.getInt(1))
+            .orElseThrow();
+    if (roots > 0) {
+      sql.update(
+          "INSERT INTO chat_expiry (conversation, passed_index) VALUES (?, ?)"
+              + " ON CONFLICT (conversation) DO UPDATE SET passed_index = excluded.passed_index",
+          queue.key(),
+          first.getLast());
+    }
+    return new Erased(roots, 0);
   }
 
   /**

@@ -15,14 +15,19 @@ import org.jdbi.v3.core.Handle;
  * the disk.
  */
 public final class Forecast {
+  /** Whether the event {@code e} is a message that expires. A root waits for its last reply. */
+  private static final String EXPIRES =
+      "e.type = 'chat' AND e.text IS NOT NULL AND e.at < :before AND NOT EXISTS (SELECT 1 FROM"
+          + " chat_event r WHERE r.thread = e.log_index AND r.type = 'chat' AND r.text IS NOT NULL"
+          + " AND r.at >= :before)";
+
   private static final String IN_ROOM =
-      "SELECT author FROM chat_event WHERE conversation = :room"
-          + " AND type = 'chat' AND text IS NOT NULL AND at < :before";
+      "SELECT author FROM chat_event e WHERE conversation = :room AND " + EXPIRES;
 
   private static final String BY_POLICY =
       "SELECT author FROM chat_event e JOIN chat_conversation c ON c.id = e.conversation WHERE"
-          + " c.state <> 'deleted' AND c.retention IS NULL AND type = 'chat' AND text IS NOT NULL"
-          + " AND at < :before";
+          + " c.state <> 'deleted' AND c.retention IS NULL AND "
+          + EXPIRES;
 
   private final ReadOnlyJdbi reading;
 

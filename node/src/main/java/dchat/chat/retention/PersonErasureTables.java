@@ -21,11 +21,11 @@ public class PersonErasureTables {
       " AND log_index > ? AND log_index <= ? AND type NOT LIKE 'room%'";
 
   private final Statements sql;
-  private final EventErasureTables events;
+  private final ThreadErasureTables threads;
 
   public PersonErasureTables(Statements sql, EventErasureTables events) {
     this.sql = sql;
-    this.events = events;
+    threads = new ThreadErasureTables(sql, events);
   }
 
   /** Erases what is stored about a person besides messages. */
@@ -49,17 +49,38 @@ public class PersonErasureTables {
     FileTables.erasePicture(sql, account);
   }
 
-  /** Erases the person's messages from where the task has stopped, up to this index. */
-  void eraseMessages(Task task, long upTo) throws SQLException {
-    if (task.guest().isPresent()) {
-      events.erase(BY_GUEST + IN_RANGE, task.guest().get(), task.doneIndex(), upTo);
-      return;
-    }
-    if (task.doneIndex() == 0) {
+  /**
+   * Erases the person's next messages, from where the task has stopped.
+   *
+   * @param index of the entry that erases
+   * @return the log index up to which they are erased now
+   */
+  long eraseMessages(Task task, long index) throws SQLException {
+    boolean isGuest = task.guest().isPresent();
+    String written = (isGuest ? BY_GUEST : "account = ?") + IN_RANGE;
+    Object person = isGuest ? task.guest().get() : task.account();
+    if (!isGuest && task.doneIndex() == 0) {
       eraseTopics(task.account());
     }
-    events.erase("account = ?" + IN_RANGE, task.account(), task.doneIndex(), upTo);
-    new DirectTables(sql).eraseEmpty();
+    // Messages in threads cost more than others, so a step ends after a part of them.
+    long upTo =
+        sql.first(
+                "SELECT log_index FROM chat_event WHERE "
+                    + written
+                    + " AND "
+                    + ThreadErasureTables.IN_THREAD
+                    + " ORDER BY log_index LIMIT 1 OFFSET "
+                    + (ErasureTables.PART - 1),
+                row -> row.getLong(1),
+                person,
+                task.doneIndex(),
+                task.nextStop())
+            .orElse(task.nextStop());
+    threads.erase(index, written, person, task.doneIndex(), upTo);
+    if (!isGuest) {
+      new DirectTables(sql).eraseEmpty();
+    }
+    return upTo;
   }
 
   /** Replaces the person's name in everything that stays. This is a task's last step. */

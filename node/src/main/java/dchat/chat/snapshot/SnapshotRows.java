@@ -49,6 +49,7 @@ public final class SnapshotRows {
           "chat_reserved_name",
           "chat_erased_guest",
           "chat_shortened_retention",
+          "chat_expiry",
           "chat_file",
           "chat_file_backfill",
           "chat_file_checksum",
