@@ -141,3 +141,17 @@ test('a tap opens the conversation at the message', async () => {
   await send('notificationclick', { notification: phone.shown.get('@ann') });
   assert.deepEqual(JSON.parse(JSON.stringify(messages)), [{ open: '@ann', line: { id: 'm2', index: 7 } }, 'focus']);
 });
+
+test('a reply says so, leaves the notification of its room, and opens its thread', async () => {
+  const phone = browser();
+  const send = phone.start();
+  await send('push', pushed('m1', { chat: '#ops' }));
+  await send('push', pushed('r1', { chat: '#ops', thread: 'm0', index: 8 }));
+  await send('push', pushed('r2', { chat: '#ops', thread: 'm0', index: 9 }));
+  await send('push', pushed('r3', { thread: 'd0' }));
+  assert.deepEqual([...phone.shown.values()].map(({ title, body }) => `${title}: ${body}`), [
+    'ann in #ops: text of m1', 'ann replied in a thread in #ops: text of r2', 'ann replied in a thread: text of r3',
+  ]);
+  await send('notificationclick', { notification: phone.shown.get('#ops m0') });
+  assert.deepEqual(phone.opened, ['/#/message/9']);
+});

@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The notifications that wait or are being sent: at most one per device and conversation, however
- * many messages there are. Each push service has its own queue, so one that hangs doesn't delay the
- * others. Thread-safe.
+ * The notifications that wait or are being sent: at most one per device and conversation or thread,
+ * however many messages there are. Each push service has its own queue, so one that hangs doesn't
+ * delay the others. Thread-safe.
  */
 final class Notices {
   /** The leader reads no further messages while this many wait for a service that works. */
@@ -31,8 +31,15 @@ final class Notices {
    *
    * @param service see {@link PushClient#serviceOf}
    * @param conversation {@code #ops} or {@code @bob}
+   * @param thread the index of a root, or 0. Each thread is read apart from its conversation
    */
-  record Place(String service, long session, String conversation) {}
+  record Place(String service, long session, String conversation, long thread) {
+
+    /** Returns the name under which a newer notification replaces an older one at the service. */
+    String topic() {
+      return thread == 0 ? conversation : conversation + " " + thread;
+    }
+  }
 
   /**
    * A notification.

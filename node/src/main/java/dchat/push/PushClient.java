@@ -73,16 +73,11 @@ final class PushClient {
   /**
    * Sends a notification. Never fails.
    *
-   * @param conversation a later notification of the same conversation replaces this one
+   * @param topic a later notification with the same topic replaces this one
    * @param contact see {@link SenderKeys#authorization}
    */
   CompletionStage<Result> send(
-      Device device,
-      byte[] content,
-      String conversation,
-      SenderKeys keys,
-      String contact,
-      long now) {
+      Device device, byte[] content, String topic, SenderKeys keys, String contact, long now) {
     HttpRequest request;
     URI url;
     try {
@@ -97,7 +92,7 @@ final class PushClient {
               .addHeader(RawHeader.create("Content-Encoding", "aes128gcm"))
               .addHeader(RawHeader.create("TTL", Long.toString(KEPT.toSeconds())))
               .addHeader(RawHeader.create("Urgency", "high"))
-              .addHeader(RawHeader.create("Topic", Encryption.topic(conversation, secret)))
+              .addHeader(RawHeader.create("Topic", Encryption.topic(topic, secret)))
               .addHeader(RawHeader.create("Authorization", authorization));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       return CompletableFuture.completedFuture(new Result.Refused(RootCause.describe(e)));

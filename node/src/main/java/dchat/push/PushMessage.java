@@ -27,6 +27,7 @@ record PushMessage(News.Message message, String chat, Optional<Cause> cause) {
             .put("index", message.index())
             .put("chat", chat)
             .put("user", message.user());
+    message.root().ifPresent(root -> json.put("thread", root.id()));
     cause.ifPresent(why -> json.put("cause", why.code()));
     if (cause.equals(Optional.of(Cause.ADDED))) {
       json.put("text", "added you to " + chat);

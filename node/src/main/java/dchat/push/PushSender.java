@@ -221,7 +221,8 @@ public final class PushSender {
 
   private void note(News news, Device device, long dueMillis) {
     String chat = news.where().nameFor(device.account());
-    var place = new Place(PushClient.serviceOf(device), device.session(), chat);
+    var place =
+        new Place(PushClient.serviceOf(device), device.session(), chat, news.message().thread());
     var notice =
         new Notice(
             place,
@@ -271,7 +272,7 @@ public final class PushSender {
         .send(
             device.get(),
             message.get().json(services.policy().pushesTexts()),
-            notice.place().conversation(),
+            notice.place().topic(),
             keys.get(),
             contact.address(clientUrl()),
             now)

@@ -67,11 +67,13 @@ final class Recipients {
   private Optional<Recipient> recipient(Reader reader, News news, Set<Long> named) {
     Device device = reader.device();
     Optional<Cause> cause =
-        named.contains(device.account()) ? Optional.of(Cause.MENTION) : reader.cause();
-    boolean isPersonal = cause.filter(why -> why != Cause.HERE && why != Cause.CHANNEL).isPresent();
+        named.contains(device.account()) ? Optional.of(Cause.MENTION) : causeOf(reader);
+    boolean isPersonal =
+        reader.follows()
+            || cause.filter(why -> why != Cause.HERE && why != Cause.CHANNEL).isPresent();
     boolean isWanted =
         switch (reader.level()) {
-          case "all" -> cause.isPresent() || reader.hasJoined();
+          case "all" -> cause.isPresent() || reader.hasJoined() && news.message().isInRoom();
           case "mentions" -> cause.isPresent();
           case "muted" -> isPersonal;
           default -> false;
@@ -79,6 +81,10 @@ final class Recipients {
     return isWanted && (isPersonal || !isMuted(device, news.where()))
         ? Optional.of(new Recipient(device, news, cause, reader.isPaused()))
         : Optional.empty();
+  }
+
+  private static Optional<Cause> causeOf(Reader reader) {
+    return reader.cause().or(() -> reader.follows() ? Optional.of(Cause.THREAD) : Optional.empty());
   }
 
   /** A device that is closed doesn't know that a room was renamed. */

@@ -82,29 +82,33 @@ function notify(news, pushed) {
   return done;
 }
 
-async function show({ chat, user, text = 'New message', id, index }, pushed) {
+async function show({ chat, user, text = 'New message', id, index, thread }, pushed) {
   const fresh = await isNew(`${chat} ${id}`);
   const pages = await clients.matchAll({ type: 'window' });
   const silent = !fresh || pages.some((page) => page.focused);
   if (silent && !pushed) return;
+  // Each thread has a notification apart from its conversation's, because it is read apart.
+  const tag = thread ? `${chat} ${thread}` : chat;
+  const place = chat.startsWith('#') || chat.includes(',') ? ` in ${chat}` : '';
   // A repetition must not replace a newer message, so it shows the present notification again.
-  const [shown] = fresh ? [] : await registration.getNotifications({ tag: chat });
+  const [shown] = fresh ? [] : await registration.getNotifications({ tag });
   const { title, body, data } = shown ?? {
-    title: chat.startsWith('#') || chat.includes(',') ? `${user} in ${chat}` : user,
+    title: thread ? `${user} replied in a thread${place}` : user + place,
     body: text.slice(0, 200),
-    data: { chat, line: { id, index } },
+    data: { chat, line: { id, index }, thread },
   };
-  await registration.showNotification(title, { body, tag: chat, icon: ICON, data, ...(silent ? { silent } : { renotify: true }) });
+  await registration.showNotification(title, { body, tag, icon: ICON, data, ...(silent ? { silent } : { renotify: true }) });
 }
 
 addEventListener('notificationclick', (event) => {
-  const { chat, line } = event.notification.data;
+  const { chat, line, thread } = event.notification.data;
   event.notification.close();
   event.waitUntil((async () => {
     const [open] = await clients.matchAll({ type: 'window' });
     if (!chat) return open ? open.focus() : clients.openWindow('/');
+    if (!open && thread) return clients.openWindow(`/#/message/${line.index}`);
     if (!open) return clients.openWindow(`/#/${chat.replace('#', '')}/${line.index}-${encodeURIComponent(line.id)}`);
-    open.postMessage({ open: chat, line });
+    open.postMessage({ open: chat, line, thread });
     return open.focus();
   })());
 });

@@ -207,6 +207,61 @@ class PushRecipientsTest extends HttpTest {
     assertBobGets("#old mention: @bob look");
   }
 
+  @Test
+  void a_reply_notifies_the_followers_of_its_thread() {
+    hold();
+    inThread("ann", say("bob", room("started"), "anybody?"), "yes");
+    inThread("ann", say("bob", level(room("muted"), "muted"), "anybody?"), "yes");
+    inThread("ann", say("bob", "/v1/rooms/muted", "anybody?"), "@channel yes");
+    inThread("ann", say("bob", level(room("nothing"), "nothing"), "anybody?"), "yes");
+    inThread("ann", say("olga", room("named"), "anybody?"), "@bob knows");
+    inThread("ann", say("olga", room("others"), "anybody?"), "yes");
+    String left = say("bob", room("left"), "anybody?");
+    inThread("ann", left, "yes");
+    ask("bob", "DELETE", left + "/follow", "");
+    inThread("ann", "/v1/dms/bob/messages/" + idOf(say("bob", "/v1/dms/ann", "lunch?")), "yes");
+
+    assertBobGets(
+        "#started thread: yes",
+        "#muted thread: yes",
+        "#muted thread: @channel yes",
+        "#named mention: @bob knows",
+        "@ann thread: yes");
+    assertThat(service.notifications("bob"))
+        .filteredOn(one -> !one.has("thread"))
+        .extracting(one -> one.path("chat").asText())
+        .containsExactly("#last");
+  }
+
+  @Test
+  void the_level_all_includes_only_replies_that_were_also_sent_to_the_room() {
+    String first = say("ann", room("all"), "first");
+    String second = say("ann", "/v1/rooms/all", "second");
+    readUpToNow("/v1/rooms/all");
+    level("/v1/rooms/all", "all");
+    hold();
+    inThread("ann", first, "aside");
+    String body = "{\"text\":\"for all\",\"thread\":\"%s\",\"alsoInRoom\":true}";
+    ask("ann", "PUT", second + "-reply", body.formatted(idOf(second)));
+
+    assertBobGets("#all : for all");
+  }
+
+  @Test
+  void a_reply_is_read_in_its_thread_and_not_in_its_room() {
+    hold();
+    inThread("ann", say("bob", room("room"), "anybody?"), "unread");
+    readUpToNow("/v1/rooms/room");
+    for (String text : List.of("read", "@bob read")) {
+      String root = say("bob", "/v1/rooms/room", "anybody?");
+      inThread("ann", root, text);
+      readUpToNow(root);
+    }
+    say("ann", "/v1/rooms/room", "@bob beside the threads");
+
+    assertBobGets("#room thread: unread", "#room mention: @bob beside the threads");
+  }
+
   /** Keeps Bob's notifications back: they wait while he is connected and the clock stands still. */
   private void hold() {
     node.presence.enter(chat.account("bob"));
@@ -218,7 +273,7 @@ class PushRecipientsTest extends HttpTest {
   private void assertBobGets(String... expected) {
     say("ann", room("last"), "@bob last");
     say("ann", "/v1/dms/carl", "hello");
-    Await.until("the leader has read all", SOON, () -> !describe("carl").isEmpty());
+    Await.until("the leader has read all", SOON, () -> describe("carl").contains("@ann : hello"));
     node.nowMillis += TO_READ_MILLIS;
     List<String> all = new ArrayList<>(List.of(expected));
     all.add("#last mention: @bob last");
@@ -281,6 +336,11 @@ class PushRecipientsTest extends HttpTest {
   private void reply(String name, String message, String text) {
     String body = "{\"text\":\"%s\",\"replyTo\":\"%s\"}".formatted(text, idOf(message));
     ask(name, "PUT", message + "-reply", body);
+  }
+
+  private void inThread(String name, String root, String text) {
+    String body = "{\"text\":\"%s\",\"thread\":\"%s\"}".formatted(text, idOf(root));
+    ask(name, "PUT", root + "-reply", body);
   }
 
   private static String idOf(String message) {

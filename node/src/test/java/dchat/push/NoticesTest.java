@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 /** How many notifications somebody gets, and when. */
 class NoticesTest {
   private static final String SERVICE = "example.org:443";
-  private static final Place PHONE = new Place(SERVICE, 7, "@bob");
+  private static final Place PHONE = new Place(SERVICE, 7, "@bob", 0);
   private static final long PAUSE = Notices.PAUSE.toMillis();
 
   private final Notices notices = new Notices();
@@ -24,7 +24,7 @@ class NoticesTest {
     for (long index = 1; index <= 3_000; index++) {
       notices.add(notice(PHONE, index, 100));
     }
-    notices.add(notice(new Place(SERVICE, 7, "#ops"), 3_001, 100));
+    notices.add(notice(new Place(SERVICE, 7, "#ops", 0), 3_001, 100));
     List<Notice> due = notices.take(100, 8);
     assertThat(due).extracting(Notice::last).containsExactly(3_000L, 3_001L);
     assertThat(notices.sentUpTo(4_000)).isZero();
@@ -66,7 +66,7 @@ class NoticesTest {
   @Test
   void few_are_sent_at_once_and_the_oldest_first() {
     for (long session = 1; session <= 5; session++) {
-      notices.add(notice(new Place(SERVICE, session, "@bob"), 10 - session, 100));
+      notices.add(notice(new Place(SERVICE, session, "@bob", 0), 10 - session, 100));
     }
     List<Notice> first = notices.take(100, 2);
     assertThat(first).extracting(Notice::first).containsExactly(5L, 6L);
@@ -78,14 +78,14 @@ class NoticesTest {
   @Test
   void a_failing_service_takes_neither_the_connections_nor_the_room_of_others() {
     for (long session = 1; session <= Notices.MAX + 2; session++) {
-      notices.add(notice(new Place("hanging", session, "@bob"), session, 100));
+      notices.add(notice(new Place("hanging", session, "@bob", 0), session, 100));
     }
     assertThat(notices.take(100, 2)).hasSize(2);
     assertThat(notices.areTooMany()).isTrue();
 
     notices.setFailing("hanging", true);
     assertThat(notices.areTooMany()).isFalse();
-    assertThat(notices.add(notice(new Place("hanging", 1, "#ops"), 20_000, 101))).isFalse();
+    assertThat(notices.add(notice(new Place("hanging", 1, "#ops", 0), 20_000, 101))).isFalse();
     assertThat(notices.add(notice(PHONE, 20_000, 101))).isTrue();
     assertThat(notices.take(101, 2)).extracting(Notice::place).containsExactly(PHONE);
   }

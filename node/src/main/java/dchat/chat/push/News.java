@@ -2,6 +2,7 @@ package dchat.chat.push;
 
 import dchat.chat.command.Conversation;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A log entry that may notify somebody: a message, an edit, or the admission to a private room.
@@ -39,9 +40,30 @@ public record News(
    *
    * @param account the author's; 0 for a guest
    * @param firstFile its name; empty if there is none
+   * @param root empty if it isn't a reply
    */
   public record Message(
-      long index, String id, String user, long account, String text, String firstFile) {}
+      long index,
+      String id,
+      String user,
+      long account,
+      String text,
+      String firstFile,
+      Optional<Root> root) {
+
+    /** Returns the index of its root, or 0 if it isn't a reply. */
+    public long thread() {
+      return root.map(Root::index).orElse(0L);
+    }
+
+    /** Returns whether the conversation shows it outside of a thread. */
+    public boolean isInRoom() {
+      return root.map(Root::alsoInRoom).orElse(true);
+    }
+  }
+
+  /** The root of a reply. */
+  public record Root(long index, String id, boolean alsoInRoom) {}
 
   /** Returns whether the entry has changed an earlier message. */
   public boolean isEdit() {

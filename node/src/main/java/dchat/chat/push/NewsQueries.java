@@ -24,11 +24,14 @@ public final class NewsQueries {
         m.log_index AS message, m.id, m.author, m.account, m.text,
         (SELECT f.name FROM chat_file f WHERE f.message = m.log_index ORDER BY f.place LIMIT 1)
           AS first_file,
-        c.id < 0 OR EXISTS (SELECT 1 FROM chat_activity a WHERE a.message = m.log_index)
+        c.id < 0 OR m.thread IS NOT NULL
+          OR EXISTS (SELECT 1 FROM chat_activity a WHERE a.message = m.log_index)
           OR c.id IN (SELECT conversation FROM chat_subscription WHERE level = 'all'
             AND conversation IN (SELECT conversation FROM chat_event e
               WHERE e.log_index > :after AND e.log_index <= :upTo)) AS has_audience,
-        EXISTS (SELECT 1 FROM chat_mention n WHERE n.message = m.log_index) AS is_resolved
+        EXISTS (SELECT 1 FROM chat_mention n WHERE n.message = m.log_index) AS is_resolved,
+        m.thread, (SELECT r.id FROM chat_event r WHERE r.log_index = m.thread) AS root_id,
+        m.thread_only
       FROM chat_event
       JOIN chat_event m ON m.log_index = CASE chat_event.type WHEN 'chat' THEN chat_event.log_index
         ELSE (SELECT r.message FROM chat_reference r WHERE r.log_index = chat_event.log_index) END
@@ -41,25 +44,32 @@ public final class NewsQueries {
   private static final String ADMISSIONS =
       """
       SELECT n.log_index, n.at, c.id, c.name, NULL, n.log_index, 'room ' || n.log_index, n.author,
-        0, '', NULL, TRUE, TRUE
+        0, '', NULL, TRUE, TRUE, NULL, NULL, NULL
       FROM chat_room_notice n JOIN chat_conversation c ON c.id = n.room
       WHERE n.log_index > :after AND n.log_index <= :upTo
         AND EXISTS (SELECT 1 FROM chat_activity a WHERE a.message = n.log_index)
       """;
 
-  /** An edit is news only for those whom it has added. */
+  /**
+   * An edit is news only for those whom it has added. A reply is read in its thread, or in the room
+   * if it was also sent there.
+   */
   private static final String READERS =
       """
       SELECT %s, CASE WHEN a.log_index = :entry THEN a.cause END AS cause, %s AS level,
         %s AS has_joined,
         EXISTS (SELECT 1 FROM chat_pause z WHERE z.account = p.account AND z.until_at > :at)
-          AS is_paused
+          AS is_paused,
+        :entry = :message AND f.since < :message AND :message <= f.last_reply AS follows
       FROM chat_push p
       JOIN chat_conversation c ON c.id = :conversation
       LEFT JOIN chat_activity a ON a.message = :message AND a.account = p.account
+      LEFT JOIN chat_follower f ON f.root = :thread AND f.account = p.account
       WHERE p.since < :entry AND p.account <> :author AND %s AND coalesce(a.is_read, 0) = 0
-        AND (a.log_index = :entry OR :entry = :message AND NOT EXISTS (SELECT 1 FROM chat_membership m
-          WHERE m.conversation = c.id AND m.account = p.account AND m.marker >= :message))
+        AND (:entry <> :message OR coalesce(f.marker, 0) < :message)
+        AND (a.log_index = :entry OR :entry = :message AND NOT (:isInRoom AND EXISTS (
+          SELECT 1 FROM chat_membership m
+          WHERE m.conversation = c.id AND m.account = p.account AND m.marker >= :message)))
       """
           .formatted(
               PushHistory.DEVICE,
@@ -70,6 +80,7 @@ public final class NewsQueries {
   private static final String IN_AUDIENCE =
       """
       AND p.account IN (SELECT account FROM chat_activity WHERE message = :message
+        UNION SELECT account FROM chat_follower WHERE root = :thread
         UNION SELECT account FROM chat_subscription
           WHERE conversation = :conversation AND level = 'all'
         UNION SELECT account FROM chat_membership
@@ -88,9 +99,15 @@ public final class NewsQueries {
    * @param cause of the item that the entry has added to the account's activity
    * @param level the account's notification level for the conversation
    * @param isPaused whether the account has a pause that ends after the entry's time
+   * @param follows whether the entry is a reply in a thread that the account follows
    */
   public record Reader(
-      Device device, Optional<Cause> cause, String level, boolean hasJoined, boolean isPaused) {}
+      Device device,
+      Optional<Cause> cause,
+      String level,
+      boolean hasJoined,
+      boolean isPaused,
+      boolean follows) {}
 
   /** Returns the news in a part of the log, in order. Imported and deleted messages are none. */
   public List<News> between(long after, long upTo) {
@@ -128,6 +145,8 @@ public final class NewsQueries {
                 .bind("at", news.atMillis())
                 .bind("conversation", news.where().id())
                 .bind("message", news.message().index())
+                .bind("thread", news.message().thread())
+                .bind("isInRoom", news.message().isInRoom())
                 .bind("author", news.message().account())
                 .bindMap(values)
                 .map((row, context) -> reader(row))
@@ -140,7 +159,15 @@ public final class NewsQueries {
         Optional.ofNullable(row.getString("cause")).map(Cause::ofCode),
         row.getString("level"),
         row.getBoolean("has_joined"),
-        row.getBoolean("is_paused"));
+        row.getBoolean("is_paused"),
+        row.getBoolean("follows"));
+  }
+
+  private static Optional<News.Root> root(ResultSet row) throws SQLException {
+    String id = row.getString("root_id");
+    return id == null
+        ? Optional.empty()
+        : Optional.of(new News.Root(row.getLong("thread"), id, row.getInt("thread_only") == 0));
   }
 
   private static News news(ResultSet row) throws SQLException {
@@ -159,7 +186,8 @@ public final class NewsQueries {
             row.getString("author"),
             row.getLong("account"),
             row.getString("text"),
-            Optional.ofNullable(row.getString("first_file")).orElse("")),
+            Optional.ofNullable(row.getString("first_file")).orElse(""),
+            root(row)),
         row.getBoolean("has_audience"),
         row.getBoolean("is_resolved"));
   }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.chat.ChatFixture;
 import dchat.chat.People;
 import dchat.chat.attention.Cause;
+import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.Conversation;
+import dchat.chat.command.InThread;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Mentioning;
 import dchat.chat.command.Mentions;
@@ -14,6 +16,7 @@ import dchat.chat.command.MessageCommand.SendDirect;
 import dchat.chat.command.PushCommand.SetPush;
 import dchat.chat.command.RoomCommand.AddPrivateRoom;
 import dchat.chat.command.RoomCommand.AddToRoom;
+import dchat.chat.command.ThreadRef;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -50,6 +53,27 @@ class NewsQueriesTest {
               "#general ann 'look, @bob' [mention mentions true false]");
       assertThat(queries.readersOf(queries.at(end).orElseThrow(), bob)).hasSize(1);
       assertThat(new PushHistory(node.queries).before(start, 0)).isEqualTo(start);
+    }
+  }
+
+  @Test
+  void a_reply_is_found_with_its_root_and_the_followers(@TempDir Path folder) {
+    try (ChatFixture node = fixture(folder)) {
+      var people = new People(node);
+      people.join("bob");
+      people.accepted(new SetPush(people.session("bob"), List.of(), "phone", "key", "secret"));
+      long root = people.accepted(people.as("bob", new Chat("m1", "bob", "anybody?", "general")));
+      long reply =
+          people.accepted(
+              new InThread(
+                  new ThreadRef("m1", false), people.post("gus", "general", "yes").encoded()));
+      var queries = new NewsQueries(node.queries);
+
+      News news = queries.at(reply).orElseThrow();
+      assertThat(news.message().root()).contains(new News.Root(root, "m1", false));
+      assertThat(queries.audienceOf(news))
+          .extracting(NewsQueries.Reader::follows)
+          .containsExactly(true);
     }
   }
 
