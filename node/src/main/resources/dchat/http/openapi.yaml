@@ -224,6 +224,8 @@ paths:
                 text: {type: string}
                 at: {type: integer, format: int64, description: Milliseconds since 1970. A later time than now becomes now}
                 replyTo: {type: string, description: "The id of the message that it answers, ignored if that is gone"}
+                thread: {type: string, description: "The id of its thread's root. If that is gone, it becomes an ordinary message"}
+                alsoInRoom: {type: boolean, description: Whether the reply was also sent to its conversation}
                 readers:
                   type: array
                   items: {type: string}
@@ -3137,6 +3139,7 @@ components:
               at: {type: string, format: date-time}
               to: {type: string, description: "a room, or @ and the name of a person"}
               text: {type: string}
+              thread: {type: integer, format: int64, description: "of a reply, the index of its root"}
         reactions:
           type: array
           items:
@@ -3240,6 +3243,16 @@ components:
               state: {type: string, enum: [joined, left]}
               mark: {type: string, enum: [star]}
               level: {type: string, description: of notifications}
+        threads:
+          type: array
+          description: "threads that the person follows, has left or has read"
+          items:
+            type: object
+            required: [root, marker]
+            properties:
+              root: {type: integer, format: int64, description: index of the message}
+              state: {type: string, enum: [following]}
+              marker: {type: integer, format: int64, description: how far the person has read}
         savedMessages:
           type: array
           items: {type: object, required: [index], properties: {index: {type: integer, format: int64}}}

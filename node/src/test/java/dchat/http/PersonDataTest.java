@@ -86,6 +86,58 @@ class PersonDataTest extends HttpTest {
   }
 
   @Test
+  void an_export_and_the_preview_of_an_erasure_name_threads() {
+    String answered = chat.post("ann", "general", "anybody?");
+    long root = node.chat.lastAppliedIndex();
+    reply("bob", answered, "yes");
+    reply("ann", answered, "thanks");
+    String monologue = chat.post("ann", "general", "notes");
+    long other = node.chat.lastAppliedIndex();
+    reply("ann", monologue, "more notes");
+    chat.ask("ann", "DELETE", "/v1/rooms/general/messages/" + monologue + "/follow", "");
+
+    JsonNode data = export("ann", "ann");
+    assertThat(data.path("messages"))
+        .extracting(message -> message.path("thread").asLong())
+        .containsExactly(0L, root, 0L, other);
+    assertThat(data.path("threads"))
+        .extracting(thread -> thread.path("root") + " " + thread.path("state").asText())
+        .containsExactly(root + " following", other + " ");
+    assertThat(export("olga", "ann").path("threads")).isEmpty();
+    assertThat(preview("ann").path("stays").path(0).asText())
+        .startsWith("roots of threads")
+        .endsWith(": 1");
+
+    erase("ann");
+    JsonNode left = chat.ask("bob", "GET", "/v1/rooms/general/messages", "").json();
+    assertThat(left.findValuesAsText("text")).containsExactly("", "yes");
+    assertThat(left.path("messages")).hasSize(2);
+    assertThat(left.at("/messages/0/deleted").asBoolean()).isTrue();
+    assertThat(left.at("/messages/0/replies").asInt()).isEqualTo(1);
+    assertThat(left.toString()).doesNotContain("\"ann\"");
+  }
+
+  @Test
+  void a_reported_reply_stays_in_its_report_after_an_erasure() {
+    String rude = reply("ann", chat.post("bob", "general", "anybody?"), "rude");
+    String report = "{\"room\":\"general\",\"message\":\"%s\"}".formatted(rude);
+    chat.ask("bob", "PUT", "/v1/reports/" + chat.id(), report);
+    erase("ann");
+
+    assertThat(chat.ask("olga", "GET", "/v1/reports", "").json().findValuesAsText("text"))
+        .containsExactly("rude");
+  }
+
+  /** Returns the reply's id. */
+  private String reply(String name, String root, String text) {
+    String id = chat.id();
+    String body = "{\"text\":\"%s\",\"thread\":\"%s\"}".formatted(text, root);
+    assertThat(chat.ask(name, "PUT", "/v1/rooms/general/messages/" + id, body).status())
+        .isEqualTo(201);
+    return id;
+  }
+
+  @Test
   void someone_who_has_left_can_still_get_or_erase_what_remains() {
     chat.post("ann", "general", "old words");
     leave("ann");

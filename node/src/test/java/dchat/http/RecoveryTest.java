@@ -37,6 +37,36 @@ class RecoveryTest extends HttpTest {
         .contains("2023-11-14T22:13:20");
   }
 
+  @Test
+  void a_reply_returns_to_its_thread_or_to_the_room_if_the_root_is_missing() throws Exception {
+    start();
+    var chat = new PopulatedChat(node);
+    Person ann = chat.person("ann");
+    Person bob = chat.person("bob");
+    ann.write("/v1/rooms/general", "m1", "anybody?");
+    String reply = "\"user\":\"bob\",\"member\":true,\"room\":\"general\",\"at\":1,";
+
+    for (boolean isKnown : List.of(false, true)) {
+      for (Reply answer :
+          List.of(
+              recover("r1", reply + "\"text\":\"yes\",\"thread\":\"m1\""),
+              recover("r2", reply + "\"text\":\"orphan\",\"thread\":\"gone\""))) {
+        assertThat(answer.json().required("known").asBoolean()).isEqualTo(isKnown);
+      }
+    }
+
+    assertThat(ann.get("/v1/rooms/general/messages/m1/replies").json().path("messages"))
+        .extracting(message -> message.path("text").asText())
+        .containsExactly("yes");
+    for (Person follower : List.of(ann, bob)) {
+      assertThat(follower.values("/v1/rooms/general/messages?threads=collapsed", "text"))
+          .containsExactly("anybody?", "orphan");
+      assertThat(follower.values("/v1/rooms/general/messages?threads=collapsed", "following"))
+          .containsExactly("true");
+    }
+    assertThat(recover("r3", reply + "\"text\":\"x\",\"alsoInRoom\":true").status()).isEqualTo(400);
+  }
+
   /** Retention waits for the oldest message of a room, whatever its time. */
   @Test
   void a_time_in_the_future_becomes_the_present() throws Exception {

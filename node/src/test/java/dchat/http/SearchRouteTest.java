@@ -29,6 +29,16 @@ class SearchRouteTest extends HttpTest {
   }
 
   @Test
+  void a_reply_is_found_and_names_its_thread() throws Exception {
+    ann.put("/v1/rooms/general/messages/r1", "{\"text\":\"It is paid\",\"thread\":\"m2\"}");
+    node.awaitIndexed();
+
+    assertThat(ann.get("/v1/search?q=paid+in:general").json().path("messages"))
+        .extracting(hit -> hit.path("thread").asText() + ": " + hit.at("/root/text").asText())
+        .containsExactly("m2: the invoice");
+  }
+
+  @Test
   void dates_are_in_utc_unless_the_request_has_a_time_zone() {
     // The messages are from 2023-11-14, 22:13 UTC.
     assertThat(ann.values("/v1/search?q=on:2023-11-14", "id")).hasSize(2);

@@ -119,6 +119,15 @@ public enum PersonDetails {
           + " ORDER BY c.id";
     }
   },
+  /** Threads that the person follows, has left or has read. */
+  THREADS("threads", false) {
+    @Override
+    String query(boolean complete) {
+      return "SELECT root AS \"root\", CASE WHEN since IS NOT NULL THEN 'following' END AS"
+                 + " \"state\", marker AS \"marker\" FROM chat_follower WHERE account = :account"
+                 + " ORDER BY root";
+    }
+  },
   SAVED("savedMessages", false) {
     @Override
     String query(boolean complete) {

@@ -68,6 +68,15 @@ public final class PersonHistory {
   static final String BY_PERSON =
       " (account = :account OR :account = 0 AND account IS NULL AND lower(author) = lower(:name))";
 
+  /** Counts the person's messages under which somebody else has written. */
+  private static final String ANSWERED_ROOTS =
+      "(SELECT count(*) FROM chat_event root WHERE type = 'chat' AND"
+          + BY_PERSON
+          + " AND EXISTS (SELECT 1 FROM chat_event WHERE thread = root.log_index AND type = 'chat'"
+          + " AND"
+          + BY_PERSON
+          + " IS NOT TRUE))";
+
   private static Query bind(Query query, Person person, OptionalLong reader) {
     return query
         .bind("account", person.account())
@@ -80,8 +89,10 @@ public final class PersonHistory {
    *
    * @param guestMessages by guests under the name of an account, which the erasure doesn't concern
    * @param reported messages in open reports, which stay there
+   * @param roots messages with replies of others, which stay as deleted messages
    */
-  public record Extent(long messages, long directMessages, long guestMessages, long reported) {}
+  public record Extent(
+      long messages, long directMessages, long guestMessages, long reported, long roots) {}
 
   public Extent extentOf(Person person) {
     String own =
@@ -104,17 +115,27 @@ public final class PersonHistory {
                         + " CASE WHEN :account = 0 THEN 0 ELSE "
                         + guests
                         + " END, (SELECT count(*) FROM chat_reported WHERE account = :account"
-                        + " AND (:account > 0 OR lower(author) = lower(:name)))")
+                        + " AND (:account > 0 OR lower(author) = lower(:name))), "
+                        + ANSWERED_ROOTS)
                 .bind("account", person.account())
                 .bind("name", person.name())
                 .map(
                     (row, context) ->
-                        new Extent(row.getLong(1), row.getLong(2), row.getLong(3), row.getLong(4)))
+                        new Extent(
+                            row.getLong(1),
+                            row.getLong(2),
+                            row.getLong(3),
+                            row.getLong(4),
+                            row.getLong(5)))
                 .one());
   }
 
-  /** Something that a person has written. */
-  public record Written(long index, long atMillis, String where, String text) {}
+  /**
+   * Something that a person has written.
+   *
+   * @param thread the index of its root; 0 if it isn't a reply
+   */
+  public record Written(long index, long atMillis, String where, String text, long thread) {}
 
   /** Returns a part of a person's messages in log order. */
   public Page<Written> writtenBy(Person person, OptionalLong reader, long after, int limit) {
@@ -127,7 +148,7 @@ public final class PersonHistory {
                                 + Conversations.ROOM_THEN
                                 + ", "
                                 + Conversations.participantsOf("chat_event.conversation")
-                                + ", text FROM chat_event WHERE"
+                                + ", text, thread FROM chat_event WHERE"
                                 + BY_PERSON
                                 + " AND type = 'chat' AND text IS NOT NULL"
                                 + " AND log_index > :after"
@@ -142,7 +163,8 @@ public final class PersonHistory {
                         row.getLong(1),
                         row.getLong(2),
                         name(Conversations.read(row, 3, person.account())),
-                        row.getString(5)),
+                        row.getString(5),
+                        row.getLong(6)),
                 written -> written.text().length()));
   }
 

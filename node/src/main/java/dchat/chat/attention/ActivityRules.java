@@ -42,6 +42,8 @@ public class ActivityRules {
       if (added.isPresent()) {
         written(added.get(), mentions);
       }
+    } else if (command instanceof MessageCommand.Recover) {
+      new FollowerRules(batch).recovered(now.index());
     }
   }
 

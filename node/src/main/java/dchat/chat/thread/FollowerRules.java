@@ -46,6 +46,16 @@ public final class FollowerRules {
     return tables.reachedBy(reply);
   }
 
+  /** Called after a message was recovered. A reply gives its thread followers, but isn't unread. */
+  public void recovered(long message) throws SQLException {
+    Optional<ThreadTables.Position> position = batch.tables().threads().position(message);
+    if (position.isPresent()) {
+      CommandBatch.Added added = batch.addedAt(message).orElseThrow();
+      tables.addStarters(position.get().root(), added.place().id(), message);
+      tables.followUnlessLeft(position.get().root(), added.author(), message);
+    }
+  }
+
   public ChatResult follow(FollowThread command, Moment now) throws SQLException {
     long account = command.session().account();
     OptionalLong root = root(command, command.messageId());

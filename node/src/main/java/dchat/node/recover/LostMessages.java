@@ -40,10 +40,14 @@ public final class LostMessages {
           + " END AS recipient, c.kind = 'private' OR e.log_index BETWEEN c.private_from AND"
           + " c.private_until AS private, (SELECT group_concat(a.name) FROM chat_membership m JOIN"
           + " chat_account a ON a.id = m.account WHERE m.conversation = c.id AND m.admitted = 1) AS"
-          + " readers,"
+          + " readers,%s"
           + REPLY_TO.formatted("chat_event")
           + " FROM chat_event e CROSS JOIN chat_conversation c ON c.id = e.conversation"
           + " WHERE c.state <> 'deleted' AND e.type = 'chat' AND e.text IS NOT NULL";
+
+  private static final String THREAD =
+      " (SELECT r.id FROM chat_event r WHERE r.log_index = e.thread) AS thread,"
+          + " e.thread_only IS NULL AS also_in_room,";
 
   /** The same in a folder of 0.3.0 or earlier, which isn't migrated because it is only read. */
   private static final List<String> OLDER_MESSAGES =
@@ -120,7 +124,9 @@ public final class LostMessages {
   }
 
   private static Stream<String> queries(ReadOnlyDatabase chat) {
-    return chat.hasTable("chat_conversation") ? Stream.of(MESSAGES) : OLDER_MESSAGES.stream();
+    return chat.hasTable("chat_conversation")
+        ? Stream.of(MESSAGES.formatted(chat.hasTable("chat_thread") ? THREAD : ""))
+        : OLDER_MESSAGES.stream();
   }
 
   /** Counts the messages in {@code folder} that the chat in {@code present} never accepted. */
@@ -167,6 +173,9 @@ public final class LostMessages {
     fields.put("at", at);
     if (row.get("reply_to") instanceof String answered) {
       fields.put("replyTo", answered);
+    }
+    if (row.get("thread") instanceof String root) {
+      fields.put("thread", root).put("alsoInRoom", isTrue(row.get("also_in_room")));
     }
     if (isTrue(row.get("private")) && row.get("readers") instanceof String readers) {
       Stream.of(readers.split(",")).forEach(fields.putArray("readers")::add);

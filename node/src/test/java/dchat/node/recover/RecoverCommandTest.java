@@ -13,6 +13,7 @@ import dchat.node.restore.RestoreCommand;
 import dchat.process.CapturedLog;
 import dchat.storage.DataFolder;
 import dchat.storage.NewData;
+import dchat.storage.ReadOnlyDatabase;
 import dchat.storage.SetAside;
 import dchat.storage.Statements;
 import java.io.ByteArrayOutputStream;
@@ -48,12 +49,18 @@ class RecoverCommandTest {
       alone.register("bob");
       alone.put(ann, "/v1/rooms/ops", "{}");
       alone.put(ann, "/v1/rooms/ops/messages/m1", "{\"text\":\"deploy?\"}");
-      alone.put(ann, "/v1/rooms/ops/messages/m2", "{\"text\":\"done\",\"replyTo\":\"m1\"}");
+      alone.put(
+          ann,
+          "/v1/rooms/ops/messages/m2",
+          "{\"text\":\"done\",\"replyTo\":\"m1\",\"thread\":\"m1\"}");
       alone.put(ann, "/v1/rooms/board", "{\"private\":true}");
       alone.put(ann, "/v1/rooms/board/messages/m3", "{\"text\":\"secret\"}");
       alone.put(ann, "/v1/files/f1?name=plan.txt", PLAN);
       alone.put(ann, "/v1/dms/bob/messages/d1", "{\"files\":[\"f1\"]}");
-      alone.put(ann, "/v1/dms/bob/messages/d2", "{\"text\":\"see?\",\"replyTo\":\"d1\"}");
+      alone.put(
+          ann,
+          "/v1/dms/bob/messages/d2",
+          "{\"text\":\"see?\",\"replyTo\":\"d1\",\"thread\":\"d1\",\"alsoInRoom\":true}");
       alone.backUp(original.resolve("chat.backup"));
     }
   }
@@ -89,6 +96,10 @@ class RecoverCommandTest {
       assertThat(chat.get(ann, "/v1/rooms/ops/messages")).contains("done", "replyTo");
       assertThat(chat.get(ann, "/v1/rooms/board/messages")).contains("secret");
       assertThat(chat.get(ann, "/v1/dms/bob/messages")).contains("plan.txt", "replyTo");
+      assertThat(chat.get(ann, "/v1/rooms/ops/messages/m1/replies"))
+          .contains("done")
+          .doesNotContain("alsoInRoom");
+      assertThat(chat.get(ann, "/v1/dms/bob/messages/d1/replies")).contains("see?", "alsoInRoom");
     }
   }
 
@@ -221,6 +232,11 @@ class RecoverCommandTest {
       assertThat(recover(restored, chat.url())).as(this::output).isZero();
 
       assertThat(output()).contains("Posted: 5").doesNotContain("Start the node");
+      assertThat(chat.requests).anyMatch(request -> request.contains("\"thread\":\"m1\""));
+    }
+    try (var chat = ReadOnlyDatabase.open(restored, "chat.db")) {
+      assertThat(chat.rows("SELECT 1 FROM chat_thread WHERE replies = 1")).hasSize(2);
+      assertThat(chat.rows("SELECT 1 FROM chat_follower")).hasSize(3);
     }
   }
 

@@ -254,11 +254,13 @@ public final class PersonEndpoints extends Endpoint {
   }
 
   private static ObjectNode json(Written message) {
-    return Json.object()
-        .put("index", message.index())
-        .put("at", Json.time(message.atMillis()))
-        .put("to", message.where())
-        .put("text", message.text());
+    ObjectNode json =
+        Json.object()
+            .put("index", message.index())
+            .put("at", Json.time(message.atMillis()))
+            .put("to", message.where())
+            .put("text", message.text());
+    return message.thread() == 0 ? json : json.put("thread", message.thread());
   }
 
   private static ObjectNode json(Reaction reaction) {
@@ -311,6 +313,11 @@ public final class PersonEndpoints extends Endpoint {
     List<String> stays = new ArrayList<>();
     if (extent.reported() > 0) {
       stays.add("messages in open reports, until a moderator closes them: " + extent.reported());
+    }
+    if (extent.roots() > 0) {
+      stays.add(
+          "roots of threads with replies of others, as deleted messages without the name: "
+              + extent.roots());
     }
     if (extent.guestMessages() > 0) {
       stays.add(

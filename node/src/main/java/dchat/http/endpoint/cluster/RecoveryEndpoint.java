@@ -10,6 +10,7 @@ import dchat.chat.command.MessageCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.RoomCommand;
+import dchat.chat.command.ThreadRef;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
@@ -19,6 +20,7 @@ import dchat.http.message.JsonFields;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Valid;
+import dchat.service.CommandCheck;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -72,7 +74,17 @@ public final class RecoveryEndpoint extends Endpoint {
     Valid.id("id", id);
     return request
         .fields(
-            "user", "member", "room", "private", "to", "text", "at", "replyTo", "readers",
+            "user",
+            "member",
+            "room",
+            "private",
+            "to",
+            "text",
+            "at",
+            "replyTo",
+            "readers",
+            "thread",
+            "alsoInRoom",
             "preview")
         .thenCompose(
             fields -> {
@@ -98,7 +110,9 @@ public final class RecoveryEndpoint extends Endpoint {
                       fields.id("replyTo"),
                       fields.ids("readers", MAX_READERS));
               requireConversation(message);
-              return isPreview ? preview(message) : postWithRoom(request, message);
+              Optional<ThreadRef> thread =
+                  Valid.thread(fields.id("thread"), fields.flag("alsoInRoom"));
+              return isPreview ? preview(message) : postWithRoom(request, message, thread);
             });
   }
 
@@ -130,10 +144,10 @@ public final class RecoveryEndpoint extends Endpoint {
 
   /** A missing room needs a command of its own, because a log entry has at most one event. */
   private CompletionStage<HttpResponse> postWithRoom(
-      Request request, MessageCommand.Recover message) {
+      Request request, MessageCommand.Recover message, Optional<ThreadRef> thread) {
     Optional<String> missing = message.room().filter(room -> services.room(room).isEmpty());
     if (missing.isEmpty() || message.hidden()) {
-      return post(request, message);
+      return post(request, message, thread);
     }
     return proposals
         .submit(
@@ -144,14 +158,15 @@ public final class RecoveryEndpoint extends Endpoint {
         .thenCompose(
             created ->
                 created.status().equals(StatusCodes.OK)
-                    ? post(request, message)
+                    ? post(request, message, thread)
                     : CompletableFuture.completedFuture(created));
   }
 
-  private CompletionStage<HttpResponse> post(Request request, MessageCommand.Recover message) {
+  private CompletionStage<HttpResponse> post(
+      Request request, MessageCommand.Recover message, Optional<ThreadRef> thread) {
     return proposals.submit(
         request,
-        message,
+        CommandCheck.inThread(message, thread),
         accepted ->
             Json.response(
                 Json.object().put("known", accepted.replayed()).put("index", accepted.index())),
