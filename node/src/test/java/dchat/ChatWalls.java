@@ -80,6 +80,7 @@ final class ChatWalls {
                   "hook_target",
                   "hook_holder",
                   "hook_call",
+                  "hook_thread",
                   "hook_delivery",
                   "hook_arrival")),
           Map.entry("thread", Set.of("thread", "follower")),
@@ -118,7 +119,7 @@ final class ChatWalls {
           "attention",
           Set.of("conversation", "message", "thread"),
           "message",
-          Set.of("attention", "conversation", "file", "thread"),
+          Set.of("attention", "conversation", "file", "thread", "webhook"),
           "thread",
           Set.of("attention", "conversation", "message"),
           "moderation",
@@ -126,7 +127,7 @@ final class ChatWalls {
           "imports",
           Set.of("conversation", "message", "file"),
           "webhook",
-          Set.of("file"),
+          Set.of("file", "message", "thread"),
           // Overrides steps of the rules of these features.
           "legacy",
           Set.of("conversation", "message", "file", "retention"));

@@ -5,6 +5,8 @@ import static dchat.slack.Values.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dchat.chat.command.NamedThread;
+import dchat.service.Tokens;
 import dchat.slack.State;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +25,7 @@ import java.util.stream.Stream;
  */
 final class Alerts {
   private static final String NAME = "alertname";
+  private static final String STARTED = "startsAt";
   private static final String INSTANCE = "instance=";
   private static final List<String> SUMMARIES = List.of("summary", "message", "description");
   private static final List<String> LINKS =
@@ -30,15 +33,16 @@ final class Alerts {
 
   private static final Pattern BETWEEN_WORDS = Pattern.compile("[.:]?[\\s,;()\"']++|[.:]$");
 
+  /** The newest firing alert comes first, so that neither folding nor a limit hides it. */
+  private static final Comparator<JsonNode> NEWS_FIRST =
+      Comparator.comparing(Alerts::isResolved)
+          .thenComparing(
+              alert -> isResolved(alert) ? "" : text(alert, STARTED), Comparator.reverseOrder());
+
   private Alerts() {}
 
   static ProgramMessage read(ObjectNode group) {
-    List<JsonNode> alerts =
-        group
-            .path("alerts")
-            .valueStream()
-            .sorted(Comparator.comparing(Alerts::isResolved))
-            .toList();
+    List<JsonNode> alerts = group.path("alerts").valueStream().sorted(NEWS_FIRST).toList();
     if (alerts.isEmpty()) {
       return new ProgramMessage("");
     }
@@ -60,7 +64,26 @@ final class Alerts {
     }
     lines.add(text(group, "externalURL"));
     return new ProgramMessage(
-        joined("\n", lines.stream()), Optional.empty(), Optional.empty(), text(group, "groupKey"));
+        joined("\n", lines.stream()), Optional.empty(), Optional.empty(), thread(group, alerts));
+  }
+
+  /** Alerts that the sender has left out may be firing, so the group's status counts, too. */
+  private static ThreadFields thread(ObjectNode group, List<JsonNode> alerts) {
+    List<String> firing =
+        alerts.stream()
+            .filter(alert -> !isResolved(alert))
+            .limit(NamedThread.MAX_ALERTS)
+            .map(Alerts::hash)
+            .toList();
+    boolean isFiring = !firing.isEmpty() || text(group, "status").equals("firing");
+    return new ThreadFields(
+        text(group, "groupKey"), "", isFiring ? "firing" : "resolved", Optional.of(firing), false);
+  }
+
+  /** With its start, an alert that fires again is new even if its end was never reported. */
+  private static String hash(JsonNode alert) {
+    return Tokens.hash(alert.path("labels") + text(alert, STARTED))
+        .substring(0, NamedThread.ALERT_DIGITS);
   }
 
   private static boolean isResolved(JsonNode alert) {

@@ -22,7 +22,19 @@ import org.apache.pekko.stream.Materializer;
 public record HookBody(ContentType type, byte[] bytes) {
   /** The fields of forms for Slack. Others are only named, because they may hold secrets. */
   static final List<String> FIELDS =
-      List.of("payload", "text", "username", "user", "channel", "icon_emoji", "icon_url", "token");
+      List.of(
+          "payload",
+          "text",
+          "username",
+          "user",
+          "channel",
+          "icon_emoji",
+          "icon_url",
+          "token",
+          ThreadFields.KEY,
+          ThreadFields.TS,
+          ThreadFields.STATE,
+          ThreadFields.BROADCAST);
 
   private static final int MAX_PARTS = 100;
 
@@ -35,7 +47,7 @@ public record HookBody(ContentType type, byte[] bytes) {
    * @param gitHubEvent the header {@code X-GitHub-Event}
    * @throws dchat.http.message.ProblemException if the body isn't valid
    */
-  public ProgramMessage read(Optional<String> gitHubEvent, ClassicActorSystemProvider system) {
+  ProgramMessage read(Optional<String> gitHubEvent, ClassicActorSystemProvider system) {
     return type.mediaType().isMultipart()
         ? ofForm(parts(system), gitHubEvent).orElseGet(() -> new ProgramMessage(""))
         : read(gitHubEvent);
@@ -66,7 +78,7 @@ public record HookBody(ContentType type, byte[] bytes) {
     for (Map.Entry<String, String> field : rest) {
       if (field.getKey().equals("text")) {
         lines.add(field.getValue());
-      } else if (field.getKey().equals("payload") || !FIELDS.contains(field.getKey())) {
+      } else if (!isUnderstood(field)) {
         lines.add("[not shown: field \"" + field.getKey() + "\"]");
       }
     }
@@ -75,7 +87,15 @@ public record HookBody(ContentType type, byte[] bytes) {
             Values.joined("\n", lines.stream()),
             message.user().or(() -> take(rest, "username")),
             message.channel().or(() -> take(rest, "channel")),
-            message.group()));
+            message.thread().or(ThreadFields.of(name -> take(rest, name).orElse("")))));
+  }
+
+  private static boolean isUnderstood(Map.Entry<String, String> field) {
+    return switch (field.getKey()) {
+      case "payload" -> false;
+      case ThreadFields.STATE -> ThreadFields.state(field.getValue()).isPresent();
+      default -> FIELDS.contains(field.getKey());
+    };
   }
 
   private static Optional<String> take(List<Map.Entry<String, String>> fields, String name) {

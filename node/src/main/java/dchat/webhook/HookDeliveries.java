@@ -1,15 +1,19 @@
 package dchat.webhook;
 
+import static org.apache.pekko.http.javadsl.server.Directives.extractUri;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 
+import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatSyntax;
+import dchat.chat.command.NamedThread;
 import dchat.chat.command.Sha256;
 import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.chat.command.WebhookCommand.PostByHook.Arrival;
 import dchat.chat.command.WebhookCommand.PostByHook.Delivery;
 import dchat.chat.conversation.Room;
 import dchat.chat.webhook.Hook;
+import dchat.chat.webhook.HookQueries;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
@@ -26,6 +30,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.Uri;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/hooks/{name}/{token}}: the URL at which a sender posts messages, as at Slack's. */
@@ -33,23 +39,32 @@ public final class HookDeliveries extends Endpoint {
   /** Alerts of a large outage may be longer than any command. */
   private static final int MAX_BODY_BYTES = 1 << 20;
 
+  /** The body of the answer is taken: Grafana and others take all but "ok" for a failure. */
+  private static final String THREAD_HEADER = "X-DChat-Thread";
+
   private final ActorSystem<?> system;
   private final HookFiles files;
+  private final HookQueries queries;
 
   public HookDeliveries(ActorSystem<?> system, Context context) {
     super(context);
     this.system = system;
     files = new HookFiles(services);
+    queries = new HookQueries(services.history());
   }
 
   @Override
   public Route routes() {
     return api.resource(
         "/v1/hooks/{name}/{token}",
-        (name, token) -> post(() -> api.anyone(request -> deliver(request, name, token))));
+        (name, token) ->
+            post(
+                () ->
+                    extractUri(url -> api.anyone(request -> deliver(request, url, name, token)))));
   }
 
-  private CompletionStage<HttpResponse> deliver(Request request, String name, String token) {
+  private CompletionStage<HttpResponse> deliver(
+      Request request, Uri url, String name, String token) {
     String hash = Tokens.hash(token);
     return lookups
         .inMemory(
@@ -60,10 +75,10 @@ public final class HookDeliveries extends Endpoint {
                 request
                     .body(MAX_BODY_BYTES)
                     // A large one takes a while.
-                    .thenComposeAsync(body -> publish(request, hook, body), blocking));
+                    .thenComposeAsync(body -> publish(request, url, hook, body), blocking));
   }
 
-  private CompletionStage<HttpResponse> publish(Request request, Hook hook, byte[] body) {
+  private CompletionStage<HttpResponse> publish(Request request, Uri url, Hook hook, byte[] body) {
     ProgramMessage message =
         new HookBody(request.entityType(), body).read(request.header("X-GitHub-Event"), system);
     if (message.text().isEmpty()) {
@@ -76,15 +91,22 @@ public final class HookDeliveries extends Endpoint {
     String text = message.textFor(room, settings.maxTextLength());
     Optional<String> keyHeader = keyHeader(request);
     Optional<String> key = keyHeader.flatMap(request::header);
+    ThreadFields inUrl = ThreadFields.inUrl(url);
+    Optional<NamedThread> thread = message.thread().or(inUrl).named();
+    String host = Tokens.hash(host(request));
     var post =
         new PostByHook(
             hook.tokenHash(),
             key.map(given -> messageId(hook, given)).orElseGet(Request::newId),
             user(message),
             text,
-            Delivery.of(Tokens.hash(HexFormat.of().formatHex(Sha256.of(body)) + key.orElse(""))),
-            Optional.of(new Arrival(Tokens.hash(host(request)), Tokens.hash(message.group()))),
-            Optional.empty());
+            Delivery.of(content(body, inUrl, key), subject(thread)),
+            Optional.of(
+                message.thread().alerts().isPresent() && thread.isPresent()
+                    ? Arrival.ofAlerts(host, subject(thread))
+                    : new Arrival(host, subject(thread))),
+            Optional.empty(),
+            thread);
     // Before the file, so that a sender that is too fast stores nothing.
     proposals.count(request, post);
     CompletionStage<Optional<String>> file =
@@ -96,9 +118,30 @@ public final class HookDeliveries extends Endpoint {
             proposals.submitPatiently(
                 request,
                 post.withFile(stored),
-                // Grafana and others take any other answer for a failure.
-                accepted -> Responses.text("ok", accepted),
+                this::posted,
                 reason -> rejection(reason, keyHeader).response()));
+  }
+
+  /** The same body may mean "firing" at one URL, and "resolved" at another. */
+  private static String content(byte[] body, ThreadFields inUrl, Optional<String> key) {
+    return Tokens.hash(
+        HexFormat.of().formatHex(Sha256.of(body)) + key.orElse("") + inUrl.identity());
+  }
+
+  /**
+   * Senders keep the order of one alert's messages, but not that of different alerts. A reply by id
+   * goes on with a message that had no key, so it has no subject either.
+   */
+  private static String subject(Optional<NamedThread> thread) {
+    return thread.filter(named -> named.message().isEmpty()).map(NamedThread::key).orElse("");
+  }
+
+  private HttpResponse posted(Accepted accepted) {
+    HttpResponse ok = Responses.text("ok", accepted);
+    return queries
+        .rootId(accepted.index())
+        .map(root -> ok.addHeader(RawHeader.create(THREAD_HEADER, root)))
+        .orElse(ok);
   }
 
   /** Returns the name by which the sender knows the webhook's room. It may be a former one. */

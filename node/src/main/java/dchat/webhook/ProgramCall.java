@@ -2,6 +2,7 @@ package dchat.webhook;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.event.ChatEvent;
+import dchat.chat.thread.Threading;
 import dchat.chat.webhook.Hook;
 import dchat.http.message.Json;
 import java.nio.charset.StandardCharsets;
@@ -28,6 +29,9 @@ record ProgramCall(byte[] body, String signature) {
             .put("user_name", message.user())
             .put("text", message.text().orElse(""))
             .put("trigger_word", target.word());
+    if (message.details().threading() instanceof Threading.Within thread) {
+      fields.put(ThreadFields.TS, thread.quote().id());
+    }
     byte[] body = fields.toString().getBytes(StandardCharsets.UTF_8);
     return new ProgramCall(body, signature(hook.tokenHash(), body));
   }

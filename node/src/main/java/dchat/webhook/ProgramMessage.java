@@ -18,11 +18,10 @@ import java.util.Optional;
  * @param text all of it, however long; empty if there was none
  * @param user the author's name that the program wants
  * @param channel the room that the program wants
- * @param group the group of alerts that the program names, if it does. Messages of different groups
- *     are sent independently, in no order
+ * @param thread the thread that the program wants
  */
-public record ProgramMessage(
-    String text, Optional<String> user, Optional<String> channel, String group) {
+record ProgramMessage(
+    String text, Optional<String> user, Optional<String> channel, ThreadFields thread) {
 
   /** Programs and people who write JSON by hand put line ends into strings. */
   private static final JsonMapper JSON =
@@ -32,12 +31,12 @@ public record ProgramMessage(
           .build();
 
   /** Cleans the text here, so that no format can forget one of its parts. */
-  public ProgramMessage {
+  ProgramMessage {
     text = Lines.clean(text);
   }
 
   ProgramMessage(String text) {
-    this(text, Optional.empty(), Optional.empty(), "");
+    this(text, Optional.empty(), Optional.empty(), ThreadFields.NONE);
   }
 
   /**

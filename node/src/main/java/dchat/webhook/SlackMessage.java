@@ -60,6 +60,6 @@ final class SlackMessage {
         joined("\n", text.startsWith(title) ? "" : title, text, text.isEmpty() ? "" : other),
         optional(message, "username", "alias"),
         optional(message, "channel"),
-        "");
+        ThreadFields.of(name -> text(message, name)));
   }
 }

@@ -27,6 +27,7 @@ import dchat.chat.command.ModerationCommand.Note;
 import dchat.chat.command.ModerationCommand.Report;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.ModerationCommand.SetRole;
+import dchat.chat.command.NamedThread;
 import dchat.chat.command.PeopleCommand.ChangeGroup;
 import dchat.chat.command.PeopleCommand.DeleteGroup;
 import dchat.chat.command.PeopleCommand.SetGroup;
@@ -272,6 +273,15 @@ final class RandomAdministration {
         a.view().moderation().hooks().values().stream().sorted(Comparator.comparing(Hook::key)));
   }
 
+  private NamedThread namedThread() {
+    return new NamedThread(
+        "key" + a.below(2),
+        a.below(4) == 0 ? Optional.of(a.message().id()) : Optional.empty(),
+        a.below(4) > 0 ? Optional.of(a.oneOf(NamedThread.State.values())) : Optional.empty(),
+        a.flag() ? List.of("alert" + a.below(3)) : List.of(),
+        a.below(4) == 0);
+  }
+
   private String pushAddress() {
     return "https://push.example.org/" + a.below(3);
   }
@@ -311,9 +321,12 @@ final class RandomAdministration {
                     a.oneOf("", "db1"),
                     a.oneOf("", "bad", "good")),
                 a.flag()
-                    ? Optional.of(new PostByHook.Arrival(a.oneOf("a", "b"), ""))
+                    ? Optional.of(
+                        new PostByHook.Arrival(
+                            a.oneOf("a", "b"), a.oneOf("", PostByHook.Arrival.ALERTS)))
                     : Optional.empty(),
-                a.flag() ? Optional.of("hook-file" + a.below(4)) : Optional.empty()));
+                a.flag() ? Optional.of("hook-file" + a.below(4)) : Optional.empty(),
+                a.flag() ? Optional.of(namedThread()) : Optional.empty()));
     all.add(
         2,
         AddHookFilePart.class,

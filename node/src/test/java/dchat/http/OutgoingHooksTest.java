@@ -138,12 +138,34 @@ class OutgoingHooksTest extends HttpTest {
     assertThat(fields.path("channel_name").asText()).isEqualTo("ops");
     assertThat(fields.path("trigger_word").asText()).isEqualTo("!deploy");
     assertThat(fields.path("timestamp").asLong()).isEqualTo(HttpFixture.T0 / 1_000);
+    assertThat(fields.has("thread_ts")).isFalse();
     assertThat(received).hasSize(3);
 
     String list = chat.ask("mona", "GET", "/v1/hooks", "").body();
     assertThat(list).contains(origin() + "/deploy", "\"word\":\"!deploy\"").doesNotContain(secret);
     Reply renewed = chat.ask("mona", "POST", "/v1/hooks/deploy", "");
     assertThat(renewed.json().path("secret").asText()).hasSize(64).isNotEqualTo(secret);
+  }
+
+  @Test
+  void a_call_from_a_thread_is_answered_there() throws Exception {
+    add(origin());
+    String root = chat.post("bob", "ops", "the api is slow");
+    String path = "/v1/rooms/ops/messages";
+    String reply = "{\"text\":\"!deploy %s\",\"thread\":\"" + root + "\",\"alsoInRoom\":%s}";
+    chat.ask("bob", "PUT", path + "/r1", reply.formatted("200 quietly", false));
+    chat.ask("bob", "PUT", path + "/r2", reply.formatted("200 loudly", true));
+    chat.ask("bob", "PUT", path + "/r3", reply.formatted("500", false));
+    String failure = "deploy didn't answer: its status was HTTP 500.";
+    awaitAnswers("quietly", "loudly", failure);
+
+    assertThat(received.getFirst().json().path("post_id").asText()).isEqualTo("r1");
+    assertThat(received.getFirst().json().path("thread_ts").asText()).isEqualTo(root);
+    assertThat(node.get(path + "/" + root + "/replies").json().findValuesAsText("text"))
+        .contains("quietly", "loudly", failure);
+    assertThat(node.get(path + "?threads=collapsed").json().findValuesAsText("text"))
+        .contains("loudly")
+        .doesNotContain("quietly", failure);
   }
 
   @Test

@@ -70,6 +70,7 @@ public sealed interface WebhookCommand extends LogCommand {
    * @param delivery distinguishes repetitions of this message from others
    * @param arrival where the request has arrived; earlier versions don't say
    * @param file the id of a file with the whole text, see {@link AddHookFilePart}
+   * @param thread the thread that the sender names, if any
    */
   @Stored(name = "post_by_hook", format = 7)
   record PostByHook(
@@ -79,7 +80,8 @@ public sealed interface WebhookCommand extends LogCommand {
       String text,
       Delivery delivery,
       @JsonInclude(NON_EMPTY) Optional<Arrival> arrival,
-      @JsonInclude(NON_EMPTY) Optional<String> file)
+      @JsonInclude(NON_EMPTY) Optional<String> file,
+      @JsonInclude(NON_EMPTY) Optional<NamedThread> thread)
       implements WebhookCommand, ByNode {
 
     /**
@@ -90,9 +92,17 @@ public sealed interface WebhookCommand extends LogCommand {
      * @param state empty, or a word that changes when the subject breaks or recovers
      */
     public record Delivery(String content, String subject, String state) {
-      /** Returns a delivery that any other content supersedes. Only 0.3.0 proposes other kinds. */
+      /** Returns a delivery without a subject. */
       public static Delivery of(String content) {
-        return new Delivery(content, "", content);
+        return of(content, "");
+      }
+
+      /**
+       * Returns a delivery that any other content with this subject supersedes. Only 0.3.0 proposes
+       * other kinds.
+       */
+      public static Delivery of(String content, String subject) {
+        return new Delivery(content, subject, content);
       }
     }
 
@@ -102,7 +112,27 @@ public sealed interface WebhookCommand extends LogCommand {
      * @param host a hash of the URL's host and port
      * @param group a hash; the sender keeps the order of messages with the same one
      */
-    public record Arrival(String host, String group) {}
+    public record Arrival(String host, String group) {
+      /** Begins the group of messages that say when their alerts have started. */
+      public static final String ALERTS = "alerts ";
+
+      /** Returns the arrival of a message from Alertmanager or Grafana. */
+      public static Arrival ofAlerts(String host, String group) {
+        return new Arrival(host, ALERTS + group);
+      }
+    }
+
+    /** Creates a message for the room. */
+    public PostByHook(
+        String tokenHash,
+        String id,
+        Optional<String> user,
+        String text,
+        Delivery delivery,
+        Optional<Arrival> arrival,
+        Optional<String> file) {
+      this(tokenHash, id, user, text, delivery, arrival, file, Optional.empty());
+    }
 
     /** Creates the command of earlier versions. */
     public PostByHook(
@@ -117,6 +147,7 @@ public sealed interface WebhookCommand extends LogCommand {
       // Earlier versions don't write these fields.
       arrival = Optional.ofNullable(arrival).flatMap(given -> given);
       file = Optional.ofNullable(file).flatMap(given -> given);
+      thread = Optional.ofNullable(thread).flatMap(given -> given);
       if (!ChatSyntax.isId(id) || !user.map(ChatSyntax::isName).orElse(true)) {
         throw new IllegalArgumentException("id or user isn't valid");
       }
@@ -131,12 +162,12 @@ public sealed interface WebhookCommand extends LogCommand {
     }
 
     public PostByHook withFile(Optional<String> stored) {
-      return new PostByHook(tokenHash, id, user, text, delivery, arrival, stored);
+      return new PostByHook(tokenHash, id, user, text, delivery, arrival, stored, thread);
     }
 
     /** Returns whether 0.3.0 can read this command. */
     boolean isKnownBefore() {
-      return arrival.isEmpty() && file.isEmpty();
+      return arrival.isEmpty() && file.isEmpty() && thread.isEmpty();
     }
   }
 

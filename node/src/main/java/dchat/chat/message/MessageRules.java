@@ -61,6 +61,10 @@ public final class MessageRules {
       return new Accepted(message.index(), true);
     }
     tables.deleteText(message.index());
+    batch.tables().hooks().forgetThread(message.index());
+    if (batch.tables().threads().summary(message.index(), 0).state().isPresent()) {
+      batch.tables().threads().recount(message.index(), room.get().createdIndex(), now.index());
+    }
     return deleted(new Change(author, Place.of(room.get()), message, now), rootOf(message));
   }
 

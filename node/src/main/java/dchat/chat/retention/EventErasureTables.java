@@ -42,6 +42,7 @@ public class EventErasureTables {
             "chat_mark.target",
             "chat_mention.message",
             "chat_activity.message",
+            "chat_hook_thread.root",
             "chat_saved.message"),
         messages,
         values);

@@ -62,6 +62,7 @@ public final class SnapshotRows {
           "chat_hook_target",
           "chat_hook_call",
           "chat_hook_holder",
+          "chat_hook_thread",
           "chat_bot_maker",
           "chat_display_name",
           "chat_status",

@@ -38,12 +38,13 @@ public final class ReplyRules {
   public Optional<Message> openRoot(String id, Optional<Place> place, long account)
       throws SQLException {
     Optional<Message> root = place.isPresent() ? root(id, place.get(), account) : Optional.empty();
-    if (root.isEmpty() || batch.tables().rooms().isSecret(place.get(), root.get().index())) {
-      return Optional.empty();
-    }
-    return root.get().text().isPresent() || tables.hasReplies(root.get().index())
-        ? root
-        : Optional.empty();
+    return root.isPresent() && isOpen(root.get(), place.get()) ? root : Optional.empty();
+  }
+
+  /** Returns whether a root takes replies. */
+  public boolean isOpen(Message root, Place place) throws SQLException {
+    return !batch.tables().rooms().isSecret(place, root.index())
+        && (root.text().isPresent() || tables.hasReplies(root.index()));
   }
 
   /** Makes the message that was just stored a reply. */

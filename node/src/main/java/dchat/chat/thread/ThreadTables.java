@@ -66,6 +66,11 @@ public record ThreadTables(Statements sql) {
                 + " GROUP BY author ORDER BY 3 DESC",
             row -> new Author(row.getString(1), row.getLong(2), row.getLong(3)),
             root);
+    // The alert goes on in a new thread, so nothing would ever resolve this one.
+    sql.update(
+        "UPDATE chat_thread SET state = NULL WHERE root = ? AND state IS NOT NULL AND EXISTS"
+            + " (SELECT 1 FROM chat_event WHERE log_index = chat_thread.root AND text IS NULL)",
+        root);
     ThreadSummary before = summary(root, index);
     if (authors.isEmpty() && before.state().isEmpty()) {
       sql.update("DELETE FROM chat_thread WHERE root = ?", root);

@@ -99,8 +99,10 @@ public final class HookCallRules {
     batch.change(batch.moderation().with(hook));
     Optional<Room> room = batch.roomMadeAt(hook.room());
     if (room.isPresent() && !command.text().isEmpty() && !isRepeatedFailure(hook, command, now)) {
-      posting.postFromProgram(
-          new Chat(command.id(), hook.name(), command.text(), room.get().name()), now);
+      var answer = new Chat(command.id(), hook.name(), command.text(), room.get().name());
+      if (posting.postFromProgram(answer, now).equals(new Accepted(now.index(), false))) {
+        new HookThreadRules(batch).answered(room.get(), call.get(), now.index());
+      }
       if (command.failed()) {
         tables.delivered(hook, FAILURE, now);
       }

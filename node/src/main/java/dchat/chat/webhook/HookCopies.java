@@ -19,6 +19,12 @@ record HookCopies(Statements sql) {
   private static final long WITHIN_MILLIS = 10_000;
 
   /**
+   * A node that has hung passes a request on much later, and would bring back an old state. Alerts
+   * can be compared for longer, because a second outage has another start, and so another body.
+   */
+  private static final long ALERTS_WITHIN_MILLIS = 5 * 60_000;
+
+  /**
    * A recent request.
    *
    * @param message the log index of the message that it has posted, or of which it was a copy
@@ -39,7 +45,10 @@ record HookCopies(Statements sql) {
             row -> new Request(row.getLong(1), row.getString(2), row.getString(3), row.getLong(4)),
             hook.key(),
             arrival.group(),
-            atMillis - WITHIN_MILLIS,
+            atMillis
+                - (arrival.group().startsWith(Arrival.ALERTS)
+                    ? ALERTS_WITHIN_MILLIS
+                    : WITHIN_MILLIS),
             atMillis);
     // Each URL gets each message once, and in the sender's order.
     long reached =
@@ -69,7 +78,11 @@ record HookCopies(Statements sql) {
 
   void arrived(Hook hook, String content, Arrival arrival, long message, Moment now)
       throws SQLException {
-    sql.update("DELETE FROM chat_hook_arrival WHERE at <= ?", now.atMillis() - WITHIN_MILLIS);
+    sql.update(
+        "DELETE FROM chat_hook_arrival WHERE at <= ? AND (at <= ? OR alert_group NOT LIKE ?)",
+        now.atMillis() - WITHIN_MILLIS,
+        now.atMillis() - ALERTS_WITHIN_MILLIS,
+        Arrival.ALERTS + "%");
     sql.update(
         "INSERT INTO chat_hook_arrival (log_index, hook, at, host, alert_group, content, message)"
             + " VALUES (?, ?, ?, ?, ?, ?, ?)",

@@ -31,6 +31,7 @@ public final class HookRules {
   private final CommandBatch batch;
   private final HookTables tables;
   private final HookCopies copies;
+  private final HookThreadRules threads;
   private final FileTables files;
   private final PostingRules posting;
 
@@ -39,6 +40,7 @@ public final class HookRules {
     this.posting = posting;
     tables = batch.tables().hooks();
     copies = new HookCopies(tables.sql());
+    threads = new HookThreadRules(batch);
     files = batch.tables().files();
   }
 
@@ -196,7 +198,10 @@ public final class HookRules {
             ? copies.original(hook, content, arrival.get(), now.atMillis())
             : Optional.empty();
     if (first.isEmpty()) {
-      first = tables.repeated(hook, command.delivery(), now.atMillis());
+      first =
+          arrival.isPresent()
+              ? tables.repeatedInOrder(hook, command.delivery(), now.atMillis())
+              : tables.repeated(hook, command.delivery(), now.atMillis());
     }
     ChatResult result =
         first.isPresent() ? new Accepted(first.get(), true) : post(command, hook, room.get(), now);
@@ -218,6 +223,9 @@ public final class HookRules {
             now);
     if (result instanceof Accepted(long index, boolean replayed) && !replayed) {
       files.attach(attached, index);
+      if (command.thread().isPresent()) {
+        threads.posted(hook, room, command.thread().get(), index);
+      }
       tables.delivered(hook, command.delivery(), now);
       save(hook.usedAt(now.atMillis()));
     }

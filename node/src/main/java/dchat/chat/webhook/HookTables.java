@@ -183,7 +183,13 @@ public record HookTables(Statements sql) {
     deleteHook(hook);
     deleteHolder(hook);
     sql.update("DELETE FROM chat_hook_target WHERE hook = ?", hook.key());
+    sql.update("DELETE FROM chat_hook_thread WHERE hook = ?", hook.key());
     sql.update("DELETE FROM chat_hook_call WHERE hook = ?", hook.key());
+  }
+
+  /** Forgets the key that leads to a deleted message, if there is one. */
+  public void forgetThread(long root) throws SQLException {
+    sql.update("DELETE FROM chat_hook_thread WHERE root = ?", root);
   }
 
   private void deleteHook(Hook hook) throws SQLException {
@@ -193,14 +199,26 @@ public record HookTables(Statements sql) {
   /**
    * Returns the index of the message that this one repeats. If the state of its subject was
    * reported differently in between, it isn't a repetition. For {@link Delivery#of}, that leaves
-   * only the webhook's previous message.
+   * only the previous message with that subject.
    */
   Optional<Long> repeated(Hook hook, Delivery delivery, long atMillis) throws SQLException {
+    return repeated(hook, delivery, "later.subject = d.subject", atMillis);
+  }
+
+  /** The same, but a message without a subject may be about any other message's subject. */
+  Optional<Long> repeatedInOrder(Hook hook, Delivery delivery, long atMillis) throws SQLException {
+    return repeated(
+        hook, delivery, "(later.subject IN (d.subject, '') OR d.subject = '')", atMillis);
+  }
+
+  private Optional<Long> repeated(Hook hook, Delivery delivery, String isRelated, long atMillis)
+      throws SQLException {
     return sql.first(
         "SELECT log_index FROM chat_hook_delivery d"
             + " WHERE hook = ? AND content = ? AND at > ? AND at <= ? AND NOT EXISTS"
             + " (SELECT 1 FROM chat_hook_delivery later WHERE later.log_index > d.log_index"
-            + " AND later.hook = d.hook AND later.subject = d.subject"
+            + " AND later.hook = d.hook AND "
+            + isRelated
             + " AND later.state <> d.state)"
             + " ORDER BY log_index DESC",
         row -> row.getLong(1),

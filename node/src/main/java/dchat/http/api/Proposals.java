@@ -125,6 +125,8 @@ public final class Proposals {
   /**
    * Proposes a message of a program, and tries again until the outcome is known. Programs don't
    * follow redirects, and many of them send a message only once. Call {@link #count} first.
+   *
+   * @param accepted creates the response, and may query the database
    */
   public CompletionStage<HttpResponse> submitPatiently(
       Request request,
@@ -138,7 +140,8 @@ public final class Proposals {
                 outcome instanceof Outcome.NotLeader
                     ? new Outcome.NotLeader(Optional.empty())
                     : outcome)
-        .thenCompose(outcome -> respond(request, command, outcome, accepted, rejected));
+        .thenComposeAsync(
+            outcome -> respond(request, command, outcome, accepted, rejected), blocking);
   }
 
   private CompletionStage<HttpResponse> respond(

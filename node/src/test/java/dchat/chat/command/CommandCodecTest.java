@@ -325,6 +325,21 @@ class CommandCodecTest {
             PostByHook.Delivery.of("12ef"),
             Optional.of(new PostByHook.Arrival("34", "56")),
             Optional.of("f1")),
+        new PostByHook(
+            "ab".repeat(32),
+            "m1",
+            Optional.empty(),
+            "db1 is down",
+            PostByHook.Delivery.of("12ef", "78"),
+            Optional.of(PostByHook.Arrival.ofAlerts("34", "78")),
+            Optional.empty(),
+            Optional.of(
+                new NamedThread(
+                    "78",
+                    Optional.of("m0"),
+                    Optional.of(NamedThread.State.FIRING),
+                    List.of("9a"),
+                    true))),
         new WebhookCommand.AddHookFilePart(
             "ab".repeat(32),
             new SharedFile("f1", "message.txt", "text/plain", 2, 0, 0),
