@@ -37,7 +37,7 @@ class EarlierFormatsTest {
           List<byte[]> results = node.chat.apply(read(file));
 
           assertThat(Arrays.deepHashCode(results.toArray())).isEqualTo(file.readInt());
-          assertThat(node.stateHash(EarlierFormatsTest::withoutDefault))
+          assertThat(node.stateHash(EarlierFormatsTest::withoutLaterColumns))
               .as("tables of log %d", i)
               .isEqualTo(file.readUTF());
         }
@@ -45,9 +45,15 @@ class EarlierFormatsTest {
     }
   }
 
-  /** The hashes lack the column {@code is_default}, which must be 1 in every old room. */
-  private static String withoutDefault(String table, String row) {
-    return table.equals("chat_conversation") ? row.replaceFirst("\\|1$", "") : row;
+  /**
+   * The hashes lack later columns: every old room is a default room, and no event is in a thread.
+   */
+  private static String withoutLaterColumns(String table, String row) {
+    return switch (table) {
+      case "chat_conversation" -> row.replaceFirst("\\|1$", "");
+      case "chat_event" -> row.replaceFirst("\\|null\\|null$", "");
+      default -> row;
+    };
   }
 
   private static List<LogEntry> read(DataInputStream file) throws IOException {
