@@ -14,6 +14,7 @@ import dchat.chat.file.FileRules;
 import dchat.chat.legacy.Rules020;
 import dchat.chat.legacy.Rules030;
 import dchat.chat.message.PostingRules;
+import dchat.chat.message.RecoveryRules;
 import dchat.chat.moderation.Moderation;
 import dchat.chat.moderation.PolicyRules;
 import dchat.chat.moderation.ReportRules;
@@ -70,6 +71,10 @@ public class RuleSet {
 
   protected PostingRules posting(CommandBatch batch) {
     return new PostingRules(batch);
+  }
+
+  protected RecoveryRules recovery(CommandBatch batch, PostingRules posting) {
+    return new RecoveryRules(batch, posting);
   }
 
   protected ActivityRules activity(CommandBatch batch) {

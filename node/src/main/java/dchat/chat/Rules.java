@@ -45,6 +45,7 @@ import dchat.chat.file.FileRules;
 import dchat.chat.imports.ImportRules;
 import dchat.chat.message.MessageRules;
 import dchat.chat.message.PostingRules;
+import dchat.chat.message.RecoveryRules;
 import dchat.chat.moderation.AuditLog;
 import dchat.chat.moderation.PolicyRules;
 import dchat.chat.moderation.ReportRules;
@@ -63,6 +64,7 @@ import java.util.OptionalLong;
 final class Rules {
   private final CommandBatch batch;
   private final PostingRules posting;
+  private final RecoveryRules recovery;
   private final MessageRules messages;
   private final FileRules files;
   private final RoomMemberRules roomMembers;
@@ -90,6 +92,7 @@ final class Rules {
     this.batch = batch;
     this.posting = posting;
     RuleSet version = batch.ruleSet();
+    recovery = version.recovery(batch, posting);
     messages = new MessageRules(batch);
     files = version.files(batch, posting);
     roomMembers = version.roomMembers(batch);
@@ -263,7 +266,7 @@ final class Rules {
         }
         yield result;
       }
-      case MessageCommand.Recover recover -> authorized(recover, now, posting::recover);
+      case MessageCommand.Recover recover -> authorized(recover, now, recovery::recover);
     };
   }
 

@@ -17,6 +17,7 @@ import dchat.chat.file.FileRules;
 import dchat.chat.file.FileTables;
 import dchat.chat.file.PartKey;
 import dchat.chat.message.PostingRules;
+import dchat.chat.message.RecoveryRules;
 import dchat.chat.moderation.PolicyRules;
 import dchat.chat.retention.ErasureRules;
 import dchat.chat.retention.ErasureTables;
@@ -30,7 +31,7 @@ public class Rules030 extends RuleSet {
     return false;
   }
 
-  /** Slow mode counts deleted rooms of the same name, and a recovered message keeps any time. */
+  /** Slow mode counts deleted rooms of the same name. */
   @Override
   protected PostingRules posting(CommandBatch batch) {
     return new PostingRules(batch) {
@@ -38,7 +39,13 @@ public class Rules030 extends RuleSet {
       protected boolean hasPosted(Room room, String author, long afterMillis) throws SQLException {
         return batch.tables().rooms().hasPostedUnderName(room, author, afterMillis);
       }
+    };
+  }
 
+  /** A recovered message keeps any time. */
+  @Override
+  protected RecoveryRules recovery(CommandBatch batch, PostingRules posting) {
+    return new RecoveryRules(batch, posting) {
       @Override
       protected long recoveredTime(Recover command, Moment now) {
         return command.writtenAtMillis();

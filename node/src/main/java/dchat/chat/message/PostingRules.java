@@ -1,10 +1,8 @@
 package dchat.chat.message;
 
-import dchat.chat.Actor;
 import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
 import dchat.chat.Permissions;
-import dchat.chat.account.Account;
 import dchat.chat.command.ChatCommand.Chat;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
@@ -14,7 +12,6 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.Conversation.InRoom;
 import dchat.chat.command.Conversation.With;
 import dchat.chat.command.MessageCommand.DirectMessage;
-import dchat.chat.command.MessageCommand.Recover;
 import dchat.chat.command.RequestIds;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.SharedFile;
@@ -315,92 +312,33 @@ public class PostingRules {
   }
 
   /**
-   * Posts a message of the past, whatever its author may do now. Only administrators may do that.
+   * Posts a message of the past, whatever its author may do now.
+   *
+   * @param room empty if there is none that may have it
    */
-  public ChatResult recover(Actor actor, Recover command, Moment now) throws SQLException {
-    if (actor.account().isPresent()) {
-      return new Rejected(Reason.NOT_ALLOWED);
-    }
-    var written = new Moment(now.index(), recoveredTime(command, now));
-    ChatResult result = recover(command, command.replyTo(), written);
-    // The text is worth having even if the message that it answers is gone, or its thread.
-    if (result instanceof Rejected && command.replyTo().isPresent()) {
-      result = recover(command, Optional.empty(), written);
-    }
-    return result instanceof Rejected && thread.isPresent()
-        ? new PostingRules(batch).recover(actor, command, now)
-        : result;
-  }
-
-  /** Retention begins with a room's oldest message, and would wait for a time in the future. */
-  protected long recoveredTime(Recover command, Moment now) {
-    return Math.min(command.writtenAtMillis(), now.atMillis());
-  }
-
-  private ChatResult recover(Recover command, Optional<String> replyTo, Moment written)
+  ChatResult postAgain(
+      Chat message, Optional<Room> room, Optional<SessionRef> author, Moment written)
       throws SQLException {
-    Optional<SessionRef> author =
-        command.member()
-            ? batch.accounts().named(command.user()).map(found -> new SessionRef(found.id(), 0))
-            : Optional.empty();
-    if (command.room().isPresent()) {
-      var message =
-          new Chat(command.id(), command.user(), command.text(), command.room().get(), replyTo);
-      Optional<Room> room = batch.room(message.room()).filter(found -> fits(found, command));
-      Optional<Message> answered = answered(replyTo, room.map(Place::of), 0);
-      return once(
-          message,
-          where -> content(message, where),
-          room.isPresent() ? obstacleToReply(replyTo, answered) : Optional.of(Reason.UNKNOWN_ROOM),
-          written,
-          () ->
-              add(
-                  message,
-                  room.orElseThrow(),
-                  author,
-                  details(answered, List.of(), written),
-                  written));
-    }
-    Optional<Conversation> where =
-        author.isPresent() ? among(command.recipients(), author.get().account()) : Optional.empty();
-    return where.isEmpty()
-        ? new Rejected(Reason.UNKNOWN_ACCOUNT)
-        : send(
-            DirectMessage.of(command.id(), author.get(), where.get(), command.text(), replyTo),
-            Optional.empty(),
-            written);
+    Optional<Message> answered = answered(message.replyTo(), room.map(Place::of), 0);
+    return once(
+        message,
+        where -> content(message, where),
+        room.isPresent()
+            ? obstacleToReply(message.replyTo(), answered)
+            : Optional.of(Reason.UNKNOWN_ROOM),
+        written,
+        () ->
+            add(
+                message,
+                room.orElseThrow(),
+                author,
+                details(answered, List.of(), written),
+                written));
   }
 
-  /** Returns the direct conversation with the people of these names, unless one is unknown. */
-  private Optional<Conversation> among(List<String> names, long sender) throws SQLException {
-    Optional<Conversation> begun =
-        names.size() > 1 ? batch.tables().directs().group(names, sender) : Optional.empty();
-    List<With> partners =
-        names.stream()
-            .flatMap(name -> batch.accounts().named(name).stream())
-            .map(found -> new With(found.id(), found.name()))
-            .distinct()
-            .toList();
-    return begun.isPresent() || partners.isEmpty() || partners.size() < names.size()
-        ? begun
-        : Optional.of(Conversation.among(partners, sender));
-  }
-
-  /** A room of the same name may belong to other people, who mustn't read a private message. */
-  private boolean fits(Room room, Recover command) {
-    if (!command.hidden()) {
-      return !room.isPrivate();
-    }
-    List<Long> readers =
-        command.readers().stream()
-            .flatMap(name -> batch.accounts().named(name).stream())
-            .map(Account::id)
-            .toList();
-    // A room without members is being imported, and may become public.
-    return room.settings()
-        .members()
-        .filter(members -> !members.isEmpty() && readers.containsAll(members))
-        .isPresent();
+  /** Returns the rules for messages outside of threads. */
+  PostingRules outsideOfThread() {
+    return thread.isPresent() ? new PostingRules(batch) : this;
   }
 
   /**

@@ -1,0 +1,115 @@
+package dchat.chat.message;
+
+import dchat.chat.Actor;
+import dchat.chat.CommandBatch;
+import dchat.chat.Moment;
+import dchat.chat.account.Account;
+import dchat.chat.command.ChatCommand.Chat;
+import dchat.chat.command.ChatResult;
+import dchat.chat.command.ChatResult.Reason;
+import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.Conversation;
+import dchat.chat.command.Conversation.With;
+import dchat.chat.command.MessageCommand.DirectMessage;
+import dchat.chat.command.MessageCommand.Recover;
+import dchat.chat.command.SessionRef;
+import dchat.chat.conversation.Room;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+
+/** The rules for messages that only one node's data still contained. */
+public class RecoveryRules {
+  private final CommandBatch batch;
+  private final PostingRules posting;
+
+  public RecoveryRules(CommandBatch batch, PostingRules posting) {
+    this.batch = batch;
+    this.posting = posting;
+  }
+
+  /**
+   * Posts a message of the past, whatever its author may do now. Only administrators may do that.
+   */
+  public ChatResult recover(Actor actor, Recover command, Moment now) throws SQLException {
+    if (actor.account().isPresent()) {
+      return new Rejected(Reason.NOT_ALLOWED);
+    }
+    var written = new Moment(now.index(), recoveredTime(command, now));
+    ChatResult result = recover(posting, command, written);
+    PostingRules outside = posting.outsideOfThread();
+    // The text is worth having even if its thread is gone.
+    return result instanceof Rejected && outside != posting
+        ? recover(outside, command, written)
+        : result;
+  }
+
+  /** Retention begins with a room's oldest message, and would wait for a time in the future. */
+  protected long recoveredTime(Recover command, Moment now) {
+    return Math.min(command.writtenAtMillis(), now.atMillis());
+  }
+
+  private ChatResult recover(PostingRules rules, Recover command, Moment written)
+      throws SQLException {
+    ChatResult result = post(rules, command, command.replyTo(), written);
+    // The same holds for the message that it answers.
+    return result instanceof Rejected && command.replyTo().isPresent()
+        ? post(rules, command, Optional.empty(), written)
+        : result;
+  }
+
+  private ChatResult post(
+      PostingRules rules, Recover command, Optional<String> replyTo, Moment written)
+      throws SQLException {
+    Optional<SessionRef> author =
+        command.member()
+            ? batch.accounts().named(command.user()).map(found -> new SessionRef(found.id(), 0))
+            : Optional.empty();
+    if (command.room().isPresent()) {
+      var message =
+          new Chat(command.id(), command.user(), command.text(), command.room().get(), replyTo);
+      Optional<Room> room = batch.room(message.room()).filter(found -> fits(found, command));
+      return rules.postAgain(message, room, author, written);
+    }
+    Optional<Conversation> where =
+        author.isPresent() ? among(command.recipients(), author.get().account()) : Optional.empty();
+    return where.isEmpty()
+        ? new Rejected(Reason.UNKNOWN_ACCOUNT)
+        : rules.send(
+            DirectMessage.of(command.id(), author.get(), where.get(), command.text(), replyTo),
+            Optional.empty(),
+            written);
+  }
+
+  /** Returns the direct conversation with the people of these names, unless one is unknown. */
+  private Optional<Conversation> among(List<String> names, long sender) throws SQLException {
+    Optional<Conversation> begun =
+        names.size() > 1 ? batch.tables().directs().group(names, sender) : Optional.empty();
+    List<With> partners =
+        names.stream()
+            .flatMap(name -> batch.accounts().named(name).stream())
+            .map(found -> new With(found.id(), found.name()))
+            .distinct()
+            .toList();
+    return begun.isPresent() || partners.isEmpty() || partners.size() < names.size()
+        ? begun
+        : Optional.of(Conversation.among(partners, sender));
+  }
+
+  /** A room of the same name may belong to other people, who mustn't read a private message. */
+  private boolean fits(Room room, Recover command) {
+    if (!command.hidden()) {
+      return !room.isPrivate();
+    }
+    List<Long> readers =
+        command.readers().stream()
+            .flatMap(name -> batch.accounts().named(name).stream())
+            .map(Account::id)
+            .toList();
+    // A room without members is being imported, and may become public.
+    return room.settings()
+        .members()
+        .filter(members -> !members.isEmpty() && readers.containsAll(members))
+        .isPresent();
+  }
+}
