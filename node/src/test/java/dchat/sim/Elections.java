@@ -4,8 +4,10 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Records votes and leaders of every term of a run, and checks them (paper, section 5.2). */
@@ -13,8 +15,16 @@ final class Elections {
 
   private record Ballot(NodeId voter, long term) {}
 
+  private record Vote(Ballot ballot, NodeId candidate) {}
+
   private final Judge judge;
+
+  /** The votes that the nodes' present disks must remember. */
   private final Map<Ballot, NodeId> votes = new HashMap<>();
+
+  /** All votes. One that was sent stays valid if its voter loses the disk afterwards. */
+  private final Set<Vote> sent = new HashSet<>();
+
   private final TreeMap<Long, NodeId> leaders = new TreeMap<>();
 
   Elections(Judge judge) {
@@ -23,7 +33,9 @@ final class Elections {
 
   /** A node votes at most once per term, even if it crashes in between. */
   void voted(NodeId voter, long term, NodeId candidate) {
-    NodeId earlier = votes.putIfAbsent(new Ballot(voter, term), candidate);
+    var ballot = new Ballot(voter, term);
+    sent.add(new Vote(ballot, candidate));
+    NodeId earlier = votes.putIfAbsent(ballot, candidate);
     judge.require(
         earlier == null || earlier.equals(candidate),
         "%s votes for %s in term %d, but has already voted for %s",
@@ -38,7 +50,7 @@ final class Elections {
     List<NodeId> voters =
         membership.members().stream()
             .map(Member::id)
-            .filter(id -> leader.equals(votes.get(new Ballot(id, term))))
+            .filter(id -> sent.contains(new Vote(new Ballot(id, term), leader)))
             .toList();
     judge.require(
         membership.isMajority(voters),
