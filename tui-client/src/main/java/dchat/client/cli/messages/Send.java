@@ -127,11 +127,15 @@ public final class Send implements Callable<Integer> {
       throw wrong("--also-in-room needs --thread");
     }
     String text = text();
-    int code = post(text, given, patience);
-    if (code != ExitCode.OK && isPiped()) {
-      keep(text);
+    int code = ExitCode.FAILED;
+    try {
+      code = post(text, given, patience);
+      return code;
+    } finally {
+      if (code != ExitCode.OK && isPiped()) {
+        keep(text);
+      }
     }
-    return code;
   }
 
   private int post(String text, Optional<String> given, Duration patience)
