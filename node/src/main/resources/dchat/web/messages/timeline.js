@@ -11,6 +11,7 @@ import { dayOf, dayWords } from './text.js';
 import { counts, covers } from '../reading/counts.js';
 import { UnreadBar } from '../reading/unread-bar.js';
 import { inputId } from '../state/panes.js';
+import { summaryOf } from '../threads/threads.js';
 
 const NEAR = 800;
 /** So much of what was read stays visible above the first unread message. */
@@ -46,7 +47,9 @@ export class Timeline extends Component {
       const isNew = !marked && line.index > chat.newAfter && counts(model, line);
       marked ||= isNew;
       if (isNew) rows.push(h('h2', { key: 'new', class: 'day new' }, h('span', null, 'New')));
-      rows.push(this.line(line, newDay || isNew || before?.id === actions.thread ? null : before, model, line.id === active, actions));
+      // Without its name, a message below a root would look like a reply.
+      const isApart = newDay || isNew || before.id === actions.thread || summaryOf(model, before).replies;
+      rows.push(this.line(line, isApart ? null : before, model, line.id === active, actions));
       if (line.id === actions.thread) rows.push(h('h2', { key: 'count', class: 'day count' }, belowRoot));
       before = line;
     }

@@ -58,6 +58,10 @@ function withRead(model, { id, root }, index) {
   ];
 }
 
+/** Nodes note the first followers only with the first reply. @param {Model} model @param {Line} root */
+const isFollowed = (model, { following, replies, room, member, user }) =>
+  Boolean(following || (!replies && model.personal && (!room || (member && user === model.me?.name))));
+
 /** @param {Thread} thread @returns {Partial<Thread>} */
 const atFirstUnread = ({ root, marker }) => ({
   // The first reply needs its question above it.
@@ -84,7 +88,7 @@ const HANDLERS = {
     const isReplaced = place === 'latest' || place === 'around';
     let next = { ...thread, ...part, id: root.id, root, live: part.live && !gap, loading: false, gone: false };
     if (isReplaced) next.screen = null;
-    const known = withKnown(withSummary(model, root), root.index, { following: Boolean(root.following) });
+    const known = withKnown(withSummary(model, root), root.index, { following: isFollowed(model, root) });
     if (!thread.root) {
       next = { ...next, marker, atEnd: !thread.jump };
       const hasUnread = viewOf(known, next).chat.unread > 0;
