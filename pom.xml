@@ -74,8 +74,10 @@
     <former-libraries.phase>none</former-libraries.phase>
     <!-- What JDK 21+ wants to hear before the libraries may do what they do. -->
     <jvm.flags>--enable-native-access=ALL-UNNAMED</jvm.flags>
+    <!-- Verifying the same bytecode again takes a quarter of a start. The training run verifies it. -->
+    <jvm.unverified>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</jvm.unverified>
     <!-- For tests, most of which are over before code worth optimizing gets hot. -->
-    <jvm.short-lived>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</jvm.short-lived>
+    <jvm.short-lived>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${jvm.unverified}</jvm.short-lived>
     <jvm.simulation>${jvm.short-lived}</jvm.simulation>
     <!-- With the defaults, the tests' JVM collects garbage again and again, and compiles code twice. -->
     <jvm.test-memory>-Xms1g -Xmx1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m</jvm.test-memory>

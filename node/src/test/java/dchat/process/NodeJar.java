@@ -16,6 +16,16 @@ import java.util.stream.Stream;
  * each.
  */
 final class NodeJar {
+  /**
+   * JVM options that shorten a start. So short a life gains nothing from the optimizing compiler,
+   * and the training run verifies the bytecode.
+   */
+  static final List<String> SHORT_LIVED =
+      List.of(
+          "-XX:TieredStopAtLevel=1",
+          "-XX:+UnlockDiagnosticVMOptions",
+          "-XX:-BytecodeVerificationRemote");
+
   private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final Path JAR = TARGET.resolve("dchat-node.jar");
   private static final Path CACHE = TARGET.resolve("dchat-node.aot");
@@ -38,7 +48,8 @@ final class NodeJar {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.add("--enable-native-access=ALL-UNNAMED");
-    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx192m"));
+    command.addAll(SHORT_LIVED);
+    command.addAll(List.of("-XX:+UseSerialGC", "-Xmx192m"));
     command.addAll(options);
     command.addAll(List.of("-jar", jar.toString()));
     return command;

@@ -44,8 +44,8 @@ final class Pod {
    * @param hosts the file with the names that the cluster's DNS server knows
    */
   void start(Map<String, Path> volumes, Path hosts) {
-    // On few cores, the optimizing compiler slows a start down more than so short a life gains.
-    run(List.of("--detach", "--env", "JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1"), volumes, hosts);
+    String options = "JDK_JAVA_OPTIONS=" + String.join(" ", NodeJar.SHORT_LIVED);
+    run(List.of("--detach", "--env", options), volumes, hosts);
   }
 
   /** Runs a pod that ends by itself, and returns its output. */
