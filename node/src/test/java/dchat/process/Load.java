@@ -25,9 +25,12 @@ import java.util.concurrent.locks.LockSupport;
 final class Load implements AutoCloseable {
   private static final int WRITERS = 4;
 
-  /** Without pauses, the writers would take all CPU time from nodes that are starting. */
   private static final Duration MAX_PAUSE = Duration.ofMillis(20);
 
+  /** A node that doesn't listen yet notices nothing of the load but the lack of CPU time. */
+  private static final Duration MAX_PAUSE_DURING_A_START = Duration.ofMillis(200);
+
+  private final List<NodeProcess> nodes;
   private final long maxPauseNanos;
   private final ConcurrentLinkedQueue<Message> acknowledged = new ConcurrentLinkedQueue<>();
   private final List<Writer> writers = new ArrayList<>();
@@ -41,6 +44,7 @@ final class Load implements AutoCloseable {
   }
 
   Load(ProcessCluster cluster, Duration maxPause) {
+    nodes = List.copyOf(cluster.nodes());
     maxPauseNanos = maxPause.toNanos();
     for (int i = 0; i < WRITERS; i++) {
       Writer writer = new Writer(cluster, "writer" + i);
@@ -62,8 +66,16 @@ final class Load implements AutoCloseable {
             longestWaitNanos.accumulateAndGet(System.nanoTime() - begun, Math::max);
             acknowledged.add(new Message(at, id));
           });
-      LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(maxPauseNanos));
+      pause();
     }
+  }
+
+  private void pause() {
+    long longest =
+        nodes.stream().anyMatch(NodeProcess::isStarting)
+            ? MAX_PAUSE_DURING_A_START.toNanos()
+            : maxPauseNanos;
+    LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(longest));
   }
 
   /** Starts the measurements again. */

@@ -41,6 +41,7 @@ final class NodeProcess {
   private Optional<Process> process = Optional.empty();
   private List<String> lastOptions = List.of();
   private long oldLogBytes;
+  private volatile boolean starting;
   private Optional<Path> otherJar = Optional.empty();
   private List<String> jvmOptions = List.of();
 
@@ -106,6 +107,14 @@ final class NodeProcess {
     return process.filter(Process::isAlive).isPresent();
   }
 
+  /** Returns whether the process runs, but doesn't listen yet. Any thread may ask. */
+  boolean isStarting() {
+    if (starting && (!isRunning() || hasLogged(" is listening: "))) {
+      starting = false;
+    }
+    return starting;
+  }
+
   void start(String peers) {
     start(options("--peers", peers));
   }
@@ -159,6 +168,7 @@ final class NodeProcess {
                   .redirectErrorStream(true)
                   .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
                   .start());
+      starting = true;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
