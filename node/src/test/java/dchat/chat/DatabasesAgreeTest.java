@@ -50,6 +50,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** SQLite and PostgreSQL hold the same tables and return the same results. */
 @ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
+@Tag("computing")
 @Tag("thorough")
 class DatabasesAgreeTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();

@@ -64,6 +64,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("computing")
 @Tag("thorough")
 class MigratedReplicasAgreeTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();

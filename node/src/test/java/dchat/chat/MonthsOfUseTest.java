@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  * People use a chat for months, and old messages are erased. Once that has begun, the tables must
  * not grow any more. What grows on purpose is listed here with its limit.
  */
+@Tag("computing")
 @Tag("thorough")
 @Order(1)
 class MonthsOfUseTest {

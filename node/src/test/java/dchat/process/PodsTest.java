@@ -28,6 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * {@code -Ddchat.image.tar=FILE}.
  */
 @Tag("processes")
+@Tag("pods")
 @Tag("thorough")
 @Timeout(600)
 @Isolated("the containers would take the processor time of nodes beside them")
