@@ -83,6 +83,7 @@ final class ChatWalls {
                   "hook_thread",
                   "hook_delivery",
                   "hook_arrival")),
+          Map.entry("imports", Set.of("imported_person", "imported_thread", "stale_thread")),
           Map.entry("thread", Set.of("thread", "follower")),
           Map.entry("push", Set.of("push", "push_sender")));
 
@@ -125,7 +126,7 @@ final class ChatWalls {
           "moderation",
           Set.of("account", "message", "webhook"),
           "imports",
-          Set.of("conversation", "message", "file"),
+          Set.of("account", "attention", "conversation", "message", "file", "thread"),
           "webhook",
           Set.of("file", "message", "thread"),
           // Overrides steps of the rules of these features.

@@ -105,7 +105,7 @@ final class Rules {
     restrictions = version.restrictions(batch, signIns, roomMembers);
     reports = version.reports(batch);
     erasures = version.erasures(batch, accounts, policy);
-    imports = new ImportRules(batch, rooms);
+    imports = new ImportRules(batch, rooms, roomMembers);
     hooks = new HookRules(batch, posting);
     hookCalls = new HookCallRules(batch, posting);
     activity = version.activity(batch);
@@ -156,7 +156,7 @@ final class Rules {
       case RetentionCommand retention -> apply(retention, now);
       case WebhookCommand webhook -> apply(webhook, now);
       case PushCommand push -> apply(push, now);
-      case ImportCommand imported -> apply(imported, now);
+      case ImportCommand imported -> authorized(imported, now, imports::apply);
       case VerificationCommand verification -> new Accepted(now.index(), false);
     };
   }
@@ -328,14 +328,6 @@ final class Rules {
       case PushCommand.SetPush push -> by(push, now, a -> pushes.set(push, now));
       case PushCommand.FoundPush found -> pushes.found(found, now);
       case PushCommand.RecordPush sent -> pushes.record(sent, now);
-    };
-  }
-
-  private ChatResult apply(ImportCommand command, Moment now) throws SQLException {
-    return switch (command) {
-      case ImportCommand.ImportRoom room -> authorized(room, now, imports::begin);
-      case ImportCommand.ImportMessage message -> authorized(message, now, imports::add);
-      case ImportCommand.EndImport end -> authorized(end, now, imports::end);
     };
   }
 

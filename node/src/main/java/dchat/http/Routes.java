@@ -31,6 +31,8 @@ import dchat.http.endpoint.conversation.UnreadEndpoints;
 import dchat.http.endpoint.file.FileEndpoints;
 import dchat.http.endpoint.file.FileUsageEndpoint;
 import dchat.http.endpoint.imports.ImportEndpoints;
+import dchat.http.endpoint.imports.ImportMessageEndpoints;
+import dchat.http.endpoint.imports.ImportPeopleEndpoints;
 import dchat.http.endpoint.moderation.AuditEndpoint;
 import dchat.http.endpoint.moderation.PolicyEndpoints;
 import dchat.http.endpoint.moderation.ReportEndpoints;
@@ -112,6 +114,8 @@ final class Routes {
                     new BackupEndpoint(context).routes(),
                     new RecoveryEndpoint(context).routes(),
                     new ImportEndpoints(context).routes(),
+                    new ImportMessageEndpoints(context).routes(),
+                    new ImportPeopleEndpoints(context).routes(),
                     new OpenApiEndpoint(context).routes()));
     return chat.before(routes.handler(system));
   }

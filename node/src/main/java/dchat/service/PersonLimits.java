@@ -75,9 +75,7 @@ public final class PersonLimits {
   }
 
   private Optional<Duration> take(LogCommand command, String address) {
-    if (command instanceof ImportCommand.ImportRoom
-        || command instanceof ImportCommand.ImportMessage
-        || command instanceof ImportCommand.EndImport) {
+    if (command instanceof ImportCommand) {
       // Only owners import, and always a lot.
       return Optional.empty();
     }

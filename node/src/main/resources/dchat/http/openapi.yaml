@@ -618,14 +618,118 @@ paths:
                   otherReaders: {type: boolean, description: whether others than `members` can read the room}
                   fileAllowance: {type: integer, format: int64, description: "in a preview, how many bytes of files the account may still send today"}
         default: {$ref: "#/components/responses/Problem"}
+    patch:
+      operationId: changeImportedRoom
+      summary: Import who was in a room, and that it was archived (owners)
+      description: >-
+        Send it after the import of the room has ended. It never undoes what people have done here: who has left stays
+        out, who has read the room stays in, and a room stays open if people have written there or have unarchived it.
+        Names without an account are ignored.
+      security: [{session: []}, {admin: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                joined: {type: array, maxItems: 1000, items: {type: string}, description: accounts that join a public room}
+                notJoined: {type: array, maxItems: 1000, items: {type: string}, description: accounts that leave a public room}
+                admit: {type: array, maxItems: 1000, items: {type: string}, description: "new members of a room that was imported as private, except yourself"}
+                archived: {type: boolean}
+                preview: {type: boolean, description: Only report what would change}
+      responses:
+        "200":
+          description: The result
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [archived, admitted]
+                properties:
+                  archived: {type: boolean, description: whether the room is archived now}
+                  admitted: {type: array, items: {type: string}, description: the new members}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/imports/{id}/people:
+    parameters: [{$ref: "#/components/parameters/path-id"}]
+    get:
+      operationId: getImportedPeople
+      summary: Which accounts belong to the users of another chat (owners)
+      description: >-
+        The id names the chat, such as `slack`. The ids of its rooms, messages and people begin with that name and a dot.
+      security: [{session: []}, {admin: []}]
+      responses:
+        "200":
+          description: What earlier imports have recorded
+          content: {application/json: {schema: {$ref: "#/components/schemas/ImportedPeople"}}}
+        default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: chooseImportedPeople
+      summary: Record for later imports which accounts the users of another chat have (owners)
+      security: [{session: []}, {admin: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                people: {type: array, items: {$ref: "#/components/schemas/ImportedPerson"}}
+      responses:
+        "200":
+          description: All that is recorded now
+          content: {application/json: {schema: {$ref: "#/components/schemas/ImportedPeople"}}}
+        default: {$ref: "#/components/responses/Problem"}
+  /v1/imports/{id}/direct-messages:
+    parameters: [{$ref: "#/components/parameters/path-id"}]
+    post:
+      operationId: importDirectMessages
+      summary: Import messages of one direct conversation, oldest first (owners)
+      description: >-
+        The id names the chat, such as `slack`. Only the participants can read the messages, and each `user` must be one
+        of them. A participant without an account gets a placeholder. If messages are sent again with an account for
+        that person, they move to the conversation with the account. If the participants have written to each other here
+        before, the messages go into a second conversation, in which the placeholder `slack-history` takes part.
+      security: [{session: []}, {admin: []}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [participants]
+              properties:
+                participants:
+                  type: array
+                  maxItems: 9
+                  description: at least one of them needs an account
+                  items:
+                    type: object
+                    additionalProperties: false
+                    required: [id, user]
+                    properties:
+                      id: {type: string, pattern: "^[!-~]{1,64}$"}
+                      user: {type: string, pattern: "^[A-Za-z0-9_.-]{1,32}$"}
+                      account: {type: string}
+                messages: {type: array, items: {$ref: "#/components/schemas/ImportedMessage"}}
+                preview: {type: boolean, description: Only report what is missing}
+                end: {type: boolean, description: "Send this with the last request, so that the participants' devices show the conversation"}
+      responses:
+        "200":
+          description: As for the messages of a room
+          content: {application/json: {schema: {$ref: "#/components/schemas/ImportedCounts"}}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/imports/{id}/messages:
     parameters: [{$ref: "#/components/parameters/path-id"}]
     post:
       operationId: importMessages
       summary: Import messages with their authors and times, oldest first (owners)
       description: >-
-        Each message is accepted once, so everything can be repeated. A repetition only adds accounts and reactions
-        that were missing.
+        Each message is accepted once, so everything can be repeated. A repetition only adds accounts, reactions and
+        files that were missing, and turns a quote into a reply in a thread. Archived rooms take messages, too.
       security: [{session: []}, {admin: []}]
       requestBody:
         required: true
@@ -640,18 +744,7 @@ paths:
       responses:
         "200":
           description: How many messages are new here, were there without all details, and were there completely
-          content:
-            application/json:
-              schema:
-                type: object
-                required: [added, updated, known]
-                properties:
-                  added: {type: integer}
-                  updated: {type: integer}
-                  known: {type: integer}
-                  missing: {type: array, items: {type: string}, description: "in a preview, the ids of the new messages"}
-                  incomplete: {type: array, items: {type: string}, description: "in a preview, the ids of the messages that would be updated"}
-                  missingFiles: {type: array, items: {type: string}, description: "in a preview, the ids of the files to store first"}
+          content: {application/json: {schema: {$ref: "#/components/schemas/ImportedCounts"}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/imports/{id}/end:
     parameters: [{$ref: "#/components/parameters/path-id"}]
@@ -2696,6 +2789,30 @@ components:
               user: {type: string}
               at: {type: string, format: date-time}
               size: {type: integer, format: int64, description: in bytes}
+    ImportedCounts:
+      type: object
+      required: [added, updated, known]
+      properties:
+        added: {type: integer}
+        updated: {type: integer}
+        known: {type: integer}
+        missing: {type: array, items: {type: string}, description: "in a preview, the ids of the new messages"}
+        incomplete: {type: array, items: {type: string}, description: "in a preview, the ids of the messages that would be updated"}
+        missingFiles: {type: array, items: {type: string}, description: "in a preview, the ids of the files to store first"}
+    ImportedPerson:
+      type: object
+      required: [id]
+      additionalProperties: false
+      properties:
+        id: {type: string, pattern: "^[!-~]{1,64}$"}
+        account: {type: string, description: missing if the person is to get none}
+    ImportedPeople:
+      type: object
+      required: [upgraded, people, newAccounts]
+      properties:
+        upgraded: {type: boolean, description: "whether every node can import threads, direct messages and memberships"}
+        people: {type: array, items: {$ref: "#/components/schemas/ImportedPerson"}, description: the choices of owners}
+        newAccounts: {type: array, items: {type: string}, description: the accounts that were registered after the first import from this chat}
     ImportedMessage:
       type: object
       required: [id, user, text, at]
@@ -2706,6 +2823,8 @@ components:
         account: {type: string, description: "the author's account, if there is one"}
         text: {type: string}
         replyTo: {type: string, description: id of an earlier message in the same room}
+        thread: {type: string, description: "id of the thread's root. If that wasn't imported, the first reply takes its place"}
+        alsoInRoom: {type: boolean}
         at: {type: integer, format: int64, description: milliseconds since 1970}
         editedAt: {type: integer, format: int64, description: milliseconds since 1970}
         pinned: {type: boolean}

@@ -66,6 +66,7 @@ final class RandomConversations {
     addFilesAndImports();
     new RandomAttention(all, a).addAll();
     new RandomThreads(all, a).addAll();
+    new RandomImports(all, a).addAll();
   }
 
   /**
@@ -73,7 +74,8 @@ final class RandomConversations {
    * them next to each other, and almost any command in between would insert the waiting rows.
    */
   List<Supplier<? extends LogCommand>> story() {
-    return switch (a.below(8)) {
+    return switch (a.below(9)) {
+      case 8 -> new RandomImports(all, a).story();
       case 7 -> new RandomThreads(all, a).story();
       case 6 -> new RandomAttention(all, a).story();
       case 0, 1 ->

@@ -40,6 +40,9 @@ public final class ThreadInvariants {
             FROM chat_event WHERE log_index = f.last_reply AND thread = f.root AND text IS NOT NULL)
           """);
 
+  /** An import counts the threads that it has changed at its end. */
+  private static final String IS_COUNTED = " NOT IN (SELECT root FROM chat_stale_thread)";
+
   private record Reply(long root, long index, String author) {}
 
   private ThreadInvariants() {}
@@ -56,8 +59,10 @@ public final class ThreadInvariants {
       assertThat(
               sql.list(
                   "SELECT root || ' ' || replies || ' ' || last_reply || ' ' || authors FROM"
-                      + " chat_thread WHERE replies > 0 OR last_reply > 0 OR authors <> '' OR state"
-                      + " IS NULL ORDER BY root",
+                      + " chat_thread WHERE (replies > 0 OR last_reply > 0 OR authors <> '' OR"
+                      + " state IS NULL) AND root"
+                      + IS_COUNTED
+                      + " ORDER BY root",
                   row -> row.getString(1)))
           .as("summaries after entry %d", index)
           .isEqualTo(recount(sql));
@@ -68,7 +73,8 @@ public final class ThreadInvariants {
     Map<Long, List<Reply>> threads = new TreeMap<>();
     for (Reply reply :
         sql.list(
-            "SELECT thread, log_index, author FROM chat_event WHERE thread IS NOT NULL"
+            "SELECT thread, log_index, author FROM chat_event WHERE thread IS NOT NULL AND thread"
+                + IS_COUNTED
                 + " AND type = 'chat' AND text IS NOT NULL ORDER BY log_index DESC",
             row -> new Reply(row.getLong(1), row.getLong(2), row.getString(3)))) {
       threads.computeIfAbsent(reply.root(), root -> new ArrayList<>()).add(reply);

@@ -129,6 +129,8 @@ class ExamplesTest extends HttpTest {
       import              ann PUT /v1/imports/C1 {"room":"archive"}
       imported-messages   ann POST /v1/imports/C1/messages {"messages":[{"id":"i1","user":"ann","text":"old","at":1}]}
       -                   ann POST /v1/imports/C1/end
+      imported-room       ann PATCH /v1/imports/C1 {"joined":["ann"],"preview":true}
+      imported-people     ann GET /v1/imports/slack/people
       recovered-message   administrator PUT /v1/cluster/messages/l1 {"user":"eve","room":"ops","text":"lost","at":1}
       message-lookup      administrator POST /v1/cluster/message-lookup {"messages":[{"id":"l1"},{"id":"l2","from":"ann"}]}
 

@@ -82,6 +82,10 @@ class RoutePermissionsTest extends HttpTest {
       GET /v1/rooms/{private}/preview | 401 404 200 404 404 404 403 401 401
       PUT /v1/imports/C{id} {"room":"imported{id}"} | 401 403 403 403 200 403 403 401 401
       POST /v1/imports/C{id}/messages {"messages":[]} | 401 403 403 403 404 403 403 401 401
+      PATCH /v1/imports/C{id} {} | 401 403 403 403 404 403 403 401 401
+      GET /v1/imports/slack/people | 401 403 403 403 200 403 403 401 401
+      POST /v1/imports/slack/people {} | 401 403 403 403 200 403 403 401 401
+      POST /v1/imports/slack/direct-messages {} | 401 403 403 403 404 403 403 401 401
       POST /v1/imports/C{id}/end | 401 403 403 403 404 403 403 401 401
       GET /v1/deleted-rooms | 401 200 200 200 200 200 403 401 401
       POST /v1/rooms/{room}/restore | 401 403 403 409 409 403 403 401 401

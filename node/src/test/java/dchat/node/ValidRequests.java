@@ -50,6 +50,9 @@ final class ValidRequests {
       .* /v1/hooks/.* | name=<hook>
       PUT /v1/imports/.id. | room=<new>
       POST /v1/imports/.id./messages | id=<import> messages!=one messages/id=<new> accounts!=<account>
+      POST /v1/imports/.id./direct-messages | id=slack participants!=one participants/id=U1 participants/account!=<account> user=olga messages!=one messages/id=<new> accounts!=<account>
+      .* /v1/imports/.id./people | id=slack people!=one people/id=slack.U1 account!=<account>
+      PATCH /v1/imports/.* | id=<imported> joined!=<account> notJoined=<account> admit=<account>
       POST /v1/imports/.* | id=<import>
       PUT /v1/restrictions/.* | kind=mute account!=<account> address=192.0.2.1
       PUT /v1/rooms/.room. | room=<new>
@@ -169,6 +172,10 @@ final class ValidRequests {
               .path("index")
               .asText();
       case "import" -> put("/v1/imports/", name, "{'room':'<new>'}");
+      case "imported" -> {
+        ask("POST", "/v1/imports/" + put("/v1/imports/", name, "{'room':'<new>'}") + "/end", "");
+        yield name;
+      }
       case "file" -> upload(name, PICTURE, PICTURE.length);
       case "upload" -> upload(name, new byte[131_072], 131_072 + PICTURE.length);
       case "token" -> name + "t".repeat(32);

@@ -106,10 +106,14 @@ public class AccountRules {
     }
   }
 
-  /** Returns whether a group or an account has this name, or an account has a similar one. */
-  boolean isTaken(String name) {
+  /**
+   * Returns whether a group, a placeholder or an account has this name, or an account has a similar
+   * one.
+   */
+  boolean isTaken(String name) throws SQLException {
     return batch.moderation().groups().contains(Account.key(name))
-        || batch.accounts().named(name).or(() -> lookalike(name)).isPresent();
+        || batch.accounts().named(name).or(() -> lookalike(name)).isPresent()
+        || tables.isPlaceholder(name);
   }
 
   protected Optional<Account> lookalike(String name) {

@@ -190,6 +190,20 @@ public record AccountTables(Statements sql) {
         phc);
   }
 
+  /**
+   * Adds what stands for a user of another chat. It counts as deleted in 1970, so that nobody can
+   * restore it.
+   */
+  public void addPlaceholder(long id, String name) throws SQLException {
+    delete(bare(id, name, 0), 0);
+  }
+
+  /** An account with this name would hide the placeholder's conversations. */
+  boolean isPlaceholder(String name) throws SQLException {
+    return sql.exists(
+        "SELECT 1 FROM chat_account WHERE deleted_at = 0 AND lower(name) = lower(?)", name);
+  }
+
   /** Returns whether there is or was any account. */
   boolean isAnyRegistered() throws SQLException {
     return sql.exists("SELECT 1 FROM chat_account LIMIT 1");
@@ -202,7 +216,7 @@ public record AccountTables(Statements sql) {
         "SELECT hash, deleted_at FROM chat_reserved_name",
         row -> names.put(row.getString(1), row.getLong(2)));
     sql.list(
-        "SELECT name, deleted_at FROM chat_account WHERE deleted_at IS NOT NULL",
+        "SELECT name, deleted_at FROM chat_account WHERE deleted_at > 0",
         row -> names.merge(Account.key(row.getString(1)), row.getLong(2), Math::max));
     return names;
   }

@@ -200,4 +200,9 @@ public record ActivityTables(Statements sql) {
     sql.update("DELETE FROM chat_mention" + edited, id, id);
     sql.update("DELETE FROM chat_activity" + edited, id, id);
   }
+
+  /** Lets the items of a message follow it to another conversation. */
+  public void move(long message, Place place) throws SQLException {
+    sql.update("UPDATE chat_activity SET conversation = ? WHERE message = ?", place.id(), message);
+  }
 }

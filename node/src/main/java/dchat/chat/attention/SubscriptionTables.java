@@ -37,6 +37,45 @@ public record SubscriptionTables(Statements sql) {
     set(place.id(), account, "starred", 0);
   }
 
+  /** Returns whether the account has joined now. */
+  public boolean joinUnlessLeft(Room room, long account, long index) throws SQLException {
+    Place place = Place.of(room);
+    boolean joins =
+        !hasJoined(place, account)
+            && !sql.exists(
+                "SELECT 1 FROM chat_subscription WHERE conversation = ? AND account = ? AND joined"
+                    + " = 0",
+                place.id(),
+                account);
+    if (joins) {
+      join(place, account, index);
+    }
+    return joins;
+  }
+
+  /**
+   * Takes an account out of a room that it has neither joined by itself, nor read, nor set up.
+   *
+   * @return whether it was in the room
+   */
+  public boolean leaveUnlessUsed(Room room, long account) throws SQLException {
+    Place place = Place.of(room);
+    boolean leaves =
+        hasJoined(place, account)
+            && !sql.exists(
+                "SELECT 1 FROM chat_membership WHERE conversation = ? AND account = ? UNION ALL"
+                    + " SELECT 1 FROM chat_subscription WHERE conversation = ? AND account = ? AND"
+                    + " (unread_after IS NOT NULL OR starred IS NOT NULL OR level IS NOT NULL)",
+                place.id(),
+                account,
+                place.id(),
+                account);
+    if (leaves) {
+      leave(place, account);
+    }
+    return leaves;
+  }
+
   /** Keeps everybody in a room that will no longer be a default room. */
   void keepEverybody(Room room) throws SQLException {
     sql.update(

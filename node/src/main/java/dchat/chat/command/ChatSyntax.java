@@ -162,4 +162,10 @@ public final class ChatSyntax {
     }
     return OptionalInt.empty();
   }
+
+  /** Appends an ending to a name, and shortens the name if both don't fit. */
+  public static String withEnding(String name, String ending) {
+    return name.substring(0, Math.min(name.length(), MAX_NAME_CHARACTERS - ending.length()))
+        + ending;
+  }
 }

@@ -49,6 +49,16 @@ public final class RequestIds {
     return "import " + id;
   }
 
+  /** For archiving the room of an import. */
+  public static String archivedImport(String id) {
+    return "archived " + id;
+  }
+
+  /** For a direct message of another chat, whose author may get an account later. */
+  public static String importedDirect(String messageId) {
+    return "imported-dm " + messageId;
+  }
+
   /** For a sign-in. */
   public static String signIn(long account, String requestId) {
     return "sign-in " + account + ' ' + requestId;

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 
 /**
  * Writes direct conversations, in the transaction of its connection. Their ids are negative. A
@@ -77,6 +78,33 @@ public record DirectTables(Statements sql) {
     return place;
   }
 
+  /** Finds the conversation of exactly these accounts. */
+  public Optional<Place> findAmong(SortedSet<Long> accounts) throws SQLException {
+    return find(among(accounts), accounts.first());
+  }
+
+  /** Finds or begins it for an import. A group doesn't count as begun by any of them. */
+  public Place openAmong(SortedSet<Long> accounts, long index) throws SQLException {
+    Place place = open(among(accounts), accounts.first(), index);
+    if (place.id() == -index) {
+      sql.update("UPDATE chat_conversation SET owner = NULL WHERE id = ?", place.id());
+    }
+    return place;
+  }
+
+  private static Conversation among(SortedSet<Long> accounts) {
+    return Conversation.among(
+        accounts.stream().map(account -> new With(account, "")).toList(), accounts.first());
+  }
+
+  /** Returns the accounts of a conversation, including deleted ones. */
+  public List<Long> participants(long conversation) throws SQLException {
+    return sql.list(
+        "SELECT account FROM chat_membership WHERE conversation = ? ORDER BY account",
+        row -> row.getLong(1),
+        conversation);
+  }
+
   /** Reads the partners' names, because deleted accounts aren't in memory. */
   private Place place(long id, Conversation where, long account) throws SQLException {
     List<With> partners = new ArrayList<>();
@@ -97,6 +125,15 @@ public record DirectTables(Statements sql) {
   /** Lists of direct conversations are sorted by their last events. */
   public void setLastEvent(Place place, long index) throws SQLException {
     sql.update("UPDATE chat_conversation SET last_index = ? WHERE id = ?", index, place.id());
+  }
+
+  /** Updates the lists after messages were moved. A conversation without any is in none. */
+  public void listByLastMessage(long conversation) throws SQLException {
+    sql.update(
+        "UPDATE chat_conversation SET last_index = coalesce((SELECT max(log_index) FROM chat_event"
+            + " WHERE conversation = ? AND type = 'chat'), 0) WHERE id = ?",
+        conversation,
+        conversation);
   }
 
   /** Takes conversations off the lists whose last event was erased, up to this index. */

@@ -133,6 +133,11 @@ public record FileTables(Statements sql) {
     }
   }
 
+  /** Makes the files of a message those of this account. */
+  public void giveTo(long message, long account) throws SQLException {
+    sql.update("UPDATE chat_file SET account = ? WHERE message = ?", account, message);
+  }
+
   /** Replaces the picture of a person. */
   void setPicture(long account, Optional<Stored> file) throws SQLException {
     erasePicture(sql, account);

@@ -9,52 +9,73 @@ import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
+import dchat.chat.command.ImportCommand;
 import dchat.chat.command.ImportCommand.EndImport;
 import dchat.chat.command.ImportCommand.ImportMessage;
+import dchat.chat.command.ImportCommand.ImportReply;
 import dchat.chat.command.ImportCommand.ImportRoom;
-import dchat.chat.command.MessageCommand.Pin;
+import dchat.chat.command.ImportCommand.Post;
 import dchat.chat.command.Policy;
 import dchat.chat.command.RequestIds;
-import dchat.chat.command.SessionRef;
+import dchat.chat.command.ThreadRef;
+import dchat.chat.conversation.Place;
 import dchat.chat.conversation.Room;
+import dchat.chat.conversation.RoomMemberRules;
 import dchat.chat.conversation.RoomRules;
 import dchat.chat.conversation.RoomVisibility;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.file.FileTables;
-import dchat.chat.message.MessageRules;
 import dchat.chat.message.MessageTables;
-import dchat.chat.message.MessageTables.Message;
 import dchat.chat.moderation.AuditLog;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/**
- * The rules for messages of another chat. They don't count as unread and aren't sent to event
- * streams, because nobody wants a notification for each message of the last ten years.
- */
+/** The rules for imports. Has those for rooms and their messages, and passes on the others. */
 public final class ImportRules {
-  /** The mark of imported messages. */
-  static final String IMPORTED = "imported";
-
   private final CommandBatch batch;
   private final ChatTables tables;
   private final MessageTables messages;
   private final RoomRules rooms;
+  private final ImportedMessages imported;
+  private final ImportedThreads threads;
+  private final ImportedRoomRules importedRooms;
+  private final DirectImportRules directs;
 
-  public ImportRules(CommandBatch batch, RoomRules rooms) {
+  public ImportRules(CommandBatch batch, RoomRules rooms, RoomMemberRules members) {
     this.batch = batch;
     this.rooms = rooms;
     tables = batch.tables();
     messages = tables.messages();
+    imported = new ImportedMessages(batch);
+    threads = new ImportedThreads(batch);
+    importedRooms = new ImportedRoomRules(batch, members);
+    directs = new DirectImportRules(batch);
   }
 
-  public ChatResult begin(Actor actor, ImportRoom command, Moment now) throws SQLException {
+  /** Applies a command of an owner or an administrator. */
+  public ChatResult apply(Actor actor, ImportCommand command, Moment now) throws SQLException {
+    return switch (command) {
+      case ImportRoom room -> begin(actor, room, now);
+      case ImportMessage message -> add(actor, message, now);
+      case ImportReply reply ->
+          add(actor, batch.roomMadeAt(reply.room()), reply.room(), reply.post(), now);
+      case ImportCommand.RecountThreads recount -> threads.recount(now);
+      case EndImport end -> end(actor, end, now);
+      case ImportCommand.ImportJoins joins -> importedRooms.join(joins, now);
+      case ImportCommand.ImportMember member -> importedRooms.admit(actor, member, now);
+      case ImportCommand.ArchiveImport archive -> importedRooms.archive(actor, archive, now);
+      case ImportCommand.ChooseAccount choice -> directs.choose(actor, choice, now);
+      case ImportCommand.AddPlaceholder add -> directs.addPlaceholder(add, now);
+      case ImportCommand.ImportDirect message -> directs.add(actor, message, now);
+      case ImportCommand.EndDirectImport end -> directs.end(end, now);
+    };
+  }
+
+  private ChatResult begin(Actor actor, ImportRoom command, Moment now) throws SQLException {
     String id = RequestIds.importedRoom(command.id());
     OptionalLong known = batch.accepted(id);
     if (known.isPresent()) {
@@ -116,108 +137,58 @@ public final class ImportRules {
         .orElse(room);
   }
 
-  public ChatResult add(Actor actor, ImportMessage command, Moment now) throws SQLException {
+  private ChatResult add(Actor actor, ImportMessage command, Moment now) throws SQLException {
     Optional<Room> room =
         batch.room(command.room()).filter(found -> found.createdIndex() == command.created());
-    Optional<Account> author = command.account().flatMap(batch::account);
-    List<FileTables.Stored> files = files(actor, command);
+    return add(actor, room, command.created(), command.post(), now);
+  }
+
+  private ChatResult add(Actor actor, Optional<Room> room, long created, Post post, Moment now)
+      throws SQLException {
+    Optional<Account> author = post.account().flatMap(batch::account);
+    List<FileTables.Stored> files = imported.files(actor, post);
     ChatResult result =
         batch.once(
-            command.id(),
+            post.id(),
             // The other chat's message may have been edited since.
-            "import\0" + command.created(),
-            obstacle(room, command, files),
+            "import\0" + created,
+            obstacle(room, post, files),
             now.index(),
-            () -> insert(command, room.orElseThrow(), author, now));
+            () ->
+                imported.insert(
+                    post,
+                    Place.of(room.orElseThrow()),
+                    author.map(Account::name).orElse(post.user()),
+                    author.map(Account::id),
+                    now));
     // A message that was deleted since stays empty.
     if (result instanceof Accepted(long index, boolean replayed)
         && (!replayed || messages.isThere(index))) {
       if (replayed) {
-        if (author.isPresent()) {
-          messages.assign(index, author.get());
+        if (author.isPresent() && messages.assign(index, author.get())) {
+          threads.authorChanged(index, author.get().id(), now);
         }
-        react(index, command.reactions(), now);
+        imported.react(index, post, now);
       }
       tables.files().attach(files, index);
+      if (post.thread().isPresent() && room.isPresent()) {
+        ThreadRef thread = post.thread().get();
+        threads.attach(index, Place.of(room.get()), thread.rootId(), thread.alsoInRoom(), now);
+      }
     }
     return result;
   }
 
+  /** An archived room still takes its history. */
   private static Optional<Reason> obstacle(
-      Optional<Room> room, ImportMessage command, List<FileTables.Stored> files) {
+      Optional<Room> room, Post post, List<FileTables.Stored> files) {
     if (room.isEmpty()) {
       return Optional.of(Reason.UNKNOWN_ROOM);
     }
-    if (room.get().isArchived()) {
-      return Optional.of(Reason.ROOM_ARCHIVED);
-    }
-    return files.size() < command.files().size()
-        ? Optional.of(Reason.UNKNOWN_FILE)
-        : Optional.empty();
+    return files.size() < post.files().size() ? Optional.of(Reason.UNKNOWN_FILE) : Optional.empty();
   }
 
-  /** Returns those files of a message that the sender has stored, and that no message has yet. */
-  private List<FileTables.Stored> files(Actor actor, ImportMessage command) throws SQLException {
-    List<FileTables.Stored> free = new ArrayList<>();
-    for (String id : command.files()) {
-      Optional<FileTables.Stored> file = tables.files().find(id);
-      if (file.isPresent()
-          && actor.is(file.get().account())
-          && file.get().isFree()
-          && tables.files().isComplete(file.get())) {
-        free.add(file.get());
-      }
-    }
-    return free;
-  }
-
-  private void insert(ImportMessage command, Room room, Optional<Account> author, Moment now)
-      throws SQLException {
-    long index = now.index();
-    Optional<Message> answered =
-        command.replyTo().isPresent()
-            ? batch.message(command.replyTo().get(), room)
-            : Optional.empty();
-    tables.insert(
-        new ChatEvent(
-            index,
-            ChatEvent.Type.CHAT,
-            command.id(),
-            author.map(Account::name).orElse(command.user()),
-            command.room(),
-            Optional.of(command.text()),
-            // Nothing may lie in the future.
-            Math.min(command.writtenAtMillis(), now.atMillis())),
-        room.createdIndex(),
-        author.map(account -> new SessionRef(account.id(), 0)));
-    tables.mark(index, IMPORTED);
-    if (command.pinned()) {
-      tables.mark(index, Pin.MARK);
-    }
-    if (answered.isPresent()) {
-      messages.refer(index, answered.get());
-    }
-    if (command.editedAtMillis() > 0) {
-      messages.edited(index, Math.min(command.editedAtMillis(), now.atMillis()));
-    }
-    react(index, command.reactions(), now);
-  }
-
-  private void react(long message, Map<String, List<Long>> reactions, Moment now)
-      throws SQLException {
-    for (Map.Entry<String, List<Long>> reaction : reactions.entrySet()) {
-      if (messages.countOtherEmoji(message, reaction.getKey()) >= MessageRules.MAX_EMOJI) {
-        continue;
-      }
-      for (long account : reaction.getValue()) {
-        if (batch.account(account).isPresent()) {
-          messages.addReaction(message, reaction.getKey(), account, now.index());
-        }
-      }
-    }
-  }
-
-  public ChatResult end(Actor actor, EndImport command, Moment now) throws SQLException {
+  private ChatResult end(Actor actor, EndImport command, Moment now) throws SQLException {
     Optional<Room> room = imported(batch.accepted(RequestIds.importedRoom(command.id())));
     if (room.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_ROOM);

@@ -176,15 +176,45 @@ public record MessageTables(Statements sql) {
     return sql.exists("SELECT 1 FROM chat_event WHERE log_index = ? AND text IS NOT NULL", message);
   }
 
-  /** Gives an imported message to the account of its author, who has registered since. */
-  public void assign(long message, Account author) throws SQLException {
+  /**
+   * Gives an imported message to the account of its author, who has registered since.
+   *
+   * @return false if it has an account already
+   */
+  public boolean assign(long message, Account author) throws SQLException {
+    return sql.update(
+            "UPDATE chat_event SET account = ?, author = ? WHERE log_index = ? AND account IS NULL"
+                + " AND EXISTS (SELECT 1 FROM chat_mark WHERE name = 'imported' AND target ="
+                + " chat_event.log_index)",
+            author.id(),
+            author.name(),
+            message)
+        == 1;
+  }
+
+  /** The same for a direct message, which has belonged to a placeholder. */
+  public void setAuthor(long message, Account author) throws SQLException {
     sql.update(
-        "UPDATE chat_event SET account = ?, author = ? WHERE log_index = ? AND account IS NULL AND"
-            + " EXISTS (SELECT 1 FROM chat_mark WHERE name = 'imported'"
-            + " AND target = chat_event.log_index)",
+        "UPDATE chat_event SET account = ?, author = ? WHERE log_index = ?",
         author.id(),
         author.name(),
         message);
+  }
+
+  /** Moves an event to another conversation, with its edits, reactions and pins. */
+  public void move(long event, Place place) throws SQLException {
+    sql.update(
+        "UPDATE chat_event SET conversation = ? WHERE log_index IN (SELECT e.log_index FROM"
+            + " chat_reference r JOIN chat_event e ON e.log_index = r.log_index WHERE r.message = ?"
+            + " AND e.type <> 'chat' UNION ALL SELECT ?)",
+        place.id(),
+        event,
+        event);
+  }
+
+  /** Forgets which message this one quotes. */
+  public void forgetQuote(long message) throws SQLException {
+    sql.update("DELETE FROM chat_reference WHERE log_index = ?", message);
   }
 
   /** Records an edit whose earlier text isn't known. */

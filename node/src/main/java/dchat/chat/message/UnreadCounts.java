@@ -60,6 +60,11 @@ public final class UnreadCounts {
   private static final String LAST_MESSAGE =
       "(SELECT max(log_index) FROM chat_event WHERE conversation = c.id AND type = 'chat')";
 
+  /** Then a marker of 0 would send a reader to the beginning of years that aren't unread. */
+  private static final String BEGINS_WITH_IMPORT =
+      "EXISTS (SELECT 1 FROM chat_mark WHERE name = 'imported' AND target = (SELECT min(log_index)"
+          + " FROM chat_event WHERE conversation = c.id AND type = 'chat'))";
+
   private static final String JOINED = Subscriptions.joined(":me");
 
   private static final String ALL = select(count(ALL_LATER, ":most"), "0", "");
@@ -73,7 +78,9 @@ public final class UnreadCounts {
               + " ELSE "
               + count(COLLAPSED_LATER, "1")
               + " END",
-          "CASE WHEN c.id < 0 THEN 0 WHEN "
+          "CASE WHEN c.id < 0 AND NOT "
+              + BEGINS_WITH_IMPORT
+              + " THEN 0 WHEN "
               + count(COLLAPSED_LATER, "1")
               + " > 0 THEN "
               + FIRST_UNREAD
@@ -191,7 +198,7 @@ public final class UnreadCounts {
         all.size() > 1 && row.getBoolean(9),
         row.getLong(5),
         row.getInt(7),
-        row.getLong(6),
+        Math.max(row.getLong(6), row.getLong(15)),
         attention(row));
   }
 }

@@ -40,12 +40,13 @@ final class Indexing {
   static final String AUTHOR = "coalesce('=' || chat_event.account, lower(chat_event.author))";
 
   /**
-   * Changes when a repeated import adds the author's account or files, when files expire, and when
-   * a time in the future is corrected.
+   * Changes when a repeated import adds the author's account or files or moves a direct message,
+   * when files expire, and when a time in the future is corrected.
    */
   private static final String CHECKSUM =
-      "at + coalesce(account, 0) + (SELECT coalesce(sum(f.log_index), 0) FROM chat_file f"
-          + " WHERE f.message = chat_event.log_index)";
+      "at + coalesce(account, 0) + CASE WHEN conversation < 0 THEN conversation % 1000000007 ELSE 0"
+          + " END + (SELECT coalesce(sum(f.log_index), 0) FROM chat_file f WHERE f.message ="
+          + " chat_event.log_index)";
 
   private final Jdbi index;
   private final ReadOnlyJdbi chat;

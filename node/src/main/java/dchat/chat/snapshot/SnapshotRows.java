@@ -76,6 +76,9 @@ public final class SnapshotRows {
           "chat_preference",
           "chat_thread",
           "chat_follower",
+          "chat_imported_person",
+          "chat_imported_thread",
+          "chat_stale_thread",
           "chat_push",
           "chat_push_sender");
 

@@ -91,6 +91,17 @@ public record FollowerTables(Statements sql) {
         author);
   }
 
+  /** Makes a reply that is no news read for the followers who have read all others. */
+  public void skip(long root, long reply) throws SQLException {
+    sql.update(
+        "UPDATE chat_follower SET marker = ?, since = CASE last_reply WHEN 0 THEN ? ELSE since END"
+            + " WHERE root = ? AND since IS NOT NULL AND last_reply <= marker AND marker < ?",
+        reply,
+        reply,
+        root,
+        reply);
+  }
+
   /** Returns the followers that a reply has reached, whether or not they may read it. */
   List<Long> reachedBy(long reply) throws SQLException {
     return sql.list(

@@ -37,6 +37,11 @@ public record ThreadTables(Statements sql) {
         event);
   }
 
+  /** Lets a summary follow its root to another conversation. */
+  public void move(long root, long conversation) throws SQLException {
+    sql.update("UPDATE chat_thread SET conversation = ? WHERE root = ?", conversation, root);
+  }
+
   /** Counts a reply that is newer than all others of its thread. */
   public void added(long root, long conversation, long reply, String author) throws SQLException {
     ThreadSummary before = summary(root, reply);

@@ -91,6 +91,19 @@ class CommandCodecTest {
   private static final SessionRef ANN = new SessionRef(3, 70_000);
   private static final SessionRef LATER = new SessionRef(5_000_000_000L, Long.MAX_VALUE);
   private static final Origin MEMBER = Origin.member(ANN, "192.0.2.1");
+  private static final ImportCommand.Post IMPORTED =
+      new ImportCommand.Post(
+          "m2",
+          "ann",
+          Optional.of(3L),
+          "hi",
+          Optional.empty(),
+          Optional.of(new ThreadRef("m1", true)),
+          5,
+          6,
+          true,
+          Map.of("👍", List.of(3L)),
+          List.of("f1"));
   private static final Origin ADMINISTRATOR = Origin.administrator("2001:db8::1");
   private static final Conversation ROOM = new Conversation.InRoom("general");
   private static final Conversation DIRECT = new Conversation.With(23, "bob");
@@ -299,6 +312,16 @@ class CommandCodecTest {
             Map.of(),
             List.of("f1")),
         new EndImport(MEMBER, "slack-C1", Optional.of(List.of(3L))),
+        new ImportCommand.ImportReply(MEMBER, 7, IMPORTED),
+        new ImportCommand.RecountThreads(MEMBER),
+        new ImportCommand.ImportJoins(MEMBER, "slack-C1", List.of(3L), List.of(4L)),
+        new ImportCommand.ImportMember(MEMBER, "slack-C1", 4),
+        new ImportCommand.ArchiveImport(MEMBER, "slack-C1"),
+        new ImportCommand.ChooseAccount(MEMBER, "slack.U1", Optional.of(3L)),
+        new ImportCommand.AddPlaceholder(MEMBER, "slack.U1", "ann-imported"),
+        new ImportCommand.ImportDirect(
+            MEMBER, List.of(new ImportCommand.Participant(3, 8)), 9, IMPORTED),
+        new ImportCommand.EndDirectImport(MEMBER, List.of(3L)),
         new AddBot(MEMBER, "b1", "backup", "phc", "ab".repeat(32), 255),
         new AddHook(MEMBER, "h1", "alerts", "ops", "ab".repeat(32)),
         new AddHook(

@@ -25,12 +25,15 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,7 +46,8 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "import",
     description = {
-      "Take over the rooms and messages of Slack or Mattermost, while people use the chat.",
+      "Import the rooms, threads and direct messages of Slack or Mattermost, while people use the"
+          + " chat.",
       "Only owners and administrators can do that. It can be repeated after a failure, with a newer"
           + " export, or when more people have registered: nothing appears twice."
     },
@@ -52,7 +56,8 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  dchat import --dry-run export.zip",
       "  dchat import export.zip",
-      "  dchat import export.zip --account carol=caro --account bob="
+      "  dchat import export.zip --account carol=caro --account bob=",
+      "  dchat import export.zip --confirm=dan,eve"
     })
 public final class ImportCommand implements Callable<Integer> {
   private static final long DAY_MILLIS = 24L * 60 * 60_000;
@@ -85,9 +90,19 @@ public final class ImportCommand implements Callable<Integer> {
       description = {
         "The account of a person in the export. Repeat it for several people. Without an account"
             + " after the = the person gets none.",
-        "Default: the account with the same name, unless several people have that name."
+        "Default: the choice of an earlier import, or else the account with the same name, unless"
+            + " several people have that name."
       })
   private Map<String, String> chosen = Map.of();
+
+  @Option(
+      names = "--confirm",
+      paramLabel = "ACCOUNT",
+      split = ",",
+      description =
+          "Confirm that accounts which were registered after the first import belong to the people"
+              + " whose names they have. Then they get their direct messages and private rooms.")
+  private List<String> confirmed = List.of();
 
   @Option(
       names = "--old-messages",
@@ -151,13 +166,16 @@ public final class ImportCommand implements Callable<Integer> {
         requests.done(requests.send(AccountCalls.list("", "", 1000).reading(Call.Pages.ALL)));
     policy = new ImportPolicy(requests.done(requests.send(PolicyCalls.get())).settings());
     fileAllowance = preview.path("fileAllowance").asLong(policy.fileBytesPerDay());
-    var people = new People(accounts.names(), chosen);
+    var people =
+        new People(accounts.names(), chosen, confirmed, new ImportPeople(requests)::earlier);
     var readers = new Readers(people, policy.guestsMayRead(), Set.copyOf(publicTeams));
     // An administrator has no account that could store files.
     Optional<String> sender =
         client.session().filter(user -> adminToken.token().isEmpty()).map(Session::name);
     try (Export export = Export.open(file, people, readers, spool, sender)) {
       refuse("--account: ", people.wrongChoices());
+      refuse(
+          "--confirm: no active user of the export has the account ", people.wrongConfirmations());
       refuse("--public-team: the export has no public channels in ", readers.unknownTeams());
       return run(export, spool, people, readers);
     }
@@ -176,17 +194,21 @@ public final class ImportCommand implements Callable<Integer> {
             .keptDays()
             .map(days -> System.currentTimeMillis() - days * DAY_MILLIS)
             .orElse(Long.MIN_VALUE);
-    long tooOld = spool.rooms().stream().mapToLong(room -> room.sizeBefore(oldest)).sum();
+    long tooOld = spool.all().stream().mapToLong(room -> room.sizeBefore(oldest)).sum();
     boolean keeps = tooOld > 0 && old.equals(Optional.of(Old.KEEP));
     long since = keeps ? Long.MIN_VALUE : oldest;
     var counts = new ImportCounts(spool);
     var files = new ImportFiles(requests, export, spool.files(), policy);
-    List<ImportTarget> targets =
-        plan(spool, new ImportPlanner(requests, files, counts, since, Set.copyOf(keptReaders)));
+    var memberships = new ImportMembers(requests, people.accounts());
+    var planner = new ImportPlanner(requests, files, counts, memberships, Set.copyOf(keptReaders));
+    List<ImportTarget> targets = plan(spool, planner, since);
+    List<ImportTarget> directs = planDirects(spool, planner, oldest);
     new ImportPlan(out).print(export.chat(), spool, people, targets, files);
     counts.printPlan(out);
     warn(targets, people, readers, files);
-    warnOfOldMessages(tooOld);
+    warnOfOldMessages(
+        tooOld, spool.directs().stream().mapToLong(each -> each.sizeBefore(oldest)).sum());
+    ImportPeople.printWaiting(out, people);
     if (dryRun) {
       out.println("\nNothing was changed.");
       return ExitCode.OK;
@@ -198,16 +220,32 @@ public final class ImportCommand implements Callable<Integer> {
     if (!agrees()) {
       return ExitCode.FAILED;
     }
-    var importer = new Importer(spec, requests, files, counts);
-    importer.take(targets, keeps, since);
+    new ImportPeople(requests).remember(people);
+    var importer = new Importer(spec, requests, files, counts, memberships);
+    importer.take(Stream.concat(targets.stream(), directs.stream()).toList(), keeps);
     importer.takeNames(people, accounts.accounts().orElse(List.of()));
     return ExitCode.OK;
   }
 
-  private List<ImportTarget> plan(Spool spool, ImportPlanner planner) throws IOException {
+  /** The latest conversation comes last, and so it is the first one in people's lists. */
+  private static List<ImportTarget> planDirects(Spool spool, ImportPlanner planner, long since)
+      throws IOException {
+    List<Spool.Contents> all = new ArrayList<>(spool.directs());
+    Map<Spool.Contents, Long> lastMillis =
+        all.stream().collect(Collectors.toMap(each -> each, Spool.Contents::lastMillis));
+    all.sort(Comparator.comparing(lastMillis::get));
+    List<ImportTarget> targets = new ArrayList<>();
+    for (Spool.Contents direct : all) {
+      targets.add(planner.planDirect(direct, since));
+    }
+    return targets;
+  }
+
+  private List<ImportTarget> plan(Spool spool, ImportPlanner planner, long since)
+      throws IOException {
     List<ImportTarget> targets = new ArrayList<>();
     for (Spool.Contents room : spool.rooms()) {
-      targets.add(planner.plan(room));
+      targets.add(planner.plan(room, since));
     }
     List<String> unknown = new ArrayList<>(keptReaders);
     unknown.removeAll(targets.stream().map(ImportTarget::name).toList());
@@ -217,7 +255,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   private void warn(List<ImportTarget> targets, People people, Readers readers, ImportFiles files) {
     var warnings = new ImportWarnings(out, policy, targets);
-    warnings.printOldNodes();
+    warnings.printOldNodes(requests.isUpgraded());
     warnings.printReaders(people, readers);
     // The admin token can't list rooms. Then only general is certain to exist.
     warnings.printRooms(
@@ -228,7 +266,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
   }
 
-  private void warnOfOldMessages(long tooOld) {
+  private void warnOfOldMessages(long tooOld, long direct) {
     if (tooOld > 0) {
       out.printf(
           "%nThis chat keeps messages for %d days, and %,d of these are older. %s%n",
@@ -242,6 +280,12 @@ public final class ImportCommand implements Callable<Integer> {
               .orElse(
                   "Add --old-messages=keep to keep all messages in the imported rooms, or"
                       + " --old-messages=skip to leave the old ones out."));
+    }
+    if (direct > 0) {
+      out.printf(
+          "Direct messages always follow the policy, so %,d are left out. To import them, first"
+              + " run: dchat policy set retention=forever%n",
+          direct);
     }
   }
 

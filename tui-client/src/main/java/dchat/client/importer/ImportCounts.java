@@ -15,7 +15,7 @@ final class ImportCounts {
 
   ImportCounts(Spool spool) {
     omitted.putAll(spool.omitted());
-    read = spool.rooms().stream().mapToLong(Spool.Contents::size).sum() + leftOut();
+    read = spool.all().stream().mapToLong(Spool.Contents::size).sum() + leftOut();
   }
 
   void omit(Omitted why, long count) {

@@ -25,23 +25,40 @@ final class ImportPlan {
 
   void print(
       String chat, Spool spool, People people, List<ImportTarget> targets, ImportFiles files) {
-    long messages = spool.rooms().stream().mapToLong(Spool.Contents::size).sum();
+    long messages = spool.all().stream().mapToLong(Spool.Contents::size).sum();
     out.print(
         chat
             + ": "
             + count(spool.rooms().size(), "room", "rooms")
+            + (spool.directs().isEmpty() ? "" : " and " + directs(spool))
             + " with "
             + count(messages, "message", "messages"));
     if (messages > 0) {
-      long first = spool.rooms().stream().mapToLong(Spool.Contents::firstMillis).min().orElse(0);
-      long last = spool.rooms().stream().mapToLong(Spool.Contents::lastMillis).max().orElse(0);
+      long first = spool.all().stream().mapToLong(Spool.Contents::firstMillis).min().orElse(0);
+      long last = spool.all().stream().mapToLong(Spool.Contents::lastMillis).max().orElse(0);
       out.print(", " + day(first) + (day(last).equals(day(first)) ? "" : " to " + day(last)));
     }
     out.println("\n");
     boolean hasTeams =
-        targets.stream().map(each -> each.contents().room().team()).distinct().count() > 1;
+        targets.stream()
+                .map(each -> each.contents().room().team())
+                .filter(team -> !team.isEmpty())
+                .distinct()
+                .count()
+            > 1;
     for (ImportTarget target : targets) {
-      line(out, target.contents().size(), Sanitizer.line(place(target, hasTeams)));
+      line(
+          out, target.contents().size(), Sanitizer.line(place(target, hasTeams) + changes(target)));
+    }
+    if (!spool.directs().isEmpty()) {
+      line(
+          out,
+          spool.directs().stream().mapToLong(Spool.Contents::size).sum(),
+          "in " + directs(spool) + ", only for the participants");
+      out.printf(
+          "%12sWhere they have written to each other here already, the old messages are in a second"
+              + " conversation, with %s-history.%n",
+          "", chat.toLowerCase(Locale.ROOT));
     }
     if (files.missingCount() > 0) {
       out.println();
@@ -54,6 +71,10 @@ final class ImportPlan {
         "has none, and looks like a guest", "have none, and look like guests", people, false)) {
       out.println("When they have registered, import again to give them their messages.");
     }
+  }
+
+  private static String directs(Spool spool) {
+    return count(spool.directs().size(), "direct conversation", "direct conversations");
   }
 
   static void line(PrintWriter out, long number, String text) {
@@ -84,7 +105,8 @@ final class ImportPlan {
 
   private static String place(ImportTarget target, boolean hasTeams) {
     Room room = target.contents().room();
-    String from = room.name() + (hasTeams ? " (" + room.team() + ")" : "");
+    String from =
+        room.name() + (hasTeams && !room.team().isEmpty() ? " (" + room.team() + ")" : "");
     String as = target.name().equals(room.name()) ? from : from + " = " + target.name();
     boolean isLeftOut = target.rejection().isPresent();
     return switch (target.state()) {
@@ -100,6 +122,15 @@ final class ImportPlan {
                       .orElse("")
                   + (target.state() == ImportTarget.State.HIDDEN ? ", continues an import" : "");
     };
+  }
+
+  private static String changes(ImportTarget target) {
+    List<String> admitted = target.changes().admitted();
+    String added = admitted.isEmpty() ? "" : ", adds " + String.join(", ", admitted);
+    if (target.rejection().isPresent() || !target.contents().room().isArchived()) {
+      return added;
+    }
+    return added + (target.changes().isArchived() ? ", archived" : ", archived there but not here");
   }
 
   private static String day(long millis) {

@@ -34,26 +34,25 @@ final class ImportPlanner {
   private final ImportRequests requests;
   private final ImportFiles files;
   private final ImportCounts counts;
-  private final long sinceMillis;
+  private final ImportMembers memberships;
   private final Set<String> keptReaders;
 
   /** The names that earlier rooms of this import will have, in lower case. */
   private final Set<String> reserved = new HashSet<>();
 
   /**
-   * @param sinceMillis older messages are left out
    * @param keptReaders the rooms that get messages whoever reads them here
    */
   ImportPlanner(
       ImportRequests requests,
       ImportFiles files,
       ImportCounts counts,
-      long sinceMillis,
+      ImportMembers memberships,
       Set<String> keptReaders) {
     this.requests = requests;
     this.files = files;
     this.counts = counts;
-    this.sinceMillis = sinceMillis;
+    this.memberships = memberships;
     this.keptReaders = keptReaders;
   }
 
@@ -63,7 +62,25 @@ final class ImportPlanner {
     return body;
   }
 
-  ImportTarget plan(Spool.Contents contents) throws IOException {
+  /**
+   * @param sinceMillis older messages are left out
+   */
+  ImportTarget planDirect(Spool.Contents contents, long sinceMillis) throws IOException {
+    Optional<List<String>> members = contents.room().members();
+    Optional<Omitted> rejection =
+        requests.isUpgraded()
+            ? members.filter(List::isEmpty).map(none -> Omitted.NO_PARTICIPANTS)
+            : Optional.of(Omitted.DIRECT_MESSAGES);
+    State state = rejection.isEmpty() ? State.VISIBLE : State.NEW;
+    Optional<Gaps> gaps = count(contents, state, rejection, sinceMillis);
+    return new ImportTarget(
+        contents, "", state, members, rejection, gaps, sinceMillis, ImportMembers.Changes.NONE);
+  }
+
+  /**
+   * @param sinceMillis older messages are left out
+   */
+  ImportTarget plan(Spool.Contents contents, long sinceMillis) throws IOException {
     Room room = contents.room();
     Optional<List<String>> members = room.members().map(ImportPlanner::fitting);
     Optional<JsonNode> preview = preview(room, members);
@@ -84,13 +101,23 @@ final class ImportPlanner {
     if (rejection.isEmpty()) {
       reserved.add(name.toLowerCase(Locale.ROOT));
     }
-    Optional<Gaps> gaps = gaps(contents, state, rejection.isEmpty());
+    Optional<Gaps> gaps = count(contents, state, rejection, sinceMillis);
+    ImportMembers.Changes changes =
+        rejection.isEmpty() ? memberships.preview(room, state) : ImportMembers.Changes.NONE;
+    return new ImportTarget(contents, name, state, members, rejection, gaps, sinceMillis, changes);
+  }
+
+  /** Counts the messages that are here already or are left out, and returns those to send. */
+  private Optional<Gaps> count(
+      Spool.Contents contents, State state, Optional<Omitted> rejection, long sinceMillis)
+      throws IOException {
+    Optional<Gaps> gaps = gaps(contents, state, rejection.isEmpty(), sinceMillis);
     int recent = contents.size() - contents.sizeBefore(sinceMillis);
     int missing = gaps.map(found -> found.missing().cardinality()).orElse(recent);
     counts.omit(Omitted.TOO_OLD, contents.size() - recent);
     counts.addAlreadyHere(recent - missing);
     rejection.ifPresent(why -> counts.omit(why, missing));
-    return new ImportTarget(contents, name, state, members, rejection, gaps);
+    return gaps;
   }
 
   /** Returns as many members as one request can name. */
@@ -154,12 +181,14 @@ final class ImportPlanner {
   /**
    * @param isTaken whether the room will get its messages, so that their files matter
    */
-  private Optional<Gaps> gaps(Spool.Contents contents, State state, boolean isTaken)
-      throws IOException {
+  private Optional<Gaps> gaps(
+      Spool.Contents contents, State state, boolean isTaken, long sinceMillis) throws IOException {
     var gaps = new Gaps(new BitSet(), new BitSet());
     boolean isKnown = state == State.VISIBLE || state == State.HIDDEN && isTaken;
     boolean asks =
-        isKnown && !preview(contents.room(), List.of()).isRejected(ImportRequests.OLD_NODE);
+        isKnown
+            && (requests.isUpgraded()
+                || !preview(contents.room(), List.of()).isRejected(ImportRequests.OLD_NODE));
     var batch = new ImportBatch(parts -> compare(contents.room(), parts, gaps, isTaken));
     contents.read(
         sinceMillis,

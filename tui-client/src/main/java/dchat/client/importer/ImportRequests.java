@@ -1,5 +1,7 @@
 package dchat.client.importer;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.api.Call;
 import dchat.client.api.ClusterClient;
@@ -24,11 +26,15 @@ final class ImportRequests {
   /** How nodes of 0.3.0 refuse {@code members} at the beginning, and a preview of messages. */
   static final String OLD_NODE = "unknown-field";
 
+  private static final String NO_SUCH_ROUTE = "not-found";
+
   /** Longer than any election, and than most restarts. */
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final CommandSpec spec;
   private final ClusterClient client;
+  private String chat = "";
+  private boolean isUpgraded;
 
   /** A request has failed, and the reason was printed. */
   static final class StoppedException extends RuntimeException {
@@ -46,6 +52,25 @@ final class ImportRequests {
     this.client = client;
   }
 
+  /** Names the chat that the export comes from, and returns what the cluster knows of it. */
+  JsonNode introduce(String otherChat) {
+    chat = otherChat;
+    Outcome<Reply> answer = send(ImportCalls.people(otherChat));
+    JsonNode known =
+        answer.isRejected(NO_SUCH_ROUTE) ? MissingNode.getInstance() : done(answer).body();
+    isUpgraded = known.path("upgraded").asBoolean();
+    return known;
+  }
+
+  String chat() {
+    return chat;
+  }
+
+  /** Returns whether all nodes import threads, direct messages and memberships. 0.3.0 doesn't. */
+  boolean isUpgraded() {
+    return isUpgraded;
+  }
+
   /** Begins the import of a room, or previews that. */
   Outcome<Reply> begin(Room room, ObjectNode body) {
     Outcome<Reply> answer = send(ImportCalls.begin(room.id(), body));
@@ -55,7 +80,25 @@ final class ImportRequests {
   }
 
   Outcome<Reply> messages(Room room, ObjectNode body) {
+    if (room.isDirect()) {
+      for (Room.Participant participant : room.participants()) {
+        ObjectNode json = body.withArrayProperty("participants").addObject();
+        json.put("id", participant.id()).put("user", participant.name());
+        participant.account().ifPresent(account -> json.put("account", account));
+      }
+      return send(ImportCalls.addDirectMessages(chat, body));
+    }
+    if (!isUpgraded) {
+      body.path("messages").forEach(message -> turnIntoQuote((ObjectNode) message));
+    }
     return send(ImportCalls.addMessages(room.id(), body));
+  }
+
+  private static void turnIntoQuote(ObjectNode message) {
+    if (message.has("thread")) {
+      message.set("replyTo", message.remove("thread"));
+      message.remove("alsoInRoom");
+    }
   }
 
   Outcome<Reply> upload(String id, LocalFile file) throws IOException {

@@ -7,12 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What an import will do with one room of an export.
+ * What an import will do with one room or direct conversation of an export.
  *
  * @param name of the room here
  * @param members the accounts to name in requests; empty if the room's readers don't matter
  * @param rejection why the room gets no messages
  * @param gaps empty if a node of 0.3.0 can't report what an earlier import has left
+ * @param sinceMillis older messages are left out
  */
 record ImportTarget(
     Spool.Contents contents,
@@ -20,7 +21,9 @@ record ImportTarget(
     State state,
     Optional<List<String>> members,
     Optional<Omitted> rejection,
-    Optional<Gaps> gaps) {
+    Optional<Gaps> gaps,
+    long sinceMillis,
+    ImportMembers.Changes changes) {
 
   enum State {
     NEW,
@@ -33,7 +36,7 @@ record ImportTarget(
   /**
    * The positions of the messages to send.
    *
-   * @param incomplete those that are here, but lack their account, reactions or files
+   * @param incomplete those that are here, but lack their thread, account, reactions or files
    */
   record Gaps(BitSet missing, BitSet incomplete) {
     boolean contains(int position) {

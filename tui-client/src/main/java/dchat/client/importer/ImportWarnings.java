@@ -135,7 +135,13 @@ final class ImportWarnings {
     }
   }
 
-  void printOldNodes() {
+  void printOldNodes(boolean isUpgraded) {
+    if (!isUpgraded) {
+      warn(
+          "Not all nodes run version 0.4.0 yet. Threads become quotes, and direct messages,"
+              + " archiving and who had joined are left out.",
+          "Import again after the upgrade to get all of it.");
+    }
     if (targets.stream().anyMatch(target -> target.gaps().isEmpty())) {
       warn(
           "Nodes of version 0.3.0 can't report which messages are here already, so all count as"

@@ -27,29 +27,41 @@ final class Importer {
   private final ImportRequests requests;
   private final ImportFiles files;
   private final ImportCounts counts;
+  private final ImportMembers memberships;
   private final boolean showsProgress = Shell.isTerminal(2);
 
-  /** How many messages were here already and have got their account, reactions or files. */
+  /** How many messages were here already and have got their thread, account, reactions or files. */
   private long updated;
 
-  Importer(CommandSpec spec, ImportRequests requests, ImportFiles files, ImportCounts counts) {
+  Importer(
+      CommandSpec spec,
+      ImportRequests requests,
+      ImportFiles files,
+      ImportCounts counts,
+      ImportMembers memberships) {
     this.spec = spec;
     this.requests = requests;
     this.files = files;
     this.counts = counts;
+    this.memberships = memberships;
   }
 
   /**
-   * Imports the messages since a time, and prints the numbers even if that fails.
+   * Imports the messages, and prints the numbers even if that fails.
    *
    * @param keeps whether the rooms are to keep messages for ever
    */
-  void take(List<ImportTarget> targets, boolean keeps, long since) throws IOException {
+  void take(List<ImportTarget> targets, boolean keeps) throws IOException {
     PrintWriter out = spec.commandLine().getOut();
     try {
       for (ImportTarget target : targets) {
-        if (target.rejection().isEmpty()) {
-          take(target, keeps, since);
+        if (target.rejection().isPresent()) {
+          continue;
+        }
+        if (target.contents().room().isDirect()) {
+          takeDirect(target);
+        } else {
+          takeRoom(target, keeps);
         }
       }
     } catch (ImportRequests.StoppedException e) {
@@ -63,11 +75,19 @@ final class Importer {
     if (updated > 0) {
       out.println(
           ImportPlan.count(updated, "message has its", "messages have their")
-              + " account, reactions or files now.");
+              + " thread, account, reactions or files now.");
     }
   }
 
-  private void take(ImportTarget target, boolean keeps, long since) throws IOException {
+  private void takeDirect(ImportTarget target) throws IOException {
+    if (sendAll(target)) {
+      requests.done(
+          requests.messages(
+              target.contents().room(), ImportBatch.body(List.of()).put("end", true)));
+    }
+  }
+
+  private void takeRoom(ImportTarget target, boolean keeps) throws IOException {
     Room room = target.contents().room();
     ObjectNode begin = ImportPlanner.withMembers(target.members());
     begin.put("room", target.name()).put("topic", room.topic());
@@ -75,12 +95,21 @@ final class Importer {
       begin.put("retention", "forever");
     }
     requests.done(requests.begin(room, begin));
+    if (sendAll(target) || target.state() != ImportTarget.State.VISIBLE) {
+      requests.done(
+          requests.send(ImportCalls.end(room.id(), ImportPlanner.withMembers(target.members()))));
+    }
+    memberships.apply(target);
+  }
+
+  /** Returns whether there was anything to send. */
+  private boolean sendAll(ImportTarget target) throws IOException {
     long before = counts.imported() + updated;
     var batch = new ImportBatch(parts -> send(target, parts));
     target
         .contents()
         .read(
-            since,
+            target.sinceMillis(),
             (position, parts) -> {
               if (target.gaps().map(gaps -> gaps.contains(position)).orElse(true)) {
                 files.removeUnsuitable(parts.getFirst());
@@ -88,10 +117,8 @@ final class Importer {
               }
             });
     batch.flush();
-    if (target.state() != ImportTarget.State.VISIBLE || counts.imported() + updated > before) {
-      requests.done(
-          requests.send(ImportCalls.end(room.id(), ImportPlanner.withMembers(target.members()))));
-    }
+    return counts.imported() + updated > before
+        || target.gaps().filter(gaps -> !gaps.incomplete().isEmpty()).isPresent();
   }
 
   private void send(ImportTarget target, List<ImportBatch.Part> parts) throws IOException {
@@ -122,7 +149,8 @@ final class Importer {
       updated += answer.path("updated").asLong();
     }
     showProgress(
-        ImportPlan.count(counts.imported(), "message", "messages") + ", now #" + target.name());
+        ImportPlan.count(counts.imported(), "message", "messages")
+            + (room.isDirect() ? ", now direct messages" : ", now #" + target.name()));
   }
 
   private void showProgress(String line) {

@@ -56,6 +56,7 @@ public final class AuditText {
       case "room-delete" -> actor + " deleted the room " + target;
       case "room-restore" -> actor + " restored the room " + target;
       case "import" -> actor + " imported the room " + target;
+      case "import-account" -> actor + " gave the imported messages of " + reason + " to " + target;
       case "close-report" ->
           actor + " closed a report in " + (target.isEmpty() ? "a private or erased room" : target);
       case "erase-account" -> actor + " deleted the " + target;

@@ -166,8 +166,26 @@ class ImportCommandTest {
   }
 
   @Test
+  void nodes_without_threads_get_quotes_and_no_direct_messages() throws IOException {
+    String reply = "[{\"user\":\"U1\",\"text\":\"yes\",\"ts\":\"2\",\"thread_ts\":\"1\"}]";
+    Files.writeString(folder.resolve("ops/2012-12-15.json"), reply);
+    Files.writeString(folder.resolve("dms.json"), "[{\"id\":\"D1\",\"members\":[\"U1\"]}]");
+    Files.writeString(
+        Files.createDirectory(folder.resolve("D1")).resolve("2012-12-15.json"), reply);
+    cluster.node(0).refuse("/v1/imports/slack/people", "not-found", "Unknown path.");
+
+    assertThat(run("--yes")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("Threads become quotes", "1  left out: direct messages");
+    assertThat(cluster.node(0).requests().toString())
+        .contains("\"replyTo\":\"slack.C1.1.000000\"")
+        .doesNotContain("\"thread\"", "direct-messages");
+  }
+
+  @Test
   void a_misspelt_account_is_reported() {
     assertThat(run("--account", "ann=nobody")).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).contains("there is no nobody");
+    assertThat(run("--confirm=ann,anne")).isEqualTo(ExitCode.USAGE);
+    assertThat(err.toString()).contains("has the account anne");
   }
 }

@@ -49,7 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ImportIT {
   private static final int SEEDS = Integer.getInteger("dchat.import.seeds", 24);
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
-  private static final Pattern LABEL = Pattern.compile("\\[(?:C\\w+/\\w+|direct)]");
+  private static final Pattern LABEL = Pattern.compile("\\[(?:[CD]\\w+/\\w+|direct)]");
   private static final Pattern NUMBER = Pattern.compile("(?m)^ *([\\d,]+)  (.*)$");
   private static final String GUEST = "~guest";
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -70,12 +70,15 @@ class ImportIT {
     try (var client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
       eventually(TIMEOUT, () -> assertThat(cluster.urls()).allMatch(client::isReady));
       for (String name : RandomChat.ACCOUNTS) {
-        client.accounts(TIMEOUT).register(name, "correct horse", "register-" + name);
-        Outcome<Session> outcome =
-            client.accounts(TIMEOUT).signIn(name, "correct horse", false, name);
-        sessions.put(name, outcome.answer().orElseThrow());
+        register(client, name);
       }
     }
+  }
+
+  private void register(ClusterClient client, String name) {
+    client.accounts(TIMEOUT).register(name, "correct horse", "register-" + name);
+    Outcome<Session> outcome = client.accounts(TIMEOUT).signIn(name, "correct horse", false, name);
+    sessions.put(name, outcome.answer().orElseThrow());
   }
 
   @AfterAll
@@ -92,6 +95,8 @@ class ImportIT {
       Set<String> oldRooms = new HashSet<>();
       for (String reader : sessions.keySet()) {
         oldRooms.addAll(get(reader, "/v1/rooms").findValuesAsText("name"));
+        // Those with placeholders belong to an earlier chat.
+        partners(reader).stream().filter(name -> name.contains("-imported")).forEach(oldRooms::add);
       }
       oldRooms.remove("general");
       Map<String, List<String>> seen = labels(oldRooms);
@@ -156,6 +161,7 @@ class ImportIT {
               .allMatch(label -> chat.mayRead(reader, label));
           arrived.addAll(fresh);
         });
+    before.values().forEach(arrived::removeAll);
     arrived.removeIf(label -> label.endsWith("/topic]"));
     return arrived;
   }
@@ -171,13 +177,31 @@ class ImportIT {
         String name = room.path("name").asText();
         if (!exceptRooms.contains(name)) {
           texts.append(room.path("topic"));
-          texts.append(
-              get(reader, "/v1/rooms/" + name + "/messages?limit=200").findValuesAsText("text"));
+          texts.append(texts(reader, "/v1/rooms/" + name + "/messages?limit=200"));
+        }
+      }
+      for (String name : partners(reader)) {
+        if (!exceptRooms.contains(name)) {
+          texts.append(texts(reader, "/v1/dms/" + name + "/messages?limit=200"));
         }
       }
       labels.put(reader, LABEL.matcher(texts).results().map(MatchResult::group).toList());
     }
     return labels;
+  }
+
+  private List<String> partners(String reader) throws Exception {
+    return reader.equals(GUEST)
+        ? List.of()
+        : get(reader, "/v1/unread").path("dms").findValuesAsText("user");
+  }
+
+  private List<String> texts(String reader, String path) throws Exception {
+    return get(reader, path)
+        .path("messages")
+        .valueStream()
+        .map(one -> one.path("text").asText())
+        .toList();
   }
 
   /** Returns the numbers in the paragraph below a heading. */
@@ -208,10 +232,60 @@ class ImportIT {
     administer("PATCH", "/v1/policy", "{\"files.mib-per-day\":2}");
     assertThat(runAsAnn("--yes", export))
         .contains(
-            "1  file to store", "4  already here", "1 message has its account, reactions or files")
+            "1  file to store",
+            "4  already here",
+            "1 message has its thread, account, reactions or files")
         .doesNotContain("mib-per-day");
     assertThat(get("bob", "/v1/rooms/photos/messages").findValuesAsText("name"))
         .containsExactly("0.bin", "1.bin");
+  }
+
+  @Test
+  void somebody_who_registers_later_gets_private_messages_when_an_owner_confirms_it()
+      throws Exception {
+    Path export = exportWithLatecomer();
+    assertThat(runAsAdministrator("--yes", List.of(export.toString())))
+        .contains("1  former, archived", "wait for 1 person without an account: lea");
+    assertThat(texts("bob", "/v1/dms/lea-imported/messages")).containsExactly("among us");
+    try (var client = new ClusterClient(ClientSettings.of(cluster.urls()))) {
+      register(client, "lea");
+    }
+
+    assertThat(runAsAdministrator("--yes", List.of(export.toString()))).contains("--confirm=lea");
+    assertThat(partners("lea")).isEmpty();
+    assertThat(get("lea", "/v1/rooms").findValuesAsText("name")).doesNotContain("plans");
+    assertThat(get("lea", "/v1/accounts/lea/export").toString())
+        .contains("for all")
+        .doesNotContain("among");
+
+    assertThat(runAsAdministrator("--yes", List.of("--confirm=lea", export.toString())))
+        .contains("plans, continues an import, adds lea");
+    assertThat(texts("lea", "/v1/rooms/plans/messages")).containsExactly("among few");
+    assertThat(texts("lea", "/v1/dms/bob/messages")).containsExactly("among us");
+    eventually(TIMEOUT, () -> assertThat(texts("lea", "/v1/search?q=among")).hasSize(2));
+    assertThat(runAsAdministrator("--yes", List.of(export.toString())))
+        .contains("3  already here")
+        .doesNotContain("--confirm", "other readers", "its thread");
+    sessions.remove("lea");
+  }
+
+  private Path exportWithLatecomer() throws IOException {
+    Path export = folder.resolve("late");
+    String message = "[{'ts':'1','user':'L2','text':'%s'}]";
+    Map<String, String> files =
+        Map.of(
+            "users.json", "[{'id':'L1','name':'bob'},{'id':'L2','name':'lea'}]",
+            "channels.json", "[{'id':'L3','name':'former','is_archived':true,'members':['L2']}]",
+            "groups.json", "[{'id':'L4','name':'plans','members':['L1','L2']}]",
+            "dms.json", "[{'id':'L5','members':['L1','L2']}]",
+            "former/2020-01-01.json", message.formatted("for all"),
+            "plans/2020-01-01.json", message.formatted("among few"),
+            "L5/2020-01-01.json", message.formatted("among us"));
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Files.createDirectories(export.resolve(file.getKey()).getParent());
+      Files.writeString(export.resolve(file.getKey()), file.getValue().replace('\'', '"'));
+    }
+    return export;
   }
 
   private Path exportWithFiles(int... sizes) throws IOException {

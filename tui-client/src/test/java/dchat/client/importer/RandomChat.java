@@ -63,7 +63,15 @@ final class RandomChat {
     }
   }
 
+  /** A direct conversation with one message by each member. */
+  record Direct(String id, List<User> members) {
+    String text(User author) {
+      return "[" + id + "/" + author.id() + "]";
+    }
+  }
+
   final Format format;
+  final List<Direct> directs = new ArrayList<>();
   final List<User> users = new ArrayList<>();
   final List<Team> teams = new ArrayList<>();
   final List<Channel> channels = new ArrayList<>();
@@ -79,7 +87,7 @@ final class RandomChat {
   RandomChat(int seed, boolean fillsGeneral) {
     random = new Random(new SplittableRandom(seed).nextLong());
     format = Format.values()[seed % Format.values().length];
-    addUsers();
+    addUsers(seed);
     int count = format == Format.SLACK ? 1 : 1 + random.nextInt(3);
     for (int i = 0; i < count; i++) {
       boolean isOpen = format == Format.SLACK || format == Format.MATTERMOST && chance(40);
@@ -94,14 +102,20 @@ final class RandomChat {
         addPosts(channel);
       }
     }
+    for (int i = 0; i < 2; i++) {
+      List<User> members = some(users, 30);
+      if (!members.isEmpty()) {
+        directs.add(new Direct("D" + seed + "x" + i, members));
+      }
+    }
   }
 
-  private void addUsers() {
+  private void addUsers(int seed) {
     for (String login : Stream.concat(some(LOGINS, 70).stream(), Stream.of("eve")).toList()) {
       String shown = login.startsWith("alex.") ? "alex" : chance(15) ? one(LOGINS) : "";
       users.add(
           new User(
-              "U" + users.size(),
+              "U" + seed + "x" + users.size(),
               login,
               format == Format.MATTERMOST ? "" : shown,
               chance(12),
@@ -147,9 +161,11 @@ final class RandomChat {
         .toList();
   }
 
-  /** Each team has one direct message. */
+  /** Each team has one direct message without participants. */
   long messages() {
-    return teams.size() + channels.stream().mapToLong(channel -> channel.posts.size()).sum();
+    return teams.size()
+        + directs.stream().mapToLong(direct -> direct.members().size()).sum()
+        + channels.stream().mapToLong(channel -> channel.posts.size()).sum();
   }
 
   /**
@@ -162,7 +178,9 @@ final class RandomChat {
     Optional<Channel> found =
         channels.stream().filter(channel -> label.startsWith("[" + channel.id + "/")).findFirst();
     if (found.isEmpty()) {
-      return false;
+      return directs.stream()
+          .filter(direct -> label.startsWith("[" + direct.id() + "/"))
+          .anyMatch(direct -> direct.members().contains(owners.get(account)));
     }
     Channel channel = found.get();
     if (owners.containsKey(account)) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.client.importer.RandomChat.Channel;
+import dchat.client.importer.RandomChat.Direct;
 import dchat.client.importer.RandomChat.Post;
 import dchat.client.importer.RandomChat.Team;
 import dchat.client.importer.RandomChat.User;
@@ -31,6 +32,9 @@ final class RandomExport {
       case MATTERMOST -> export.mattermost();
       case SLACK -> export.workspace("", chat.teams.getFirst());
       case GRID -> export.grid();
+    }
+    if (chat.format != RandomChat.Format.MATTERMOST) {
+      export.slackDirects();
     }
     return export.folder;
   }
@@ -69,6 +73,24 @@ final class RandomExport {
         prefix + "D" + team.name() + "/2020-01-01.json", "[{\"ts\":\"1\",\"text\":\"[direct]\"}]");
   }
 
+  private void slackDirects() throws IOException {
+    ArrayNode list = JSON.arrayNode();
+    for (Direct direct : chat.directs) {
+      ArrayNode members = list.addObject().put("id", direct.id()).putArray("members");
+      ArrayNode messages = JSON.arrayNode();
+      for (User user : direct.members()) {
+        members.add(user.id());
+        ObjectNode message = messages.addObject().put("user", user.id());
+        message
+            .put("ts", "1." + members.size())
+            .put("thread_ts", "1.1")
+            .put("text", direct.text(user));
+      }
+      write(direct.id() + "/2020-01-01.json", messages);
+    }
+    write("mpims.json", list);
+  }
+
   private static ArrayNode slackUsers(List<User> users) {
     ArrayNode list = JSON.arrayNode();
     for (User user : users) {
@@ -84,6 +106,7 @@ final class RandomExport {
     for (Post post : channel.posts) {
       ObjectNode entry = list.addObject().put("user", post.author().id());
       entry.put("ts", post.seconds() + ".000000").put("text", post.text());
+      entry.put("thread_ts", channel.posts.getFirst().seconds() + ".000000");
       entry.put("subtype", post.isNotice() ? "channel_join" : "");
     }
     return list;
@@ -118,11 +141,19 @@ final class RandomExport {
             .put("create_at", post.seconds() * 1_000);
       }
     }
+    for (Direct direct : chat.directs) {
+      for (User user : direct.members()) {
+        ObjectNode post = line(lines, "direct_post").put("user", user.login());
+        post.put("message", direct.text(user)).put("create_at", Math.abs(direct.id().hashCode()));
+        direct.members().stream().map(User::login).forEach(post.putArray("channel_members")::add);
+      }
+    }
     write("import.jsonl", String.join("\n", lines.stream().map(Object::toString).toList()));
   }
 
   private void mattermostUser(User user, ObjectNode entry) {
     entry.put("username", user.login()).put("delete_at", user.isActive() ? 0 : 1);
+    entry.put("email", user.id() + "@example.org");
     entry.put("roles", user.isGuest() ? "system_guest" : "system_user");
     for (Team team : chat.teams) {
       if (team.members().contains(user)) {

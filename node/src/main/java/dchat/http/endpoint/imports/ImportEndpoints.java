@@ -1,6 +1,7 @@
 package dchat.http.endpoint.imports;
 
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
+import static org.apache.pekko.http.javadsl.server.Directives.patch;
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 import static org.apache.pekko.http.javadsl.server.Directives.put;
 
@@ -8,21 +9,20 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.account.Account;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatSyntax;
-import dchat.chat.command.FileCommand.PostFiles;
+import dchat.chat.command.ImportCommand.ArchiveImport;
 import dchat.chat.command.ImportCommand.EndImport;
-import dchat.chat.command.ImportCommand.ImportMessage;
+import dchat.chat.command.ImportCommand.ImportJoins;
+import dchat.chat.command.ImportCommand.ImportMember;
 import dchat.chat.command.ImportCommand.ImportRoom;
+import dchat.chat.command.LogCommand;
 import dchat.chat.command.Policy;
 import dchat.chat.command.Role;
 import dchat.chat.conversation.Room;
 import dchat.chat.file.FileHistory;
-import dchat.chat.file.FileHistory.Found;
-import dchat.chat.imports.ImportHistory;
 import dchat.http.api.Authority;
 import dchat.http.api.Context;
 import dchat.http.api.Rejections;
 import dchat.http.api.Request;
-import dchat.http.endpoint.Endpoint;
 import dchat.http.endpoint.conversation.RoomSettingEndpoints;
 import dchat.http.message.Json;
 import dchat.http.message.JsonFields;
@@ -31,11 +31,9 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -46,22 +44,16 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /**
- * {@code /v1/imports}: takes over rooms of another chat with their messages. Used by {@code dchat
- * import}. Everything can be repeated without doubling anything.
+ * {@code /v1/imports}: imports the rooms of another chat. Used by {@code dchat import}. Everything
+ * can be repeated without doubling anything.
  */
-public final class ImportEndpoints extends Endpoint {
-  /** Longer than the messages that people can send here by default. */
-  private static final int MAX_TEXT = 16_384;
-
-  private static final int MAX_MEMBERS = 10_000;
+public final class ImportEndpoints extends ImportingEndpoint {
   private static final long DAY_MILLIS = 24L * 60 * 60_000;
 
-  private final ImportHistory history;
   private final FileHistory files;
 
   public ImportEndpoints(Context context) {
     super(context);
-    history = new ImportHistory(services.history());
     files = new FileHistory(services.history());
   }
 
@@ -70,13 +62,13 @@ public final class ImportEndpoints extends Endpoint {
     return concat(
         api.resource(
             "/v1/imports/{id}",
-            id -> put(() -> api.authority((request, by) -> begin(request, by, id)))),
-        api.resource(
-            "/v1/imports/{id}/messages",
-            id -> post(() -> api.authority((request, by) -> add(request, by, id)))),
+            id ->
+                concat(
+                    put(() -> api.authority((request, by) -> begin(request, by, id))),
+                    patch(() -> asAuthority((request, by) -> change(request, by, id))))),
         api.resource(
             "/v1/imports/{id}/end",
-            id -> post(() -> api.authority((request, by) -> end(request, by, id)))));
+            id -> post(() -> asAuthority((request, by) -> end(request, by, id)))));
   }
 
   private CompletionStage<HttpResponse> begin(Request request, Authority by, String given) {
@@ -107,7 +99,9 @@ public final class ImportEndpoints extends Endpoint {
 
   /** Returns the accounts that may read the room, or empty if it is public. */
   private Optional<List<Long>> members(JsonFields fields) {
-    return fields.has("members") ? Optional.of(accounts(fields, "members")) : Optional.empty();
+    return fields.has("members")
+        ? Optional.of(accounts(fields, "members", MAX_MEMBERS))
+        : Optional.empty();
   }
 
   private CompletionStage<HttpResponse> preview(
@@ -181,11 +175,7 @@ public final class ImportEndpoints extends Endpoint {
     return Stream.concat(
             Stream.of("-imported"),
             IntStream.iterate(2, i -> i + 1).mapToObj(i -> "-imported-" + i))
-        .map(
-            end ->
-                wanted.substring(
-                        0, Math.min(wanted.length(), ChatSyntax.MAX_NAME_CHARACTERS - end.length()))
-                    + end)
+        .map(end -> ChatSyntax.withEnding(wanted, end))
         .filter(isFree)
         .findFirst()
         .orElseThrow();
@@ -201,170 +191,50 @@ public final class ImportEndpoints extends Endpoint {
     return Json.object().put("room", room).put("known", known).put("visible", visible);
   }
 
-  private CompletionStage<Room> room(String id) {
-    return lookups.inDatabase(
-        () -> history.room(id, services.chat().get()),
-        () ->
-            Problem.ofField(
-                ProblemType.UNKNOWN_ROOM,
-                "id",
-                "This import hasn't begun, or its room was deleted since."));
-  }
-
-  private CompletionStage<HttpResponse> add(Request request, Authority by, String given) {
+  private HttpResponse change(Request request, Authority by, String given) {
     String id = Valid.id("id", given);
-    return request
-        .fields("messages", "preview")
-        .thenCompose(
-            fields -> {
-              require(Role.OWNER, by);
-              requireSpace();
-              boolean isPreview = fields.flag("preview");
-              List<JsonFields> messages =
-                  fields.objects(
-                      "messages",
-                      "id",
-                      "user",
-                      "account",
-                      "text",
-                      "replyTo",
-                      "at",
-                      "editedAt",
-                      "pinned",
-                      "reactions",
-                      "files");
-              return room(id)
-                  .thenComposeAsync(
-                      room -> {
-                        Missing missing =
-                            missing(
-                                messages.stream().map(each -> message(by, room, each)).toList());
-                        return isPreview ? answer(preview(by, missing)) : add(request, by, missing);
-                      },
-                      blocking);
-            });
-  }
-
-  private void requireSpace() {
-    if (services.diskIsAlmostFull()) {
-      throw ProblemType.STORAGE_FULL.exception(
-          "The server's disk is almost full. Make room, then repeat the import.");
+    JsonFields fields =
+        ownersFields(request, by, "joined", "notJoined", "admit", "archived", "preview");
+    var joins =
+        new ImportJoins(
+            by.origin(),
+            id,
+            accounts(fields, "joined", ImportJoins.MAX_ACCOUNTS),
+            accounts(fields, "notJoined", ImportJoins.MAX_ACCOUNTS));
+    List<Long> wanted =
+        accounts(fields, "admit", ImportJoins.MAX_ACCOUNTS).stream()
+            .filter(account -> account != by.id())
+            .toList();
+    boolean isPreview = fields.flag("preview");
+    boolean wasArchived = fields.flag("archived");
+    await(consensus.awaitLatest());
+    Room room = await(room(id));
+    List<Long> admitted = query(() -> history.newMembers(room, wanted));
+    boolean archives =
+        wasArchived && !room.isArchived() && query(() -> history.mayArchive(id, room));
+    List<LogCommand> commands = new ArrayList<>();
+    if (!joins.joined().isEmpty() || !joins.notJoined().isEmpty()) {
+      commands.add(joins);
     }
-  }
-
-  /**
-   * What the chat doesn't have yet.
-   *
-   * @param incomplete the ids of messages that are there, but without all accounts, reactions or
-   *     files
-   * @param known how many other messages were sent
-   */
-  private record Missing(List<ImportMessage> messages, List<String> incomplete, int known) {
-    ObjectNode counts() {
-      return Json.object()
-          .put("added", messages.size() - incomplete.size())
-          .put("updated", incomplete.size())
-          .put("known", known);
+    admitted.forEach(account -> commands.add(new ImportMember(by.origin(), id, account)));
+    if (archives) {
+      commands.add(new ArchiveImport(by.origin(), id));
     }
+    ObjectNode body = Json.object().put("archived", archives || room.isArchived());
+    admitted.stream()
+        .flatMap(account -> services.accounts().withId(account).stream())
+        .map(Account::name)
+        .forEach(body.putArray("admitted")::add);
+    return after(request, isPreview ? List.of() : commands, () -> Json.response(body));
   }
 
-  private ObjectNode preview(Authority by, Missing missing) {
-    ObjectNode body = missing.counts();
-    missing.messages().stream()
-        .map(ImportMessage::id)
-        .filter(Predicate.not(Set.copyOf(missing.incomplete())::contains))
-        .forEach(body.putArray("missing")::add);
-    missing.incomplete().forEach(body.putArray("incomplete")::add);
-    missingFiles(by, missing).forEach(body.putArray("missingFiles")::add);
-    return body;
-  }
-
-  private CompletionStage<HttpResponse> add(Request request, Authority by, Missing missing) {
-    // If a file is missing, nothing is imported. Otherwise the client would have to send a message
-    // after later ones.
-    Optional<String> file = missingFiles(by, missing).findFirst();
-    if (file.isPresent()) {
-      throw Rejections.of(Reason.UNKNOWN_FILE, file.get()).asException();
-    }
-    return missing.messages().isEmpty()
-        ? answer(missing.counts())
-        : proposals.submitAsOne(request, missing.messages(), () -> answer(missing.counts()));
-  }
-
-  private ImportMessage message(Authority by, Room room, JsonFields fields) {
-    Map<String, List<Long>> reactions = new LinkedHashMap<>();
-    for (JsonFields reaction : fields.objects("reactions", "emoji", "accounts")) {
-      List<Long> accounts = accounts(reaction, "accounts");
-      if (!accounts.isEmpty()) {
-        reactions.put(Valid.emoji("emoji", reaction.required("emoji")), accounts);
-      }
-    }
-    return new ImportMessage(
-        by.origin(),
-        fields.requiredId("id"),
-        room.name(),
-        room.createdIndex(),
-        fields.name("user"),
-        fields.optional("account").flatMap(services.accounts()::named).map(Account::id),
-        fields.text("text", MAX_TEXT),
-        fields.id("replyTo"),
-        fields.number("at"),
-        fields.has("editedAt") ? fields.number("editedAt") : 0,
-        fields.flag("pinned"),
-        reactions,
-        fields.ids("files", PostFiles.MAX_FILES));
-  }
-
-  /** Leaves out the names that have no account here. */
-  private List<Long> accounts(JsonFields fields, String field) {
-    return fields.ids(field, MAX_MEMBERS).stream()
-        .flatMap(name -> services.accounts().named(name).stream())
-        .map(Account::id)
-        .toList();
-  }
-
-  private Missing missing(List<ImportMessage> messages) {
-    Map<String, ImportHistory.Known> known =
-        history.messages(messages.stream().map(ImportMessage::id).toList());
-    List<ImportMessage> missing = new ArrayList<>();
-    List<String> incomplete = new ArrayList<>();
-    for (ImportMessage message : messages) {
-      ImportHistory.Known there = known.get(message.id());
-      if (there == null) {
-        missing.add(message);
-      } else if (isIncomplete(there, message)) {
-        missing.add(there.files() > 0 ? message.withoutFiles() : message);
-        incomplete.add(message.id());
-      }
-    }
-    return new Missing(missing, incomplete, messages.size() - missing.size());
-  }
-
-  private static boolean isIncomplete(ImportHistory.Known there, ImportMessage message) {
-    int reactions = message.reactions().values().stream().mapToInt(List::size).sum();
-    return !there.deleted()
-        && (message.account().isPresent() && !there.hasAccount()
-            || reactions > there.reactions()
-            || there.files() == 0 && !message.files().isEmpty());
-  }
-
-  private Stream<String> missingFiles(Authority by, Missing missing) {
-    return missing.messages().stream()
-        .flatMap(message -> message.files().stream())
-        .filter(
-            file -> files.find(file, OptionalLong.of(by.id())).filter(Found::isComplete).isEmpty());
-  }
-
-  private CompletionStage<HttpResponse> end(Request request, Authority by, String given) {
+  private HttpResponse end(Request request, Authority by, String given) {
     String id = Valid.id("id", given);
-    return request
-        .optionalFields("members")
-        .thenCompose(
-            fields -> {
-              require(Role.OWNER, by);
-              var command = new EndImport(by.origin(), id, members(fields));
-              return room(id).thenCompose(room -> end(request, room, command));
-            });
+    JsonFields fields = await(request.optionalFields("members"));
+    require(Role.OWNER, by);
+    var command = new EndImport(by.origin(), id, members(fields));
+    Room room = await(room(id));
+    return afterRecount(request, by, () -> await(end(request, room, command)));
   }
 
   private CompletionStage<HttpResponse> end(Request request, Room room, EndImport command) {

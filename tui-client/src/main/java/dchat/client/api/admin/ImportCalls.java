@@ -6,7 +6,7 @@ import dchat.client.api.Reply;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 
-/** The steps of importing a room, by its id in the export. The importer writes their bodies. */
+/** The steps of an import. Rooms have their ids in the export. The importer writes their bodies. */
 public final class ImportCalls {
   private ImportCalls() {}
 
@@ -20,6 +20,23 @@ public final class ImportCalls {
 
   public static Call<Reply> end(String id, JsonNode body) {
     return Call.of("POST", path(id) + "/end", body);
+  }
+
+  public static Call<Reply> change(String id, JsonNode body) {
+    return Call.of("PATCH", path(id), body);
+  }
+
+  /** Reads what the cluster remembers of the people of a chat, such as {@code slack}. */
+  public static Call<Reply> people(String chat) {
+    return Call.of("GET", path(chat) + "/people");
+  }
+
+  public static Call<Reply> chooseAccounts(String chat, JsonNode body) {
+    return Call.of("POST", path(chat) + "/people", body);
+  }
+
+  public static Call<Reply> addDirectMessages(String chat, JsonNode body) {
+    return Call.of("POST", path(chat) + "/direct-messages", body);
   }
 
   private static String path(String id) {

@@ -26,17 +26,27 @@ final class AccountMatches {
   private final Map<String, String> found = new HashMap<>();
 
   private final Set<String> chosenIds = new HashSet<>();
+
+  /** The part of {@link #found} that an owner has decided for this import. */
+  private final Map<String, String> decided = new TreeMap<>();
+
   private final Map<String, List<Person>> contested = new TreeMap<>();
   private final List<String> mistakes = new ArrayList<>();
 
   /**
    * @param accounts all accounts by their keys
+   * @param earlier the accounts that were chosen for earlier imports, by the ids of people
    * @param chosen accounts by names in the other chat; empty for none
    */
   AccountMatches(
-      Collection<Person> people, Map<String, String> accounts, Map<String, String> chosen) {
+      Collection<Person> people,
+      Map<String, String> accounts,
+      Map<String, String> earlier,
+      Map<String, String> chosen) {
     this.people = people;
     this.accounts = accounts;
+    found.putAll(earlier);
+    chosenIds.addAll(earlier.keySet());
     chosen.forEach(this::choose);
     match(people.stream().filter(Person::isActive).toList());
     match(people.stream().filter(person -> !person.isActive()).toList());
@@ -51,9 +61,33 @@ final class AccountMatches {
     } else if (!account.isBlank() && !accounts.containsKey(key(account))) {
       mistakes.add("there is no " + account + "; register that account first");
     } else {
-      found.put(meant.getFirst().id(), accounts.getOrDefault(key(account), ""));
-      chosenIds.add(meant.getFirst().id());
+      decide(meant.getFirst().id(), accounts.getOrDefault(key(account), ""));
     }
+  }
+
+  private void decide(String id, String account) {
+    found.put(id, account);
+    decided.put(id, account);
+    chosenIds.add(id);
+  }
+
+  /**
+   * Records that an account belongs to the active user whom it matches.
+   *
+   * @return false if there is no such user
+   */
+  boolean confirm(String account) {
+    List<Person> owners =
+        people.stream()
+            .filter(person -> person.isActive() || isChosen(person.id()))
+            .filter(person -> account(person.id()).filter(account::equalsIgnoreCase).isPresent())
+            .toList();
+    owners.forEach(person -> decide(person.id(), found.get(person.id())));
+    return !owners.isEmpty();
+  }
+
+  Map<String, String> decided() {
+    return new TreeMap<>(decided);
   }
 
   private List<Person> called(String name) {

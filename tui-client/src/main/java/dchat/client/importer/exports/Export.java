@@ -59,10 +59,12 @@ public final class Export implements AutoCloseable {
     for (String name : candidates) {
       if (isListOfSlack(name)) {
         String root = name.replaceFirst("(?:(?<=^|/)teams/[^/]+/)?[^/]+$", "");
+        people.begin("slack");
         new SlackExport(archive, people, readers, spool, sender).read(root);
         return "Slack";
       }
       if (isMattermost(archive, name)) {
+        people.begin("mattermost");
         new MattermostExport(archive, name, people, readers, spool, sender).read();
         return "Mattermost";
       }

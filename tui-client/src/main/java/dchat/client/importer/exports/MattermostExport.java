@@ -38,6 +38,7 @@ final class MattermostExport {
   private final EmojiNames emoji = new EmojiNames();
   private final Map<String, JsonNode> channels = new LinkedHashMap<>();
   private final MattermostTeams teams;
+  private final Directs directs;
   private final SlackReader slack = new SlackReader(emoji::find);
   private final UsedIds ids = new UsedIds();
   private final Map<String, Spool.Contents> rooms = new HashMap<>();
@@ -55,6 +56,7 @@ final class MattermostExport {
     this.people = people;
     this.spool = spool;
     teams = new MattermostTeams(people, readers);
+    directs = new Directs("mattermost", people, spool);
   }
 
   /** Reads the file twice, because other programs than Mattermost may write users after posts. */
@@ -89,7 +91,7 @@ final class MattermostExport {
   }
 
   private void readList(String line) {
-    if (line.startsWith("{\"type\":\"post\"")) {
+    if (line.startsWith("{\"type\":\"post\"") || line.startsWith("{\"type\":\"direct_post\"")) {
       return;
     }
     Optional<JsonNode> object = parsed(line);
@@ -121,9 +123,15 @@ final class MattermostExport {
     JsonNode post = object.get().path(type);
     long messages = 1L + post.path("replies").size();
     if (type.equals("direct_post")) {
-      spool.omit(Omitted.DIRECT_MESSAGES, messages);
+      Optional<Directs.Direct> direct =
+          directs.of(post.path("channel_members").valueStream().map(JsonNode::asText).toList());
+      if (direct.isPresent()) {
+        addThread(new Destination(direct.get().id(), true, direct.get()::add), post);
+      } else {
+        spool.omit(Omitted.UNKNOWN_PARTICIPANTS, messages);
+      }
     } else if (type.equals("post") && rooms.containsKey(key(post, "channel"))) {
-      add(rooms.get(key(post, "channel")), post);
+      addThread(Destination.of(rooms.get(key(post, "channel"))), post);
     } else if (type.equals("post")) {
       spool.omit(Omitted.UNKNOWN_CHANNELS, messages);
     }
@@ -149,23 +157,24 @@ final class MattermostExport {
               key,
               spool.add(
                   new Room(
-                      ids.unique(Ids.of("mattermost", key.replace('/', '.'))),
-                      room,
-                      text(channel, "team"),
-                      Topics.of(isSimilar ? "" : title, emoji.inText(about)),
-                      teams.readers(channel))));
+                          ids.unique(Ids.of("mattermost", key.replace('/', '.'))),
+                          room,
+                          text(channel, "team"),
+                          Topics.of(isSimilar ? "" : title, emoji.inText(about)),
+                          teams.readers(channel))
+                      .with(teams.joined(channel), channel.path("deleted_at").asLong() > 0)));
         });
   }
 
-  private void add(Spool.Contents room, JsonNode post) throws IOException {
-    Optional<String> id = add(room, post, Optional.empty());
+  private void addThread(Destination room, JsonNode post) throws IOException {
+    String root = add(room, post, Optional.empty()).orElseGet(() -> id(room, post));
     for (JsonNode reply : post.path("replies")) {
-      add(room, reply, id);
+      add(room, reply, Optional.of(new Message.InThread(root, false)));
     }
   }
 
   /** Posts have no ids in the export. */
-  private static String id(Room room, JsonNode post) {
+  private static String id(Destination room, JsonNode post) {
     // Programs may post several messages within a millisecond, and never edit them.
     boolean byProgram = post.path("props").path("from_webhook").asText("").equals("true");
     String key = text(post, "user") + '.' + text(post, "create_at");
@@ -173,7 +182,7 @@ final class MattermostExport {
   }
 
   /** Returns the id, or empty if the post is left out. */
-  private Optional<String> add(Spool.Contents room, JsonNode post, Optional<String> replyTo)
+  private Optional<String> add(Destination room, JsonNode post, Optional<Message.InThread> thread)
       throws IOException {
     if (text(post, "type").startsWith("system_")) {
       spool.omit(Omitted.NOTICES, 1);
@@ -186,21 +195,23 @@ final class MattermostExport {
       spool.omit(Omitted.EMPTY, 1);
       return Optional.empty();
     }
-    String id = ids.unique(id(room.room(), post));
+    String id = ids.unique(id(room, post));
     String program = text(post.path("props"), "override_username");
-    room.add(
-        new Message(
-            id,
-            program.isEmpty()
-                ? people.of(text(post, "user"))
-                : people.of("bot " + program, program),
-            text,
-            at * 1_000,
-            post.path("edit_at").asLong(),
-            replyTo,
-            post.path("is_pinned").asBoolean(),
-            reactions(post.path("reactions")),
-            files.found()));
+    room.sink()
+        .add(
+            new Message(
+                id,
+                program.isEmpty()
+                    ? room.author(people, text(post, "user"))
+                    : people.of("bot " + program, program),
+                text,
+                at * 1_000,
+                post.path("edit_at").asLong(),
+                thread,
+                post.path("is_pinned").asBoolean(),
+                reactions(post.path("reactions"), room),
+                files.found()),
+            text(post, "user"));
     return Optional.of(id);
   }
 
@@ -229,13 +240,13 @@ final class MattermostExport {
     return files;
   }
 
-  private Map<String, List<String>> reactions(JsonNode reactions) {
+  private Map<String, List<String>> reactions(JsonNode reactions, Destination room) {
     Map<String, List<String>> found = new LinkedHashMap<>();
     for (JsonNode reaction : reactions) {
       Reactions.add(
           found,
           emoji.find(text(reaction, "emoji_name")),
-          people.of(text(reaction, "user")),
+          room.author(people, text(reaction, "user")),
           spool);
     }
     return found;

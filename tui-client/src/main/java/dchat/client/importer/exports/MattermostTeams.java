@@ -36,7 +36,7 @@ final class MattermostTeams {
   void addUser(JsonNode user) {
     String name = text(user, "username");
     String realName = (text(user, "first_name") + " " + text(user, "last_name")).strip();
-    people.add(new Person(name, name, List.of(), realName, kind(user)));
+    people.add(new Person(name, name, List.of(), realName, kind(user)), text(user, "email"));
     for (JsonNode team : user.path("teams")) {
       if (!text(team, "roles").contains("team_guest")) {
         teamMembers.computeIfAbsent(text(team, "name"), t -> new LinkedHashSet<>()).add(name);
@@ -60,11 +60,22 @@ final class MattermostTeams {
   /** Returns the accounts that may read a channel, or empty if everybody may. */
   Optional<List<String>> readers(JsonNode channel) {
     String team = text(channel, "team");
-    Set<String> members =
-        channelMembers.getOrDefault(List.of(team, text(channel, "name")), Set.of());
+    Set<String> members = members(channel);
     return text(channel, "type").equals("O")
         ? readers.ofPublic(teams.computeIfAbsent(team, this::team), members)
         : Optional.of(readers.ofPrivate(members));
+  }
+
+  /** Returns the accounts of a channel's members, or empty if the export lists no memberships. */
+  Optional<List<String>> joined(JsonNode channel) {
+    return channelMembers.isEmpty()
+        ? Optional.empty()
+        : Optional.of(people.accounts(members(channel)));
+  }
+
+  private Set<String> members(JsonNode channel) {
+    return channelMembers.getOrDefault(
+        List.of(text(channel, "team"), text(channel, "name")), Set.of());
   }
 
   private Team team(String name) {

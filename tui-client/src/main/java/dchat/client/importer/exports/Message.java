@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param id the same in each export
  * @param atMicros microseconds since 1970
  * @param editedAtMillis 0 if never
- * @param replyTo the id of an earlier message in the same room
+ * @param thread empty unless it is a reply
  * @param reactions accounts by emoji
  * @param files those that the export contains
  */
@@ -20,7 +20,22 @@ record Message(
     String text,
     long atMicros,
     long editedAtMillis,
-    Optional<String> replyTo,
+    Optional<InThread> thread,
     boolean pinned,
     Map<String, List<String>> reactions,
-    List<Attachment> files) {}
+    List<Attachment> files) {
+
+  /**
+   * The thread of a reply.
+   *
+   * @param root the id of its first message, which the export may lack
+   */
+  record InThread(String root, boolean alsoInRoom) {}
+
+  /** Returns this message as one of somebody else, with a text that names the author. */
+  Message quotedBy(People.Author other) {
+    String quoted = author.name() + " wrote:\n" + text;
+    return new Message(
+        id, other, quoted, atMicros, editedAtMillis, thread, pinned, reactions, files);
+  }
+}

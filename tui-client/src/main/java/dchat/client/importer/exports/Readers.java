@@ -21,10 +21,11 @@ public final class Readers {
   /**
    * Who could and couldn't read all public channels of a team.
    *
+   * @param insiders the ids of users of the other chat
    * @param outsiders users of the other chat
    * @param strangers accounts that belong to no user of the other chat
    */
-  private record Circle(Set<String> accounts, List<Person> outsiders, List<String> strangers) {}
+  private record Circle(List<String> insiders, List<Person> outsiders, List<String> strangers) {}
 
   private final People people;
   private final boolean guestsMayRead;
@@ -44,7 +45,7 @@ public final class Readers {
 
   /** Returns the accounts of a private channel's members. */
   List<String> ofPrivate(Collection<String> members) {
-    return members.stream().flatMap(id -> people.reader(id).stream()).distinct().toList();
+    return people.readers(members);
   }
 
   /** Returns the accounts that may read a public channel, or empty if everybody may. */
@@ -65,7 +66,7 @@ public final class Readers {
     }
     excluded.computeIfAbsent(team.name(), name -> new LinkedHashSet<>()).addAll(outside);
     return Optional.of(
-        Stream.concat(circle.accounts().stream(), ofPrivate(members).stream()).distinct().toList());
+        ofPrivate(Stream.concat(circle.insiders().stream(), members.stream()).toList()));
   }
 
   private Circle circle(Team team) {
@@ -80,9 +81,10 @@ public final class Readers {
             .map(Person::id)
             .toList();
     Set<String> ids = new HashSet<>(inside);
-    Set<String> accounts = new LinkedHashSet<>(ofPrivate(inside));
+    Set<String> accounts =
+        new HashSet<>(people.accounts(inside.stream().filter(people::isActiveOrChosen).toList()));
     return new Circle(
-        accounts,
+        inside,
         people.listed().stream().filter(p -> !ids.contains(p.id()) && matters(p)).toList(),
         team.access() == Team.Access.CLOSED
             ? people.strangers().stream().filter(name -> !accounts.contains(name)).toList()

@@ -60,6 +60,9 @@ final class SlackExport {
           "tombstone",
           "unpinned_item");
 
+  /** Replies that were also sent to the channel, as Slack calls them now and did at first. */
+  private static final Set<String> BROADCASTS = Set.of("thread_broadcast", "reply_broadcast");
+
   private static final Pattern UPLOAD =
       Pattern.compile("(?:__uploads/|/attachments/)(F[A-Z0-9]+)[-/][^/]+$");
 
@@ -71,6 +74,7 @@ final class SlackExport {
   private final Spool spool;
   private final Optional<String> sender;
   private final SlackFiles json;
+  private final Directs directs;
   private final EmojiNames emoji = new EmojiNames();
 
   /** The names of the rooms by Slack's ids. */
@@ -89,6 +93,7 @@ final class SlackExport {
     this.spool = spool;
     this.sender = sender;
     json = new SlackFiles(archive, spool);
+    directs = new Directs("slack", people, spool);
   }
 
   /**
@@ -141,7 +146,11 @@ final class SlackExport {
     }
     var workspaces = new SlackWorkspaces(json, people, root);
     for (Channel channel : channels(workspaces.read(paths))) {
-      read(channel);
+      if (channel.entry().kind() == Kind.DIRECT) {
+        readDirect(channel);
+      } else {
+        readRoom(channel);
+      }
     }
     count(workspaces.unassigned(), Omitted.UNKNOWN_CHANNELS);
   }
@@ -157,7 +166,7 @@ final class SlackExport {
           Collections.min(entries, Comparator.comparing(SlackConversation::kind));
       List<String> days = entries.stream().flatMap(each -> each.days().stream()).toList();
       if (entry.kind() == Kind.DIRECT) {
-        count(days, Omitted.DIRECT_MESSAGES);
+        channels.add(new Channel(entry, Optional.empty(), days));
         continue;
       }
       String otherwise = People.valid("room-" + People.valid(entry.id(), "1"), "room");
@@ -182,7 +191,18 @@ final class SlackExport {
     }
   }
 
-  private void read(Channel channel) throws IOException {
+  private void readDirect(Channel channel) throws IOException {
+    Optional<Directs.Direct> direct =
+        channel.days().isEmpty() ? Optional.empty() : directs.of(channel.entry().members());
+    if (direct.isPresent()) {
+      read(
+          channel, new Destination(Ids.of("slack", channel.entry().id()), true, direct.get()::add));
+    } else {
+      count(channel.days(), Omitted.UNKNOWN_PARTICIPANTS);
+    }
+  }
+
+  private void readRoom(Channel channel) throws IOException {
     SlackConversation entry = channel.entry();
     var texts = new SlackReader(new Mentions(entry.id()));
     String name = names.get(entry.id());
@@ -196,24 +216,34 @@ final class SlackExport {
                 entry.name().equalsIgnoreCase(name) ? "" : entry.name(),
                 texts.plain(topic.isBlank() ? text(entry.json().path("purpose"), "value") : topic)),
             channel.members());
+    Optional<List<String>> joined =
+        entry.json().path("members").isArray()
+            ? Optional.of(people.accounts(entry.members()))
+            : Optional.empty();
+    boolean isArchived = entry.json().path("is_archived").asBoolean();
+    read(channel, Destination.of(spool.add(room.with(joined, isArchived))));
+  }
+
+  private void read(Channel channel, Destination room) throws IOException {
+    SlackConversation entry = channel.entry();
+    var texts = new SlackReader(new Mentions(entry.id()));
     Set<String> pinned = new HashSet<>();
     entry.json().path("pins").forEach(pin -> pinned.add(text(pin, "id")));
-    Spool.Contents contents = spool.add(room);
     var ids = new UsedIds();
     for (String day : channel.days()) {
       json.each(
           day,
           message -> {
-            Optional<Message> converted = message(message, room.id(), pinned, texts, ids);
+            Optional<Message> converted = message(message, room, pinned, texts, ids);
             if (converted.isPresent()) {
-              contents.add(converted.get());
+              room.sink().add(converted.get(), text(message, "user"));
             }
           });
     }
   }
 
   private Optional<Message> message(
-      JsonNode message, String room, Set<String> pinned, SlackReader texts, UsedIds ids) {
+      JsonNode message, Destination room, Set<String> pinned, SlackReader texts, UsedIds ids) {
     String subtype = text(message, "subtype");
     if (NOTICES.contains(subtype) || message.path("hidden").asBoolean()) {
       spool.omit(Omitted.NOTICES, 1);
@@ -224,7 +254,7 @@ final class SlackExport {
       return Optional.empty();
     }
     OptionalLong at = micros(message.path("ts"));
-    Attachments files = files(message, room, ids);
+    Attachments files = files(message, room.id(), ids);
     SlackContent content = texts.readWithoutPreviews(message);
     String text = Sanitizer.sendable(files.in(content.text()));
     if (at.isEmpty() || text.isBlank()) {
@@ -233,20 +263,26 @@ final class SlackExport {
     }
     spool.omit(Omitted.INTERACTIVE, content.notShown());
     spool.omit(Omitted.PREVIEWS, content.previews());
-    OptionalLong thread = micros(message.path("thread_ts"));
     return Optional.of(
         new Message(
-            ids.unique(id(room, at.getAsLong())),
-            author(message),
+            ids.unique(id(room.id(), at.getAsLong())),
+            author(message, room),
             text,
             at.getAsLong(),
             micros(message.path("edited").path("ts")).orElse(0) / 1_000,
-            thread.isEmpty() || thread.equals(at)
-                ? Optional.empty()
-                : Optional.of(id(room, thread.getAsLong())),
+            thread(message, room.id()),
             !message.path("pinned_to").isEmpty() || pinned.contains(text(message, "ts")),
-            reactions(message.path("reactions")),
+            reactions(message.path("reactions"), room),
             files.found()));
+  }
+
+  private static Optional<Message.InThread> thread(JsonNode message, String room) {
+    OptionalLong root = micros(message.path("thread_ts"));
+    if (root.isEmpty() || root.equals(micros(message.path("ts")))) {
+      return Optional.empty();
+    }
+    boolean alsoInRoom = BROADCASTS.contains(text(message, "subtype"));
+    return Optional.of(new Message.InThread(id(room, root.getAsLong()), alsoInRoom));
   }
 
   /**
@@ -281,7 +317,7 @@ final class SlackExport {
     }
   }
 
-  private People.Author author(JsonNode message) {
+  private People.Author author(JsonNode message, Destination room) {
     JsonNode profile = message.path("user_profile");
     String bot = text(message, "username") + text(message.path("bot_profile"), "name");
     String user =
@@ -292,7 +328,7 @@ final class SlackExport {
             text(message, "username"),
             text(message.path("bot_profile"), "name"),
             text(message, "bot_id"))
-        : people.of(user, text(profile, "display_name"), text(profile, "name"));
+        : room.author(people, user, text(profile, "display_name"), text(profile, "name"));
   }
 
   /** Somebody may have shared one file in several messages, but here it belongs to a single one. */
@@ -313,12 +349,12 @@ final class SlackExport {
     return files;
   }
 
-  private Map<String, List<String>> reactions(JsonNode reactions) {
+  private Map<String, List<String>> reactions(JsonNode reactions, Destination room) {
     Map<String, List<String>> found = new LinkedHashMap<>();
     for (JsonNode reaction : reactions) {
       Optional<String> picture = emoji.find(text(reaction, "name"));
       for (JsonNode user : reaction.path("users")) {
-        Reactions.add(found, picture, people.of(user.asText()), spool);
+        Reactions.add(found, picture, room.author(people, user.asText()), spool);
       }
     }
     return found;

@@ -52,7 +52,7 @@ public final class Spool implements AutoCloseable {
     void read(int position, List<ObjectNode> parts) throws IOException;
   }
 
-  /** The messages of one room. */
+  /** The messages of one room or direct conversation. */
   public final class Contents {
     private final Room room;
     private long[] times = new long[16];
@@ -135,6 +135,10 @@ public final class Spool implements AutoCloseable {
     json.put("user", message.author().name());
     message.author().account().ifPresent(account -> json.put("account", account));
     json.put("text", text).put("at", message.atMicros() / 1_000);
+    message.thread().ifPresent(thread -> json.put("thread", thread.root()));
+    if (message.thread().filter(Message.InThread::alsoInRoom).isPresent()) {
+      json.put("alsoInRoom", true);
+    }
     if (isFirst) {
       putDetails(json, message);
     }
@@ -143,7 +147,6 @@ public final class Spool implements AutoCloseable {
 
   private static void putDetails(ObjectNode json, Message message) {
     message.files().forEach(file -> json.withArrayProperty("files").add(file.id()));
-    message.replyTo().ifPresent(id -> json.put("replyTo", id));
     if (message.editedAtMillis() > 0) {
       json.put("editedAt", message.editedAtMillis());
     }
@@ -169,6 +172,16 @@ public final class Spool implements AutoCloseable {
   }
 
   public List<Contents> rooms() {
+    return rooms.stream().filter(each -> !each.room.isDirect()).toList();
+  }
+
+  /** Returns the direct conversations that have messages. */
+  public List<Contents> directs() {
+    return rooms.stream().filter(each -> each.room.isDirect() && each.size > 0).toList();
+  }
+
+  /** Returns the rooms and the direct conversations. */
+  public List<Contents> all() {
     return List.copyOf(rooms);
   }
 

@@ -159,7 +159,7 @@ class ExportTest {
                 + " <b> @bob.k #cafe-grosse docs (https://x.org) @here 🎉\",\"at\":1355517523000,"
                 + "\"pinned\":true,\"reactions\":[{\"emoji\":\"👍🏼\",\"accounts\":[\"ANN\"]}]}",
             "{\"id\":\"slack.C1.1355517525.000100\",\"user\":\"bob.k\",\"text\":\"reply\","
-                + "\"at\":1355517525000,\"replyTo\":\"slack.C1.1355517523.000005\","
+                + "\"at\":1355517525000,\"thread\":\"slack.C1.1355517523.000005\","
                 + "\"editedAt\":1355517530000}",
             "{\"id\":\"slack.C1.1355517526.000000\",\"user\":\"Jenkins-CI\",\"text\":\"Build"
                 + " 7\\nfailed\",\"at\":1355517526000}",
@@ -243,14 +243,14 @@ class ExportTest {
     assertThat(messages).hasSize(3);
     assertThat(messages.get(0)).contains("first", "\"editedAt\":1500", "🎉", "\"account\":\"ANN\"");
     assertThat(messages.get(1)).contains("second", "\"pinned\":true");
-    assertThat(messages.get(2)).contains("third", "\"replyTo\":\"mattermost.");
+    assertThat(messages.get(2)).contains("third", "\"thread\":\"mattermost.");
     assertThat(spool.omitted())
         .isEqualTo(
             Map.of(
                 Omitted.DAMAGED, 1L,
                 Omitted.NOTICES, 1L,
                 Omitted.UNKNOWN_CHANNELS, 1L,
-                Omitted.DIRECT_MESSAGES, 1L));
+                Omitted.UNKNOWN_PARTICIPANTS, 1L));
   }
 
   @Test

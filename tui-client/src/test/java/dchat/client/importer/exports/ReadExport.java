@@ -38,14 +38,20 @@ record ReadExport(
       var read =
           new ReadExport(
               export.chat(), new LinkedHashMap<>(), new LinkedHashMap<>(), spool.omitted());
-      for (Spool.Contents room : spool.rooms()) {
+      for (Spool.Contents room : spool.all()) {
         List<ObjectNode> all = new ArrayList<>();
         room.read(0, (position, parts) -> all.addAll(parts));
-        read.rooms().put(room.room().name(), room.room());
-        read.messages().put(room.room().name(), all);
+        read.rooms().put(name(room.room()), room.room());
+        read.messages().put(name(room.room()), all);
       }
       return read;
     }
+  }
+
+  /** A direct conversation is called like {@code @ann,bob}. */
+  private static String name(Room room) {
+    List<String> names = room.participants().stream().map(Room.Participant::name).toList();
+    return room.isDirect() ? "@" + String.join(",", names) : room.name();
   }
 
   /** Returns one field of each message in a room. */
