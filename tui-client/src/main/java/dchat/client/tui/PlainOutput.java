@@ -158,6 +158,7 @@ final class PlainOutput {
       out.println(
           "-- unread: "
               + model.listing().summary()
+              + (model.listing().threads().isEmpty() ? "" : "; /threads lists the threads")
               + (model.hasOwnRooms() && model.listing().mentions() > 0
                   ? "; /activity lists the mentions"
                   : ""));

@@ -14,12 +14,21 @@ import dchat.client.api.Session;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.Part;
+import dchat.client.api.threads.ThreadRef;
 import dchat.client.demo.DemoCluster;
 import dchat.client.fake.ChatInTmux;
 import dchat.client.fake.RealNodes;
 import dchat.client.fake.Tmux;
+import dchat.client.local.NameFile;
+import dchat.client.tui.ChatSession;
+import dchat.client.tui.Host;
+import dchat.client.tui.PlainChat;
+import dchat.client.tui.files.SettingsFile;
+import dchat.client.tui.text.Theme;
+import java.io.ByteArrayInputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -122,6 +131,62 @@ class TerminalIT {
       terminal.awaitPattern("~ you +held").type("/login").press("Enter");
       terminal.awaitText("password of ann>").type("battery staple").press("Enter");
       terminal.awaitPattern("(?m)[0-9:]{5} you +held$");
+    }
+  }
+
+  @Test
+  void the_plain_chat_prints_a_thread_and_replies_there_until_it_is_closed(@TempDir Path state)
+      throws Exception {
+    ConversationId ops = ConversationId.room("ops");
+    try (ClusterClient client = connect()) {
+      say(client, new Command.AddRoom("ops", "gus", ops));
+      say(client, new Command.Say("question", "gus", ops, "disk full?"));
+      say(
+          client,
+          new Command.Say("answer", "gus", ops, "on db1")
+              .in(Optional.of(new ThreadRef("question", false))));
+      var session =
+          new ChatSession(
+              client,
+              Optional.of("pia"),
+              Optional.of(ops),
+              new NameFile(state.resolve("name")),
+              Optional.empty(),
+              new SettingsFile(state.resolve("client.toml"), Theme.NONE),
+              Optional.empty(),
+              Host.NONE);
+      String input =
+          "/thread answer\nlooking\n/also\nfixed\n/close\nlunch?\n/thread unknown\nnever sent\n";
+      var out = new StringWriter();
+
+      int code =
+          PlainChat.run(
+              session,
+              new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)),
+              new PrintWriter(out));
+
+      assertThat(code).as("%s", out).isEqualTo(2);
+      assertThat(out.toString())
+          .containsSubsequence(
+              "-- in the thread of message",
+              "gus: disk full?",
+              "gus: on db1",
+              "-- back in #ops",
+              "-- can't open the thread");
+      assertThat(
+              client
+                  .library()
+                  .replies(ops, "question", new Part.Newest())
+                  .answer()
+                  .orElseThrow()
+                  .replies()
+                  .lines())
+          .extracting(ChatEvent::text)
+          .containsExactly("on db1", "looking", "fixed");
+      assertThat(
+              client.library().readCollapsed(ops, new Part.Newest()).answer().orElseThrow().lines())
+          .extracting(ChatEvent::text)
+          .endsWith("disk full?", "fixed", "lunch?");
     }
   }
 

@@ -19,6 +19,7 @@ import dchat.client.tui.model.Step;
 import dchat.client.tui.model.ThreadChanges;
 import dchat.client.tui.model.ThreadTarget;
 import java.util.Comparator;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Opens and closes the pane of a thread, and moves the keyboard between the two panes. */
@@ -91,22 +92,29 @@ final class ThreadPanes {
       return openNewest(model, picker);
     }
     ConversationId here = model.chat().current();
-    return MessageLink.parse(argument)
-        .map(link -> Step.of(model, new Cmd.FindThread(link)))
-        .or(
-            () ->
-                MessageLinks.last(model.focus(Place.of(here)), argument)
-                    .map(line -> open(model, ThreadTarget.of(here, line).withoutReply(), picker)))
-        .orElseGet(
-            () ->
-                argument.matches("\\p{Graph}+")
-                    ? Step.of(
-                        model,
-                        new Cmd.FindThreadById(conversationOf(model.chat(), argument), argument))
-                    : Step.of(
-                        model.error(
-                            "/thread takes a link, a message's number or id, or the name of"
-                                + " somebody who has written here")));
+    Optional<MessageLink> link = MessageLink.parse(argument);
+    // Without a request, the thread opens before the next key, which is meant for it.
+    Optional<Line> loaded =
+        link.isPresent()
+            ? model.chat().currentRoom().lines().stream()
+                .filter(
+                    line ->
+                        line.isChoosable()
+                            && link.get().base().isEmpty()
+                            && line.index() == link.get().index())
+                .findFirst()
+            : MessageLinks.last(model.focus(Place.of(here)), argument)
+                .or(() -> model.chat().currentRoom().message(argument));
+    if (loaded.isPresent()) {
+      return open(model, ThreadTarget.of(here, loaded.get()).withoutReply(), picker);
+    }
+    if (link.isPresent()) {
+      return Step.of(model, new Cmd.FindThread(link.get()));
+    }
+    return argument.matches("\\p{Graph}+")
+        ? Step.of(model, new Cmd.FindThreadById(conversationOf(model.chat(), argument), argument))
+        : Step.of(
+            model.error("/thread takes a link, a message's number or id, or its author's name"));
   }
 
   /** The plain chat names threads by their ids, also those of other conversations. */

@@ -80,7 +80,7 @@ final class Waiting {
                     model.error(
                         "this belongs to an earlier message; scroll up to it in "
                             + conversation.label()
-                            + " and repeat /edit")));
+                            + ", or open its thread, and repeat /edit")));
   }
 
   /**

@@ -62,6 +62,17 @@ class KeyDecoderTest {
   }
 
   @Test
+  void the_keys_for_threads_are_decoded_in_all_their_forms() {
+    assertThat(feed("\u001bOQ\u001b[12~\u001b[[B\u001b[17~\u0014"))
+        .containsExactly(
+            key(Key.Name.F2),
+            key(Key.Name.F2),
+            key(Key.Name.F2),
+            key(Key.Name.F6),
+            key(Key.control('t')));
+  }
+
+  @Test
   void alt_is_a_letter_or_enter_after_escape() {
     assertThat(feed("\u001ba\u001b\r\u001b1"))
         .containsExactly(

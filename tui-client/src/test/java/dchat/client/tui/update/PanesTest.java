@@ -7,9 +7,11 @@ import dchat.client.api.Outcome;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessageLink;
 import dchat.client.api.threads.ThreadRef;
 import dchat.client.fake.Examples;
 import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Place;
@@ -220,5 +222,31 @@ class PanesTest {
     node.enter("/edit");
     assertThat(c.model.pane().editor().text()).isEqualTo("my words");
     assertThat(c.model.pane().thread()).contains(new ThreadRef(root, true));
+  }
+
+  @Test
+  void a_command_opens_a_loaded_thread_at_once_and_looks_up_any_other() {
+    String elsewhere = node.post("ops", "deploy");
+    node.connect();
+    for (String argument : List.of("bob", root, "" + node.event(root).index())) {
+      c.enter("/thread " + argument);
+      assertThat(c.model.chat().place().thread()).contains(root);
+      c.enter("/close");
+    }
+    c.enter("/thread " + elsewhere).enter("/thread 99");
+    assertThat(c.requested(Cmd.OfMessage.class))
+        .containsExactly(
+            new Cmd.FindThreadById(ConversationId.room("ops"), elsewhere),
+            new Cmd.FindThread(new MessageLink(Optional.empty(), 99)));
+    c.send(new Msg.ThreadFound(new Outcome.Done<>(node.event(elsewhere))));
+    assertThat(c.model.chat().place().key()).isEqualTo("ops/" + elsewhere);
+  }
+
+  @Test
+  void a_password_prompt_outlives_the_thread_in_which_it_was_opened() {
+    node.connect().press(THREAD).enter("/passwd");
+    c.model = Rooms.enter(c.model, ConversationId.room("ops"));
+    c.type("secret");
+    assertThat(c.screen()).doesNotContain("secret").contains("******");
   }
 }

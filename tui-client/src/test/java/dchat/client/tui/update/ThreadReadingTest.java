@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What the reader sees of threads: summaries, unread replies, the list, and ways into them. */
-class ThreadsTest {
+class ThreadReadingTest {
   private static final Key THREAD = Key.control('t');
 
   private final ThreadNode node = new ThreadNode(160, 24);
