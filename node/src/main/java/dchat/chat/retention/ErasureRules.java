@@ -23,7 +23,7 @@ import dchat.chat.file.FileTables;
 import dchat.chat.moderation.AuditLog;
 import dchat.chat.moderation.Moderation;
 import dchat.chat.moderation.PolicyRules;
-import dchat.chat.retention.ExpiryTables.Queue;
+import dchat.chat.retention.ExpiryTables.Timeline;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -259,7 +259,7 @@ public class ErasureRules {
       }
       long before = before(dueAt, days);
       if (oldest.get(room.name()) < before) {
-        erased = erased.and(expiry.eraseOldest(Queue.of(room), before, rest, now.index()));
+        erased = erased.and(expiry.eraseOldest(Timeline.of(room), before, rest, now.index()));
       }
     }
     return announce(erased, now);
@@ -269,27 +269,28 @@ public class ErasureRules {
     OptionalInt days = batch.retention().days(batch.policy());
     return days.isPresent()
         && announce(
-            expiry.eraseOldest(Queue.DIRECT, before(dueAt, days), ErasureTables.PART, now.index()),
+            expiry.eraseOldest(
+                Timeline.DIRECT, before(dueAt, days), ErasureTables.PART, now.index()),
             now);
   }
 
   private boolean eraseAbandonedRoots(Moment now, long dueAt) throws SQLException {
-    Set<Long> keys = expiry.queuesWithRoots();
+    Set<Long> keys = expiry.timelinesWithRoots();
     for (Room room : batch.roomsByAge()) {
       if (keys.contains(room.createdIndex())
           && eraseAbandonedRoots(
-              Queue.of(room), batch.retention().days(room, batch.policy()), now, dueAt)) {
+              Timeline.of(room), batch.retention().days(room, batch.policy()), now, dueAt)) {
         return true;
       }
     }
-    return keys.contains(Queue.DIRECT.key())
-        && eraseAbandonedRoots(Queue.DIRECT, batch.retention().days(batch.policy()), now, dueAt);
+    return keys.contains(Timeline.DIRECT.key())
+        && eraseAbandonedRoots(Timeline.DIRECT, batch.retention().days(batch.policy()), now, dueAt);
   }
 
-  private boolean eraseAbandonedRoots(Queue queue, OptionalInt days, Moment now, long dueAt)
+  private boolean eraseAbandonedRoots(Timeline timeline, OptionalInt days, Moment now, long dueAt)
       throws SQLException {
     return days.isPresent()
-        && announce(expiry.eraseAbandonedRoots(queue, before(dueAt, days), now.index()), now);
+        && announce(expiry.eraseAbandonedRoots(timeline, before(dueAt, days), now.index()), now);
   }
 
   /** Returns the time before which everything has expired. */

@@ -20,7 +20,14 @@ public class EventErasureTables {
   public int erase(String condition, Object... values) throws SQLException {
     String messages = "SELECT log_index FROM chat_event WHERE " + condition;
     eraseChanges(messages, values);
-    delete(List.of("chat_thread.root", "chat_follower.root"), messages, values);
+    delete(
+        List.of(
+            "chat_thread.root",
+            "chat_follower.root",
+            "chat_imported_thread.root",
+            "chat_stale_thread.root"),
+        messages,
+        values);
     return sql.update("DELETE FROM chat_event WHERE " + condition, values);
   }
 

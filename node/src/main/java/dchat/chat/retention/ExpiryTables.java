@@ -27,10 +27,13 @@ public class ExpiryTables {
   /** The present topic of a room stays, however old it is. */
   private static final String EXCEPT_TOPIC = " AND type <> 'room_topic'";
 
-  /** Whether a row of {@code chat_event} has no replies, or only deleted ones. */
+  /**
+   * Whether a row of {@code chat_event} has no replies, or only deleted ones. It doesn't ask the
+   * summary, which lags behind during an import.
+   */
   private static final String IS_UNANSWERED =
-      "NOT EXISTS (SELECT 1 FROM chat_thread t WHERE t.root = chat_event.log_index"
-          + " AND t.replies > 0)";
+      "NOT EXISTS (SELECT 1 FROM chat_event reply WHERE reply.thread = chat_event.log_index"
+          + " AND reply.type = 'chat' AND reply.text IS NOT NULL)";
 
   /**
    * Events that expire in the order of the log.
@@ -39,13 +42,13 @@ public class ExpiryTables {
    * @param start the index after which they begin
    * @param rows their condition in {@code chat_event}
    */
-  record Queue(long key, long start, String rows) {
+  record Timeline(long key, long start, String rows) {
     /** The condition of an index. With any other, SQLite would read the messages of rooms, too. */
-    static final Queue DIRECT = new Queue(-1, 0, "conversation < 0");
+    static final Timeline DIRECT = new Timeline(-1, 0, "conversation < 0");
 
-    static Queue of(Room room) {
+    static Timeline of(Room room) {
       long id = room.createdIndex();
-      return new Queue(id, id, "conversation = " + id + EXCEPT_TOPIC);
+      return new Timeline(id, id, "conversation = " + id + EXCEPT_TOPIC);
     }
   }
 
@@ -84,15 +87,15 @@ public class ExpiryTables {
    * @param max how many of the oldest to look at
    * @param index of the entry that erases
    */
-  Erased eraseOldest(Queue queue, long millis, int max, long index) throws SQLException {
+  Erased eraseOldest(Timeline timeline, long millis, int max, long index) throws SQLException {
     List<Event> oldest =
         sql.list(
             "SELECT log_index, thread, at FROM chat_event WHERE "
-                + queue.rows()
+                + timeline.rows()
                 + " AND log_index > ? ORDER BY log_index LIMIT "
                 + max,
             row -> new Event(row.getLong(1), row.getLong(2), row.getLong(3) < millis),
-            passed(queue));
+            passed(timeline));
     List<Event> due = oldest.stream().filter(Event::isDue).toList();
     if (due.isEmpty()) {
       return Erased.NOTHING;
@@ -103,20 +106,20 @@ public class ExpiryTables {
       erased = erased.and(expire(roots, millis, index));
     }
     List<Long> first = oldest.stream().takeWhile(Event::isDue).map(Event::index).toList();
-    return tidy(queue, erased).and(pass(queue, first));
+    return tidy(timeline, erased).and(pass(timeline, first));
   }
 
-  /** Returns the keys of the queues in which roots may be left behind. */
-  Set<Long> queuesWithRoots() throws SQLException {
+  /** Returns the keys of the timelines in which roots may be left behind. */
+  Set<Long> timelinesWithRoots() throws SQLException {
     return new HashSet<>(sql.list("SELECT conversation FROM chat_expiry", row -> row.getLong(1)));
   }
 
   /** Erases a part of the passed roots whose last replies were deleted before they expired. */
-  Erased eraseAbandonedRoots(Queue queue, long millis, long index) throws SQLException {
+  Erased eraseAbandonedRoots(Timeline timeline, long millis, long index) throws SQLException {
     List<Long> roots =
         sql.list(
             "SELECT log_index FROM chat_event WHERE "
-                + queue.rows()
+                + timeline.rows()
                 + " AND log_index > ? AND log_index <= ? AND at < ? AND "
                 + IS_UNANSWERED
                 + " AND (text IS NOT NULL OR NOT "
@@ -124,10 +127,10 @@ public class ExpiryTables {
                 + ") ORDER BY log_index LIMIT "
                 + ErasureTables.PART,
             row -> row.getLong(1),
-            queue.start(),
-            passed(queue),
+            timeline.start(),
+            passed(timeline),
             millis);
-    return roots.isEmpty() ? Erased.NOTHING : tidy(queue, expire(roots, millis, index));
+    return roots.isEmpty() ? Erased.NOTHING : tidy(timeline, expire(roots, millis, index));
   }
 
   /** Erases those of these events that are from before this time and have no replies. */
@@ -141,23 +144,23 @@ public class ExpiryTables {
   }
 
   /** Takes direct conversations off the lists if nothing is left of them. */
-  private Erased tidy(Queue queue, Erased erased) throws SQLException {
-    if (queue.equals(Queue.DIRECT) && erased.last() > 0) {
+  private Erased tidy(Timeline timeline, Erased erased) throws SQLException {
+    if (timeline.equals(Timeline.DIRECT) && erased.last() > 0) {
       new DirectTables(sql).unlistErased(erased.last());
     }
     return erased;
   }
 
-  private long passed(Queue queue) throws SQLException {
+  private long passed(Timeline timeline) throws SQLException {
     return sql.first(
             "SELECT passed_index FROM chat_expiry WHERE conversation = ?",
             row -> row.getLong(1),
-            queue.key())
-        .orElse(queue.start());
+            timeline.key())
+        .orElse(timeline.start());
   }
 
-  /** Lets the next step begin after the first events of a queue, if any of them has stayed. */
-  private Erased pass(Queue queue, List<Long> first) throws SQLException {
+  /** Lets the next step begin after the first events of a timeline, if any of them has stayed. */
+  private Erased pass(Timeline timeline, List<Long> first) throws SQLException {
     int roots =
         sql.first(
                 "SELECT count(*) FROM chat_event WHERE log_index" + among(first),
@@ -167,7 +170,7 @@ public class ExpiryTables {
       sql.update(
           "INSERT INTO chat_expiry (conversation, passed_index) VALUES (?, ?)"
               + " ON CONFLICT (conversation) DO UPDATE SET passed_index = excluded.passed_index",
-          queue.key(),
+          timeline.key(),
           first.getLast());
     }
     return new Erased(roots, 0);
