@@ -889,7 +889,24 @@ paths:
     post:
       operationId: postByHook
       summary: "Post a message in the format of Slack, Mattermost, Rocket.Chat or Alertmanager"
+      description: >-
+        Messages with the same `thread_key`, `thread_ts` or `groupKey` form a thread. The parameters may also be fields
+        of the body.
       security: []
+      parameters:
+        - {name: thread_key, in: query, description: Any text that names the thread., schema: {type: string}}
+        - name: state
+          in: query
+          description: The state that the first message of the thread shows from now on.
+          schema: {type: string, enum: [firing, resolved]}
+        - name: thread_ts
+          in: query
+          description: The id of a message in the room, to reply to it. Any other value works as a key.
+          schema: {type: string}
+        - name: reply_broadcast
+          in: query
+          description: Whether a reply appears in the room, too.
+          schema: {type: boolean, default: false}
       requestBody:
         required: true
         content:
@@ -898,7 +915,11 @@ paths:
           multipart/form-data: {schema: {type: object, properties: {payload: {type: string}}}}
           text/plain: {schema: {type: string}}
       responses:
-        "200": {description: "`ok`", content: {text/plain: {schema: {type: string}}}}
+        "200":
+          description: "`ok`"
+          headers:
+            X-DChat-Thread: {description: "The id of the thread's first message, for `thread_ts`", schema: {type: string}}
+          content: {text/plain: {schema: {type: string}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/restrictions:
     get:

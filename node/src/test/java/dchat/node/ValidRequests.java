@@ -46,7 +46,7 @@ final class ValidRequests {
       PUT /v1/accounts/.*/(status|pause) | until=<later>
       PUT /v1/groups/.* | name=<new>
       .* /v1/groups/.* | name=<group> add=<account> remove=<account>
-      .* /v1/hooks/.name./.token. | token=<token>
+      .* /v1/hooks/.name./.token. | token=<token> thread_key=<new> thread_ts=<message>
       .* /v1/hooks/.* | name=<hook>
       PUT /v1/imports/.id. | room=<new>
       POST /v1/imports/.id./messages | id=<import> messages!=one messages/id=<new> accounts!=<account>
