@@ -15,7 +15,7 @@ import { SAVED, isSaved } from './saved.js';
 import { dayOf, mentions, momentOf, oneLine, timeOf } from './text.js';
 import { openThread } from '../state/panes.js';
 import { summaryButton, threadNote } from '../threads/summary.js';
-import { hasNew, summaryOf } from '../threads/threads.js';
+import { alertState, hasNew, summaryOf } from '../threads/threads.js';
 
 /** One person's messages within this time are shown without repeating the name. */
 const TOGETHER = 5 * 60_000;
@@ -33,6 +33,7 @@ export const inputsOf = (line, model) => [
   summaryOf(model, line),
   summaryOf(model, line).replies && dayOf(model.now),
   hasNew(model, line),
+  alertState(model, line),
   line.id === openThread(model)?.id,
 ];
 
@@ -78,7 +79,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       h('time', { dateTime: line.at, title: momentOf(line.at) }, timeOf(line.at)),
       !follows && line.member && statusTag(model, line.user),
     ),
-    threadNote(line, actions),
+    threadNote(line, model, actions),
     h(
       'div',
       { class: 'what', dir: 'auto' },

@@ -197,6 +197,8 @@ export class Timeline extends Component {
   /** Only one line at a time shows its actions. */
   activate(event, focus) {
     const row = event.target.closest?.('[data-id]');
+    // Back from the thread, the bar would cover the replies of the message above.
+    if (focus && !isMouse(event) && event.target.closest('[aria-keyshortcuts=t]')) this.setState({ active: null });
     if (!row || focus && event.target.closest('button, a')) return;
     if (focus && !getSelection()?.toString()) row.focus({ preventScroll: true });
     // Its letters are the beginning of a message, until the reader has chosen a message with the keyboard.

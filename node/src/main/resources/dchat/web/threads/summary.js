@@ -10,7 +10,7 @@ import { faceOf } from '../accounts/faces.js';
 import { dayWords, momentOf, oneLine, timeOf } from '../messages/text.js';
 import { h } from '../preact.js';
 import { chatOfDraft, openThread, threadOfDraft } from '../state/panes.js';
-import { hasNew, summaryOf } from './threads.js';
+import { alertState, hasNew, summaryOf } from './threads.js';
 
 /** @param {number} count */
 export const repliesWords = (count) => `${count.toLocaleString('en')} ${count === 1 ? 'reply' : 'replies'}`;
@@ -21,7 +21,8 @@ export const stateTag = (state) =>
 
 /** Returns the parts of a root's line, or null if it has no thread. @param {Line} root @param {Model} model @param {any} actions */
 export function summaryParts(root, model, actions) {
-  const { replies = 0, repliedBy = [], lastReplyAt: at, state } = summaryOf(model, root);
+  const { replies = 0, repliedBy = [], lastReplyAt: at } = summaryOf(model, root);
+  const state = root.thread ? undefined : alertState(model, root);
   if (!replies && !state) return null;
   const names = repliedBy.map((name) => shownName(model, name)).join(', ');
   const faces = repliedBy.map((name) => faceOf(model, name.replace(/^~/, ''), !name.startsWith('~'), actions));
@@ -42,14 +43,15 @@ export function summaryButton(root, model, actions) {
   return parts && h('button', { class: 'replies', onClick: () => actions.openThread(root.id) }, parts);
 }
 
-/** Stands above a reply that is in the room, too. @param {Line} line @param {any} actions */
-export function threadNote(line, actions) {
+/** Stands above a reply that is in the room, too. @param {Line} line @param {Model} model @param {any} actions */
+export function threadNote(line, model, actions) {
   if (!line.alsoInRoom) return null;
   if (actions.thread) return h('small', { class: 'in-thread' }, 'Also sent to the conversation');
   const text = line.root?.text;
   return h(
     'button',
     { class: 'in-thread', onClick: () => actions.openThread(line.thread, line) },
+    stateTag(alertState(model, line)),
     'Replied in a thread: ',
     h('bdi', null, text === undefined ? h('em', null, 'deleted') : oneLine(text)),
   );

@@ -17,7 +17,7 @@ import { Component, h } from '../preact.js';
 import { MAIN, inputId, threadPane } from '../state/panes.js';
 import { IN_THREAD, viewOf } from './replies.js';
 import { repliesWords, stateTag } from './summary.js';
-import { isFollowing, summaryOf } from './threads.js';
+import { alertState, isFollowing, summaryOf } from './threads.js';
 
 /** @extends {Component<Props>} */
 export class ThreadPane extends Component {
@@ -112,7 +112,7 @@ function Header({ model, actions, thread, chat }) {
         'h2',
         { 'aria-level': thread.covers ? 1 : undefined },
         'Thread',
-        root && stateTag(summaryOf(model, root).state),
+        root && stateTag(alertState(model, root)),
       ),
       h(
         'button',

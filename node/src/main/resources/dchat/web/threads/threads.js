@@ -44,6 +44,17 @@ export function summaryOf(model, root) {
   return known && (known.threadVersion ?? 0) > (root.threadVersion ?? 0) ? known : root;
 }
 
+/**
+ * Returns the present state of the alert that a message begins or replies to. Once its root is deleted, the alert goes
+ * on in another thread.
+ *
+ * @param {Model} model @param {Line} line
+ */
+export function alertState(model, line) {
+  const isDeleted = line.root ? line.root.text === undefined : line.deleted;
+  return isDeleted ? undefined : summaryOf(model, line.root ?? line).state;
+}
+
 /** @param {Model} model @param {Summary & {index: number}} [root] */
 export const withSummary = (model, root) =>
   root ? withKnown(model, root.index, { summary: summaryOf(model, root) }) : model;

@@ -162,6 +162,27 @@ public record Line(
             .orElse(quoted));
   }
 
+  /** Returns this reply with a newer summary of its thread, if an alert's state has changed. */
+  Line afterAlert(String rootId, ThreadSummary next) {
+    return root()
+        .filter(root -> root.id().equals(rootId) && root.summary().version() < next.version())
+        .filter(root -> !root.summary().state().equals(next.state()))
+        .map(root -> new ThreadRoot(rootId, root.index(), root.user(), root.text(), next))
+        .map(root -> details(details.in(Threading.replyTo(root))))
+        .orElse(this);
+  }
+
+  /**
+   * Returns the present state of the alert that this message begins or replies to. Once its root is
+   * deleted, the alert goes on in another thread.
+   */
+  public Optional<ThreadSummary.State> alertState() {
+    if (root().isPresent()) {
+      return root().filter(root -> !root.text().isEmpty()).flatMap(root -> root.summary().state());
+    }
+    return summary().state().filter(state -> !isTakenBack());
+  }
+
   /** Returns the root of the thread, if this is a reply. */
   public Optional<ThreadRoot> root() {
     return details.threading().root();

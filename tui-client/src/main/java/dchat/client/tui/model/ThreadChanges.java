@@ -30,7 +30,10 @@ public final class ThreadChanges {
     if (event.type() == ChatEvent.Type.CHAT) {
       threads = threads.change(news.root(), apply);
     }
-    return root(room.threads(threads.remembering(news)), news.root(), news::applyTo);
+    Conversation next = root(room.threads(threads.remembering(news)), news.root(), news::applyTo);
+    return news.summary().state().isPresent()
+        ? next.eachLine(line -> line.afterAlert(news.root(), news.summary()))
+        : next;
   }
 
   /** Applies the answer to a request for replies. Its root is news for the conversation, too. */

@@ -144,6 +144,13 @@ public record Threads(Map<String, ThreadState> states, List<News> recent) {
 
   /** Returns a line of a page after the events that have overtaken that page. */
   Line updated(Line line) {
+    if (line.alertState().isPresent() && line.root().isPresent()) {
+      Line reply = line;
+      for (News news : recent) {
+        reply = reply.afterAlert(news.root(), news.summary());
+      }
+      return reply;
+    }
     return recent.stream()
         .filter(
             news ->

@@ -30,12 +30,15 @@ public final class ThreadRows {
               ? "(also sent to " + label(model, width / 3) + ")"
               : "in the thread of "
                   + excerpt(model, line.root().get().user(), line.root().get().text());
-      return line.isOnlyInThread() || line.isTakenBack()
-          ? List.of()
-          : List.of(
-              Row.of(
-                  " ".repeat(indent) + Grapheme.fit(words, Math.max(4, width - indent)),
-                  Tone.QUIET));
+      List<Row.Span> spans = new ArrayList<>(List.of(new Row.Span(" ".repeat(indent), Tone.QUIET)));
+      // An alert that fired again would otherwise be the room's last word on it.
+      state(line)
+          .filter(span -> !inThread && width - indent > 2 * span.text().length())
+          .ifPresent(spans::add);
+      spans.add(
+          new Row.Span(
+              Grapheme.fit(words, Math.max(4, width - new Row(spans).width())), Tone.QUIET));
+      return line.isOnlyInThread() || line.isTakenBack() ? List.of() : List.of(new Row(spans));
     }
     if (inThread) {
       return List.of(Timeline.rule(" " + count(line.summary()) + " ", width, Tone.QUIET));
@@ -51,7 +54,7 @@ public final class ThreadRows {
   /** Returns an alert's state, and how many replies a root has, when and by whom. */
   public static List<Row.Span> summary(Timeline timeline, Model model, Line root, boolean isNew) {
     ThreadSummary summary = root.summary();
-    List<Row.Span> spans = new ArrayList<>(state(summary).stream().toList());
+    List<Row.Span> spans = new ArrayList<>(state(root).stream().toList());
     if (summary.replies() > 0) {
       String names =
           summary.repliedBy().stream()
@@ -67,9 +70,8 @@ public final class ThreadRows {
     return spans;
   }
 
-  private static Optional<Row.Span> state(ThreadSummary summary) {
-    return summary
-        .state()
+  private static Optional<Row.Span> state(Line line) {
+    return line.alertState()
         .map(
             state ->
                 switch (state) {
@@ -101,7 +103,7 @@ public final class ThreadRows {
                 new Row.Span(" ", Tone.NORMAL)));
     if (root.isPresent()) {
       Line line = root.get();
-      state(line.summary()).ifPresent(spans::add);
+      state(line).ifPresent(spans::add);
       spans.add(
           new Row.Span(
               count(line.summary())

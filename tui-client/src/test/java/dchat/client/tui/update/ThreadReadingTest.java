@@ -70,6 +70,19 @@ class ThreadReadingTest {
   }
 
   @Test
+  void a_reply_in_the_room_shows_the_present_state_until_the_root_is_deleted() {
+    node.states.put(root, ThreadSummary.State.FIRING);
+    node.connect();
+    node.reply(root, "full again", true);
+    assertThat(c.screen()).contains("[FIRING] in the thread of");
+    node.states.put(root, ThreadSummary.State.RESOLVED);
+    node.reply(root, "all is well");
+    assertThat(c.screen()).contains("[RESOLVED] in the thread of").doesNotContain("FIRING");
+    node.delete(root);
+    assertThat(c.screen()).contains("2 replies").doesNotContain("RESOLVED");
+  }
+
+  @Test
   void a_page_that_an_event_has_overtaken_gets_the_newer_summary() {
     replies(12);
     node.connect();
