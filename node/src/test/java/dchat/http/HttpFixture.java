@@ -33,6 +33,7 @@ import dchat.service.MentionResolver;
 import dchat.service.Services;
 import dchat.storage.DataFolder;
 import dchat.storage.NewData;
+import dchat.storage.NodeData;
 import dchat.verification.Verdict;
 import dchat.verification.VerificationStatus;
 import java.io.IOException;
@@ -123,7 +124,7 @@ final class HttpFixture implements AutoCloseable {
   final Optional<AdminToken> adminToken;
 
   private final Services services;
-  private final DataFolder data;
+  private final NodeData data;
   private final ActorTestKit kit;
   private final ActorRef<RaftActor.Command> raftActor;
   private final HttpClient client =
@@ -134,11 +135,10 @@ final class HttpFixture implements AutoCloseable {
   }
 
   /**
-   * @param data is closed with this node
+   * @param data is closed with this node, unless it is on a PostgreSQL server that tests share
    * @param folder contains the admin token
    */
-  HttpFixture(ActorTestKit kit, DataFolder data, Path folder, String... overrides)
-      throws Exception {
+  HttpFixture(ActorTestKit kit, NodeData data, Path folder, String... overrides) throws Exception {
     this.kit = kit;
     this.data = data;
     queries = new PublicHistory(data.chat().reader());
@@ -492,6 +492,8 @@ final class HttpFixture implements AutoCloseable {
     kit.stop(raftActor);
     search.close();
     chat.close();
-    data.close();
+    if (data instanceof DataFolder) {
+      data.close();
+    }
   }
 }

@@ -25,9 +25,13 @@ class ImportedHistoryTest extends HttpTest {
   private Person bob;
   private Person cat;
 
+  HttpFixture fixture() throws Exception {
+    return start();
+  }
+
   @BeforeEach
   void open() throws Exception {
-    start();
+    node = fixture();
     node.apply(new FoundPolicy(Map.of()).encoded());
     owner = Person.registered(node, "ann");
     bob = Person.registered(node, "bob");
