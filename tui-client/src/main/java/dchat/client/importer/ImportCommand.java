@@ -205,6 +205,8 @@ public final class ImportCommand implements Callable<Integer> {
     List<ImportTarget> directs = planDirects(spool, planner, oldest);
     new ImportPlan(out).print(export.chat(), spool, people, targets, files);
     counts.printPlan(out);
+    List<ImportTarget> all = Stream.concat(targets.stream(), directs.stream()).toList();
+    new ImportPlan(out).printUpdates(all);
     warn(targets, people, readers, files);
     warnOfOldMessages(
         tooOld, spool.directs().stream().mapToLong(each -> each.sizeBefore(oldest)).sum());
@@ -222,7 +224,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
     new ImportPeople(requests).remember(people);
     var importer = new Importer(spec, requests, files, counts, memberships);
-    importer.take(Stream.concat(targets.stream(), directs.stream()).toList(), keeps);
+    importer.take(all, keeps);
     importer.takeNames(people, accounts.accounts().orElse(List.of()));
     return ExitCode.OK;
   }

@@ -69,8 +69,9 @@ final class ImportPeople {
               + ImportPlan.count(absent.size(), "person", "people")
               + " without an account: "
               + list(absent, People.Waiting::description, ", "),
-          "The others can read their side already. When these people have registered, import this"
-              + " export again, and confirm their accounts with --confirm.");
+          "Participants with an account can read their side meanwhile. When these people have"
+              + " registered, import this export again, and confirm their accounts with"
+              + " --confirm.");
     }
     List<People.Waiting> late = only(all, one -> one.isActive() && one.account().isPresent());
     if (!late.isEmpty()) {

@@ -73,6 +73,21 @@ final class ImportPlan {
     }
   }
 
+  /** Prints how many of the messages that are here already will change. */
+  void printUpdates(List<ImportTarget> targets) {
+    long updates =
+        targets.stream()
+            .filter(target -> target.rejection().isEmpty())
+            .flatMap(target -> target.gaps().stream())
+            .mapToLong(gaps -> gaps.incomplete().cardinality())
+            .sum();
+    if (updates > 0) {
+      out.printf(
+          "%n%s thread, account, reactions or files.%n",
+          count(updates, "message that is here gets its", "messages that are here get their"));
+    }
+  }
+
   private static String directs(Spool spool) {
     return count(spool.directs().size(), "direct conversation", "direct conversations");
   }

@@ -259,7 +259,7 @@ class ImportIT {
         .doesNotContain("among");
 
     assertThat(runAsAdministrator("--yes", List.of("--confirm=lea", export.toString())))
-        .contains("plans, continues an import, adds lea");
+        .contains("plans, continues an import, adds lea", "2 messages that are here get their");
     assertThat(texts("lea", "/v1/rooms/plans/messages")).containsExactly("among few");
     assertThat(texts("lea", "/v1/dms/bob/messages")).containsExactly("among us");
     eventually(TIMEOUT, () -> assertThat(texts("lea", "/v1/search?q=among")).hasSize(2));
