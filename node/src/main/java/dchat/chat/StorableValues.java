@@ -32,6 +32,8 @@ final class StorableValues {
           "chat_hook_call.hook",
           "chat_hook_holder.hook",
           "chat_hook_target.hook",
+          "chat_hook_thread.hook",
+          "chat_hook_thread.key",
           "chat_imported_person.id",
           "chat_imported_thread.id",
           "chat_invitation.code",
