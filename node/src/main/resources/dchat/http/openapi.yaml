@@ -2685,7 +2685,7 @@ components:
         replies: {type: integer, description: "of a thread, without deleted ones"}
         lastReply: {type: integer, format: int64, description: its index}
         lastReplyAt: {type: string, format: date-time}
-        repliedBy: {type: array, items: {type: string}, description: "up to five names, the latest first"}
+        repliedBy: {type: array, items: {type: string}, description: "up to five names, the latest first; `~` marks a guest or a webhook"}
         state: {type: string, enum: [firing, resolved], description: of an alert}
         threadVersion: {type: integer, format: int64, description: "of two summaries of a thread, the one with the higher version is newer"}
         following: {type: boolean, description: "you follow this root's thread; not in live events"}
@@ -2705,7 +2705,7 @@ components:
         replies: {type: integer, description: "of a thread, without deleted ones"}
         lastReply: {type: integer, format: int64, description: its index}
         lastReplyAt: {type: string, format: date-time}
-        repliedBy: {type: array, items: {type: string}, description: "up to five names, the latest first"}
+        repliedBy: {type: array, items: {type: string}, description: "up to five names, the latest first; `~` marks a guest or a webhook"}
         state: {type: string, enum: [firing, resolved], description: of an alert}
         threadVersion: {type: integer, format: int64, description: "of two summaries of a thread, the one with the higher version is newer"}
     Events:

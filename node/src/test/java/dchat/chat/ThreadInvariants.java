@@ -73,7 +73,8 @@ public final class ThreadInvariants {
     Map<Long, List<Reply>> threads = new TreeMap<>();
     for (Reply reply :
         sql.list(
-            "SELECT thread, log_index, author FROM chat_event WHERE thread IS NOT NULL AND thread"
+            "SELECT thread, log_index, CASE WHEN account IS NULL THEN '~' || author ELSE author END"
+                + " FROM chat_event WHERE thread IS NOT NULL AND thread"
                 + IS_COUNTED
                 + " AND type = 'chat' AND text IS NOT NULL ORDER BY log_index DESC",
             row -> new Reply(row.getLong(1), row.getLong(2), row.getString(3)))) {

@@ -118,7 +118,7 @@ class ImportedHistoryTest extends HttpTest {
         .as("the first reply is the root")
         .containsExactly("o2");
     assertThat(root(bob, OPS, "root").toString())
-        .contains("\"replies\":2", "\"repliedBy\":[\"dan\",\"cat\"]")
+        .contains("\"replies\":2", "\"repliedBy\":[\"~dan\",\"cat\"]")
         .doesNotContain("newReplies");
     assertThat(followed(bob)).containsExactly("root");
     assertThat(followed(cat)).containsExactly("o1", "root");

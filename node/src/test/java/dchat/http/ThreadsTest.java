@@ -157,6 +157,7 @@ class ThreadsTest extends HttpTest {
         chat.ask("guest", "POST", "/chat", body.formatted("bob")), 401, "name-registered");
     done(chat.ask("guest", "POST", "/chat", body.formatted("eve")));
 
+    assertThat(rootFor(ann).path("repliedBy")).hasToString("[\"~eve\"]");
     assertThat(activity(ann)).containsExactly("thread g");
     assertThat(activity(bob)).isEmpty();
     assertThat(activity(carl)).containsExactly("mention g");

@@ -67,12 +67,12 @@ record ImportTables(Statements sql) {
    *
    * @param account the author's; 0 for none
    */
-  record Row(long conversation, String author, long account, String id) {}
+  record Row(long conversation, long account, String id) {}
 
   Optional<Row> row(long message) throws SQLException {
     return sql.first(
-        "SELECT conversation, author, account, id FROM chat_event WHERE log_index = ?",
-        row -> new Row(row.getLong(1), row.getString(2), row.getLong(3), row.getString(4)),
+        "SELECT conversation, account, id FROM chat_event WHERE log_index = ?",
+        row -> new Row(row.getLong(1), row.getLong(2), row.getString(3)),
         message);
   }
 

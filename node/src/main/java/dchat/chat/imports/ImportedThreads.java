@@ -81,7 +81,7 @@ final class ImportedThreads {
       follow(root.index(), root.account(), now);
     }
     if (before.version() < reply) {
-      threads.added(root.index(), row.conversation(), reply, row.author());
+      threads.added(root.index(), row.conversation(), reply);
     } else {
       tables.markStale(root.index());
     }

@@ -51,7 +51,7 @@ public final class ReplyRules {
   public void posted(Message root, boolean alsoInRoom, long index) throws SQLException {
     CommandBatch.Added added = batch.addedAt(index).orElseThrow();
     tables.attach(index, root.index(), alsoInRoom);
-    tables.added(root.index(), added.place().id(), index, added.event().user());
+    tables.added(root.index(), added.place().id(), index);
     announce(added, root, !alsoInRoom);
   }
 

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param replies without deleted ones
  * @param lastReply its log index; 0 if there is none
- * @param authors of the last replies, the latest first
+ * @param authors of the last replies, the latest first; a guest's name begins with {@code ~}
  * @param state of an alert
  * @param version a log index; of two summaries, the one with the higher version is newer
  */

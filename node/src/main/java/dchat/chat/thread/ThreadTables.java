@@ -13,6 +13,9 @@ public record ThreadTables(Statements sql) {
   private static final String REPLIES =
       "chat_event WHERE thread = ? AND type = 'chat' AND text IS NOT NULL";
 
+  /** Somebody else may register a guest's name later, so the two must not look alike. */
+  private static final String AUTHOR = "CASE WHEN account IS NULL THEN '~' ELSE '' END || author";
+
   /** Where a reply is. */
   public record Position(long root, boolean threadOnly) {}
 
@@ -43,7 +46,13 @@ public record ThreadTables(Statements sql) {
   }
 
   /** Counts a reply that is newer than all others of its thread. */
-  public void added(long root, long conversation, long reply, String author) throws SQLException {
+  public void added(long root, long conversation, long reply) throws SQLException {
+    String author =
+        sql.first(
+                "SELECT " + AUTHOR + " FROM chat_event WHERE log_index = ?",
+                row -> row.getString(1),
+                reply)
+            .orElseThrow();
     ThreadSummary before = summary(root, reply);
     List<String> authors =
         Stream.concat(Stream.of(author), before.authors().stream())
@@ -66,9 +75,11 @@ public record ThreadTables(Statements sql) {
     record Author(String name, long replies, long last) {}
     List<Author> authors =
         sql.list(
-            "SELECT author, count(*), max(log_index) FROM "
+            "SELECT "
+                + AUTHOR
+                + ", count(*), max(log_index) FROM "
                 + REPLIES
-                + " GROUP BY author ORDER BY 3 DESC",
+                + " GROUP BY 1 ORDER BY 3 DESC",
             row -> new Author(row.getString(1), row.getLong(2), row.getLong(3)),
             root);
     // The alert goes on in a new thread, so nothing would ever resolve this one.

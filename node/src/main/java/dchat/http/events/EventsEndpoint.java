@@ -202,11 +202,7 @@ public final class EventsEndpoint {
 
   private EventStream.Range range(Request request, QueryParameters parameters) {
     OptionalLong until =
-        switch (parameters.text("follow").orElse("true")) {
-          case "true" -> OptionalLong.empty();
-          case "false" -> OptionalLong.of(feed.last());
-          default -> throw QueryParameters.invalid("follow", "follow must be true or false.");
-        };
+        parameters.flag("follow", true) ? OptionalLong.empty() : OptionalLong.of(feed.last());
     return new EventStream.Range(position(request, parameters.number("after")), until);
   }
 
