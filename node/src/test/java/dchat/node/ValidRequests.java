@@ -50,7 +50,7 @@ final class ValidRequests {
       .* /v1/hooks/.* | name=<hook>
       PUT /v1/imports/.id. | room=<new>
       POST /v1/imports/.id./messages | id=<import> messages!=one messages/id=<new> accounts!=<account>
-      POST /v1/imports/.id./direct-messages | id=slack participants!=one participants/id=U1 participants/account!=<account> user=olga messages!=one messages/id=<new> accounts!=<account>
+      POST /v1/imports/.id./direct-messages | id=slack participants!=one participants/id=U1 account!=<account> user=olga messages!=one messages/id=<new> accounts!=<account>
       .* /v1/imports/.id./people | id=slack people!=one people/id=slack.U1 account!=<account>
       PATCH /v1/imports/.* | id=<imported> joined!=<account> notJoined=<account> admit=<account>
       POST /v1/imports/.* | id=<import>
