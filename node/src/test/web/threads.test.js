@@ -98,12 +98,25 @@ test('a snapshot that is full of replies leaves the room to a page', () => {
 });
 
 test('an alert’s replies in the room have its present state, until the root is deleted', () => {
-  const reports = (index, state, more = {}) => ['chat', reply(index, { root: { ...reply(index).root, state }, ...more })];
-  const states = (model) => [1, 3].map((index) => alertState(model, model.chats['#general'].lines.find((one) => one.index === index)));
+  const reports = (index, state, more = {}) => [
+    'chat',
+    reply(index, { root: { ...reply(index).root, state }, ...more }),
+  ];
+  const states = (model) =>
+    [1, 3].map((index) =>
+      alertState(
+        model,
+        model.chats['#general'].lines.find((one) => one.index === index),
+      ),
+    );
   const [firing] = receive(member(), reports(3, 'firing', { alsoInRoom: true }));
   const [resolved] = receive(firing, reports(4, 'resolved'));
   const [deleted] = receive(resolved, ['message_delete', { index: 5, room: 'general', message: 'm1' }]);
-  assert.deepEqual([firing, resolved, deleted].map(states), [['firing', 'firing'], ['resolved', 'resolved'], [undefined, undefined]]);
+  assert.deepEqual([firing, resolved, deleted].map(states), [
+    ['firing', 'firing'],
+    ['resolved', 'resolved'],
+    [undefined, undefined],
+  ]);
 });
 
 test('the summary with the higher version wins, and a deleted root keeps its thread', () => {

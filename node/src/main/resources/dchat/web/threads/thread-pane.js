@@ -108,12 +108,7 @@ function Header({ model, actions, thread, chat }) {
     h(
       'div',
       { class: 'title' },
-      h(
-        'h2',
-        { 'aria-level': thread.covers ? 1 : undefined },
-        'Thread',
-        root && stateTag(alertState(model, root)),
-      ),
+      h('h2', { 'aria-level': thread.covers ? 1 : undefined }, 'Thread', root && stateTag(alertState(model, root))),
       h(
         'button',
         { class: 'topic', title: 'Go to the first message', onClick: () => actions.dispatch({ type: 'first' }) },
