@@ -34,18 +34,14 @@ public final class UnreadCounts {
    * been shut out. The lower bounds are combined into one, so that the database can use the index.
    */
   private static final String LATER =
-      "chat_event WHERE conversation = c.id AND type = 'chat' AND log_index >"
+      "chat_event WHERE conversation = c.id AND type = 'chat' AND text IS NOT NULL AND log_index >"
           + " (SELECT max(bound) FROM (SELECT coalesce(s.unread_after, :me) AS bound UNION ALL"
           + " SELECT m.marker UNION ALL SELECT "
           + Visibility.MISSED_UNTIL
           + ") AS bounds)";
 
-  /** Programs that know nothing of threads see replies as messages. */
-  private static final String ALL_LATER = LATER + " AND text IS NOT NULL";
-
-  /** The CASE hides its condition, so that SQLite doesn't take the index that has all replies. */
-  private static final String COLLAPSED_LATER =
-      LATER + " AND thread_only IS NULL AND CASE WHEN text IS NULL THEN 0 ELSE 1 END = 1";
+  /** Programs that know nothing of threads see replies as messages, but the clients don't. */
+  private static final String COLLAPSED_LATER = LATER + " AND thread_only IS NULL";
 
   private static final String IS_NEWS =
       "account IS DISTINCT FROM :me AND NOT " + EventRows.IS_IMPORTED;
@@ -67,9 +63,9 @@ public final class UnreadCounts {
 
   private static final String JOINED = Subscriptions.joined(":me");
 
-  private static final String ALL = select(count(ALL_LATER, ":most"), "0", "");
+  private static final String ALL = select(count(LATER, ":most"), "0", "");
 
-  private static final String DIRECT = select(count(ALL_LATER, ":most"), "0", " AND c.id < 0");
+  private static final String DIRECT = select(count(LATER, ":most"), "0", " AND c.id < 0");
 
   private static final String OWN =
       select(

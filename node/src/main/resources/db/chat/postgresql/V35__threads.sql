@@ -8,7 +8,7 @@ ALTER TABLE chat_event ADD COLUMN thread_only BIGINT;
 CREATE INDEX chat_event_by_thread ON chat_event (thread, log_index) WHERE thread IS NOT NULL;
 
 -- A page of a conversation must not walk through the replies between its messages.
-CREATE INDEX chat_collapsed_by_conversation ON chat_event (conversation, log_index, account)
+CREATE INDEX chat_collapsed_by_conversation ON chat_event (conversation, log_index)
   WHERE type = 'chat' AND thread_only IS NULL;
 
 -- A root has a row while it has replies that aren't deleted, or a state.

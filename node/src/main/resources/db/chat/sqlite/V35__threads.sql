@@ -7,8 +7,9 @@ ALTER TABLE chat_event ADD COLUMN thread_only INTEGER;
 
 CREATE INDEX chat_event_by_thread ON chat_event (thread, log_index) WHERE thread IS NOT NULL;
 
--- A page of a conversation must not walk through the replies between its messages.
-CREATE INDEX chat_collapsed_by_conversation ON chat_event (conversation, log_index, account)
+-- A page of a conversation must not walk through the replies between its messages. With more columns, SQLite
+-- would prefer chat_event_by_conversation.
+CREATE INDEX chat_collapsed_by_conversation ON chat_event (conversation, log_index)
   WHERE type = 'chat' AND thread_only IS NULL;
 
 -- A root has a row while it has replies that aren't deleted, or a state.
