@@ -296,8 +296,13 @@ class BrowserIncidentIT {
     assertThat(summary.path("replies").asInt()).isEqualTo(replies.size());
     assertThat(summary.path("lastReply")).isEqualTo(replies.getLast().path("index"));
     assertThat(summary.path("repliedBy"))
+        .map(JsonNode::asText)
         .containsExactlyElementsOf(
-            replies.reversed().stream().map(reply -> reply.path("user")).distinct().toList());
+            replies.reversed().stream()
+                .map(reply -> reply.path("user").asText())
+                .map(name -> name.equals(SENDER) ? "~" + name : name)
+                .distinct()
+                .toList());
   }
 
   private void assertUnread(URI node, String user, int activity, String... threads) {
