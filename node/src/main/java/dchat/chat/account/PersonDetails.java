@@ -124,8 +124,8 @@ public enum PersonDetails {
     @Override
     String query(boolean complete) {
       return "SELECT root AS \"root\", CASE WHEN since IS NOT NULL THEN 'following' END AS"
-                 + " \"state\", marker AS \"marker\" FROM chat_follower WHERE account = :account"
-                 + " ORDER BY root";
+          + " \"state\", marker AS \"marker\" FROM chat_follower WHERE account = :account"
+          + " ORDER BY root";
     }
   },
   SAVED("savedMessages", false) {

@@ -174,7 +174,7 @@ public final class ConversationHistory {
         where.room().isPresent()
             ? ""
             : " AND (text IS NOT NULL OR EXISTS (SELECT 1 FROM chat_thread WHERE root ="
-                  + " log_index))";
+                + " log_index))";
     return page(account, where, request, " AND thread_only IS NULL" + isShown);
   }
 

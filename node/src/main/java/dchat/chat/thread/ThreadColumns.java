@@ -58,7 +58,7 @@ public final class ThreadColumns {
   /** Returns the condition that the reply with this alias has reached the follower {@code f}. */
   static String reaches(String reply) {
     return ("%1$s.log_index > f.since AND %1$s.log_index <= f.last_reply AND %1$s.account IS"
-                + " DISTINCT FROM f.account AND %1$s.type = 'chat' AND %1$s.text IS NOT NULL")
+            + " DISTINCT FROM f.account AND %1$s.type = 'chat' AND %1$s.text IS NOT NULL")
         .formatted(reply);
   }
 
