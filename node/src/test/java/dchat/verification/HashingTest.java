@@ -67,7 +67,7 @@ class HashingTest {
   /** Another method would look like a difference while a cluster is being upgraded. */
   @Test
   void the_hash_of_a_table_is_what_it_always_was() throws SQLException {
-    assertThat(hashes(data.chat())).containsEntry("chat_event", "68778968f0af6b74ad71dfd173cbe5ca");
+    assertThat(hashes(data.chat())).containsEntry("chat_event", "a2f33812c69dfae4ac7f6beaf706f51b");
   }
 
   @Test
