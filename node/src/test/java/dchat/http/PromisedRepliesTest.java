@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,9 +24,6 @@ class PromisedRepliesTest extends HttpTest {
   private static final String PLAIN = "plain-";
   private static final String THREADED = "threaded-";
 
-  /** Three messages, an edit and two deletions. */
-  private static final int EVENTS = 6;
-
   private Person ann;
 
   @Test
@@ -37,14 +35,12 @@ class PromisedRepliesTest extends HttpTest {
     try (EventReader stream = stream()) {
       assertThat(stream.nextChange().type()).isEqualTo("snapshot");
       for (String conversation : CONVERSATIONS) {
-        converse(conversation, PLAIN);
-        converse(conversation, THREADED);
-      }
-      while (live.size() < 2 * CONVERSATIONS.size() * EVENTS) {
-        EventReader.Event event = stream.nextChange();
-        if (event.data().has("type")) {
-          assertThat(event.type()).isEqualTo(event.data().path("type").asText());
-          live.add(event.data());
+        for (String kind : List.of(PLAIN, THREADED)) {
+          for (Supplier<Reply> write : writes(conversation, kind)) {
+            done(write.get());
+            // A stream that lags would get the texts as they are after later writes.
+            live.add(nextMessageEvent(stream));
+          }
         }
       }
     }
@@ -70,16 +66,29 @@ class PromisedRepliesTest extends HttpTest {
     return node.events("/v1/events", "Authorization", "Bearer " + ann.token());
   }
 
-  private void converse(String conversation, String kind) {
+  private static JsonNode nextMessageEvent(EventReader stream) throws IOException {
+    EventReader.Event event = stream.nextChange();
+    while (!event.data().has("type")) {
+      event = stream.nextChange();
+    }
+    assertThat(event.type()).isEqualTo(event.data().path("type").asText());
+    return event.data();
+  }
+
+  /** Returns three messages, an edit and two deletions. */
+  private List<Supplier<Reply>> writes(String conversation, String kind) {
     String prefix = kind + conversation.substring(conversation.lastIndexOf('/') + 1);
     String path = conversation + "/messages/" + prefix;
     String thread = THREADED.equals(kind) ? ",\"thread\":\"" + prefix + "0\"" : "";
-    done(ann.put(path + 0, "{\"text\":\"question\"}"));
-    done(ann.put(path + 1, "{\"text\":\"first\"" + thread + "}"));
-    done(ann.put(path + 2, "{\"text\":\"second\",\"replyTo\":\"" + prefix + "1\"" + thread + "}"));
-    done(ann.patch(path + 2, "{\"text\":\"better\"}"));
-    done(ann.delete(path + 1));
-    done(ann.delete(path + 0));
+    return List.of(
+        () -> ann.put(path + 0, "{\"text\":\"question\"}"),
+        () -> ann.put(path + 1, "{\"text\":\"first\"" + thread + "}"),
+        () ->
+            ann.put(
+                path + 2, "{\"text\":\"second\",\"replyTo\":\"" + prefix + "1\"" + thread + "}"),
+        () -> ann.patch(path + 2, "{\"text\":\"better\"}"),
+        () -> ann.delete(path + 1),
+        () -> ann.delete(path + 0));
   }
 
   private static JsonNode firstAbout(List<JsonNode> events, String id) {
