@@ -32,7 +32,7 @@ export const isSilent = () => Boolean(chosen().off);
 export function pushes({ nodes, model, dispatch }) {
   /** @type {any} */ let waiting = 0;
   const subscribing = later(() => import('./subscription.js'));
-  const renew = async () => (await subscribing()).renew(nodes, model());
+  const renew = async (choice = chosen()) => (await subscribing()).renew(nodes, model(), choice);
 
   /** Whoever uses this browser next must not get the notifications. */
   async function leave() {
@@ -58,8 +58,10 @@ export function pushes({ nodes, model, dispatch }) {
     async notifyMe() {
       const { me } = model();
       if ((await Notification.requestPermission()) === 'granted') {
-        keep('push', me?.token ? { who: me.name } : null);
-        const problem = await renew().catch(() => 'This browser can only notify you while the chat is open.');
+        const choice = me?.token ? { who: me.name } : null;
+        // The dialog shows what is kept, so nothing is kept before the nodes have answered.
+        const problem = await renew(choice ?? {}).catch(() => 'This browser can only notify you while the chat is open.');
+        if (problem || !choice) keep('push', choice);
         if (problem) dispatch({ type: 'set', change: { problem } });
       }
       dispatch({ type: 'dialog', dialog: {} });

@@ -5,16 +5,15 @@ import { api } from '../api/calls.js';
 import { send } from '../api/client.js';
 import { newId } from '../composer/outbox.js';
 import { keep } from '../storage/storage.js';
-import { chosen } from './push.js';
 
 /**
  * Subscribes again if something has changed. Returns why that isn't possible, or an empty text.
  *
  * @param {import('../api/nodes.js').Nodes} nodes @param {import('../state/model.js').Model} model
+ * @param {import('./push.js').Choice} choice
  * @returns {Promise<string>}
  */
-export async function renew(nodes, { me, muted }) {
-  const { who, sent } = chosen();
+export async function renew(nodes, { me, muted }, { who, sent }) {
   if (!me?.token || who !== me.name) return '';
   if (!('PushManager' in window) || !(await navigator.serviceWorker?.getRegistration())) {
     return 'This browser can only notify you while the chat is open.';

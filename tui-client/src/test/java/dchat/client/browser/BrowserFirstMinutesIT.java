@@ -149,8 +149,7 @@ class BrowserFirstMinutesIT {
       }
       page.locator("nav .me").click();
       picture(name, "5-account", page);
-      press(page, "Notify me on this device");
-      assertThat(page.locator("dialog")).containsText("This device notifies you");
+      turnOnNotifications(page);
       picture(name, "6-notifications-on", page);
       Page elsewhere = browser.another(page.context(), service.address());
       page.close();
@@ -164,6 +163,20 @@ class BrowserFirstMinutesIT {
       }
       throw e;
     }
+  }
+
+  /** People close the page as soon as it says that it is done, and it says what it has kept. */
+  private static void turnOnNotifications(Page page) {
+    List<Object> keptBeforeAnswers = new ArrayList<>();
+    page.route(
+        "**/v1/session/push",
+        request -> {
+          keptBeforeAnswers.add(page.evaluate("localStorage.getItem('dchat.push') ?? 'null'"));
+          request.resume();
+        });
+    press(page, "Notify me on this device");
+    assertThat(page.locator("dialog")).containsText("This device notifies you");
+    assertThat(keptBeforeAnswers).startsWith("null", "null");
   }
 
   private void mention(FakePushService service, Page olga, Page elsewhere, String name) {
