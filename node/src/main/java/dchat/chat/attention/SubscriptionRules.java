@@ -48,7 +48,8 @@ public final class SubscriptionRules {
     long account = command.session().account();
     return switch (command) {
       case ReadActivity read ->
-          changed(
+          PreferenceChanges.accept(
+              batch,
               batch.tables().activity().read(account, read.item())
                   || followers.readItem(account, read.item()),
               account,
@@ -61,12 +62,16 @@ public final class SubscriptionRules {
           in(
               star,
               now,
-              place -> changed(tables.star(place, account, star.starred()), account, now));
+              place ->
+                  PreferenceChanges.accept(
+                      batch, tables.star(place, account, star.starred()), account, now));
       case SetLevel set ->
           in(
               set,
               now,
-              place -> changed(tables.setLevel(place, account, set.level()), account, now));
+              place ->
+                  PreferenceChanges.accept(
+                      batch, tables.setLevel(place, account, set.level()), account, now));
       case MarkUnread mark -> in(mark, now, place -> markUnread(mark, place, now));
       case Save save -> in(save, now, place -> save(save, place, now));
     };
@@ -86,17 +91,10 @@ public final class SubscriptionRules {
         : new Rejected(where.room().isPresent() ? Reason.UNKNOWN_ROOM : Reason.UNKNOWN_MESSAGE);
   }
 
-  private ChatResult changed(boolean isChanged, long account, Moment now) throws SQLException {
-    if (isChanged) {
-      batch.tell(batch.tables().preferences().changed(account, now.index()));
-    }
-    return new Accepted(now.index(), !isChanged);
-  }
-
   private ChatResult join(Join command, Place place, Moment now) throws SQLException {
     long account = command.session().account();
     if (tables.hasJoined(place, account) == command.joined()) {
-      return changed(false, account, now);
+      return PreferenceChanges.accept(batch, false, account, now);
     }
     if (place.readers().isPresent() || place.where().name().equals(Room.GENERAL)) {
       return new Rejected(Reason.ROOM_PROTECTED);
@@ -106,7 +104,7 @@ public final class SubscriptionRules {
     } else {
       tables.leave(place, account);
     }
-    return changed(true, account, now);
+    return PreferenceChanges.accept(batch, true, account, now);
   }
 
   private ChatResult markUnread(MarkUnread command, Place place, Moment now) throws SQLException {
@@ -124,7 +122,7 @@ public final class SubscriptionRules {
             batch.tables().memberships().marker(place, account),
             tables.unreadAfter(place, account));
     if (read < command.message()) {
-      return changed(hasItems, account, now);
+      return PreferenceChanges.accept(batch, hasItems, account, now);
     }
     var moved =
         new PersonalEvent.MarkerMoved(
@@ -143,11 +141,11 @@ public final class SubscriptionRules {
     }
     long index = message.get().index();
     if (!command.saved()) {
-      return changed(tables.unsave(index, account), account, now);
+      return PreferenceChanges.accept(batch, tables.unsave(index, account), account, now);
     }
     return tables.countSavedBesides(index, account) >= Save.MAX_SAVED
         ? new Rejected(Reason.SAVED_LIMIT)
-        : changed(tables.save(index, account, now.index()), account, now);
+        : PreferenceChanges.accept(batch, tables.save(index, account, now.index()), account, now);
   }
 
   private boolean mayRead(MessageTables.Message message, long account) throws SQLException {

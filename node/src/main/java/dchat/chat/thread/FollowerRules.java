@@ -2,11 +2,11 @@ package dchat.chat.thread;
 
 import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
+import dchat.chat.attention.PreferenceChanges;
 import dchat.chat.command.AttentionCommand.FollowThread;
 import dchat.chat.command.AttentionCommand.ReadThread;
 import dchat.chat.command.AttentionCommand.ReadThreads;
 import dchat.chat.command.ChatResult;
-import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.Sent;
@@ -62,7 +62,8 @@ public final class FollowerRules {
     if (root.isEmpty()) {
       return new Rejected(Reason.UNKNOWN_THREAD);
     }
-    return changed(
+    return PreferenceChanges.accept(
+        batch,
         command.following()
             ? tables.follow(root.getAsLong(), account, now.index())
             : tables.leave(root.getAsLong(), account, now.index()),
@@ -78,14 +79,16 @@ public final class FollowerRules {
     }
     long marker = Math.min(command.marker(), now.index());
     boolean hadItems = batch.tables().activity().readThread(account, root.getAsLong(), marker);
-    return changed(tables.read(root.getAsLong(), account, marker) || hadItems, account, now);
+    return PreferenceChanges.accept(
+        batch, tables.read(root.getAsLong(), account, marker) || hadItems, account, now);
   }
 
   public ChatResult readAll(ReadThreads command, Moment now) throws SQLException {
     long account = command.session().account();
     long marker = Math.min(command.marker(), now.index());
     boolean hadItems = batch.tables().activity().readThreads(account, marker);
-    return changed(tables.readAll(account, marker) || hadItems, account, now);
+    return PreferenceChanges.accept(
+        batch, tables.readAll(account, marker) || hadItems, account, now);
   }
 
   /** Returns false unless this index stands for an unread thread in the account's activity. */
@@ -102,7 +105,7 @@ public final class FollowerRules {
     tables.follow(root, account, now.index());
     tables.unreadFrom(root, account, reply, now.index());
     batch.tables().activity().unreadInThread(account, root, reply);
-    return changed(true, account, now);
+    return PreferenceChanges.accept(batch, true, account, now);
   }
 
   private OptionalLong root(Sent.InConversation command, String id) throws SQLException {
@@ -113,12 +116,5 @@ public final class FollowerRules {
     return root.isPresent() && batch.tables().messages().mayRead(root.get().index(), account)
         ? OptionalLong.of(root.get().index())
         : OptionalLong.empty();
-  }
-
-  private ChatResult changed(boolean isChanged, long account, Moment now) throws SQLException {
-    if (isChanged) {
-      batch.tell(batch.tables().preferences().changed(account, now.index()));
-    }
-    return new Accepted(now.index(), !isChanged);
   }
 }
