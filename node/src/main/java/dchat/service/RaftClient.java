@@ -72,7 +72,7 @@ final class RaftClient {
     return System.nanoTime() + electionPatience.toNanos();
   }
 
-  /** Asks again as long as nothing was done because there is no leader. */
+  /** Retries a request while it is refused for lack of a leader. */
   <T> CompletionStage<T> whileElecting(
       Supplier<CompletionStage<T>> request, Predicate<T> hadNoLeader, long deadlineNanos) {
     return request

@@ -620,10 +620,10 @@ paths:
         default: {$ref: "#/components/responses/Problem"}
     patch:
       operationId: changeImportedRoom
-      summary: Import who was in a room, and that it was archived (owners)
+      summary: Import a room's members and archived state (owners)
       description: >-
-        Send it after the import of the room has ended. It never undoes what people have done here: who has left stays
-        out, who has read the room stays in, and a room stays open if people have written there or have unarchived it.
+        Send it after the import of the room has ended. It never undoes what people have done here: it doesn't add people
+        who have left or remove those who have read the room, and a room isn't archived if people have written there or have unarchived it.
         Names without an account are ignored.
       security: [{session: []}, {admin: []}]
       requestBody:

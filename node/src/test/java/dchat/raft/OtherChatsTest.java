@@ -13,7 +13,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Which node is told to give up its chat when the leader of another one counts it as a member. */
+/** Tests which node gets the recover command when another chat's leader counts it as a member. */
 @ResourceLock(LogLines.LOGGER)
 class OtherChatsTest extends ReplicaTest {
   private static final String COMMAND = "dchat recover --data data --node http://a";
@@ -65,7 +65,7 @@ class OtherChatsTest extends ReplicaTest {
     }
   }
 
-  /** That voter is told to join this chat. If both did as told, no chat would have a majority. */
+  /** That voter gets the command. If both nodes ran one, neither chat would have a majority. */
   @Test
   void a_node_is_not_told_to_join_a_voter_that_has_left_the_majority() {
     var replica = memberOf(membershipOf(SELF, A, B));

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The rules for who is in an imported room, and for archiving it. An import can be repeated at any
+ * The rules for an imported room's members, and for archiving it. An import can be repeated at any
  * time, so none of them undoes what people have done here.
  */
 final class ImportedRoomRules {

@@ -139,7 +139,7 @@ final class ImportWarnings {
     if (!isUpgraded) {
       warn(
           "Not all nodes run version 0.4.0 yet. Threads become quotes, and direct messages,"
-              + " archiving and who had joined are left out.",
+              + " archiving and the members of public rooms are left out.",
           "Import again after the upgrade to get all of it.");
     }
     if (targets.stream().anyMatch(target -> target.gaps().isEmpty())) {
