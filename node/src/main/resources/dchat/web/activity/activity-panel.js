@@ -10,8 +10,8 @@
 import { shownName, titleOf } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { dayWords, momentOf, oneLine, timeOf } from '../messages/text.js';
-import { Pages } from '../page/forms.js';
-import { Component, h } from '../preact.js';
+import { UnreadList } from '../page/unread-list.js';
+import { h } from '../preact.js';
 import { conversationOf, keyIn } from '../state/conversation.js';
 import { mentionsInAll } from '../state/model.js';
 
@@ -26,45 +26,24 @@ const CAUSES = {
   added: 'added you',
 };
 
-/** @extends {Component<Props, {unread: boolean}>} */
-export class ActivityPanel extends Component {
-  state = { unread: false };
-
-  render() {
-    const { model, actions } = this.props;
-    if (!model.me?.token) return h('div', { class: 'faint' }, 'Sign in to see your mentions and the replies to you.');
-    const { unread } = this.state;
-    const page = (/** @type {number | undefined} */ before) => api.activity({ unread: unread || undefined, before });
-    /** @param {string} label @param {boolean} only */
-    const filter = (label, only) =>
-      h('button', { 'aria-pressed': unread === only, onClick: () => this.setState({ unread: only }) }, label);
-    const count = mentionsInAll(model);
-    const nothing = unread
-      ? 'You have read everything.'
-      : 'Mentions of you, replies to your messages and your threads appear here.';
-    return h(
-      'div',
-      { class: 'activity-list' },
-      h('p', { class: 'filters' }, filter('All', false), filter(count ? `Unread (${count})` : 'Unread', true)),
-      h(Pages, {
-        key: unread,
-        model,
-        actions,
-        call: page(undefined),
-        revision: model.countedAt + model.activityAt,
-        next: (/** @type {{items: Item[], more: boolean}} */ { items, more }) =>
-          more ? page(items.at(-1)?.index) : null,
-        show: (/** @type {{items: Item[]}} */ { items }) =>
-          items.length
-            ? h(
-                'ol',
-                null,
-                items.map((item) => h('li', { key: item.index }, row(item, model, actions))),
-              )
-            : h('p', { class: 'faint' }, nothing),
-      }),
-    );
-  }
+/** @param {Props} props */
+export function ActivityPanel({ model, actions }) {
+  if (!model.me?.token) return h('div', { class: 'faint' }, 'Sign in to see your mentions and the replies to you.');
+  return h(UnreadList, {
+    model,
+    actions,
+    count: mentionsInAll(model),
+    revision: model.countedAt + model.activityAt,
+    call: api.activity,
+    field: 'items',
+    keyOf: (/** @type {Item} */ item) => item.index,
+    cursorOf: (/** @type {Item | undefined} */ item) => item?.index,
+    row: (/** @type {Item} */ item) => row(item, model, actions),
+    nothing: {
+      all: 'Mentions of you, replies to your messages and your threads appear here.',
+      unread: 'You have read everything.',
+    },
+  });
 }
 
 /** @param {Item} item @param {Model} model @param {any} actions */

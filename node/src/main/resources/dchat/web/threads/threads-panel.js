@@ -11,53 +11,32 @@ import { titleOf } from '../accounts/directory.js';
 import { nameTag } from '../accounts/faces.js';
 import { api } from '../api/calls.js';
 import { oneLine } from '../messages/text.js';
-import { Pages } from '../page/forms.js';
 import { badge } from '../page/icons.js';
-import { Component, h } from '../preact.js';
+import { UnreadList } from '../page/unread-list.js';
+import { h } from '../preact.js';
 import { conversationOf, keyIn } from '../state/conversation.js';
 import { summaryParts } from './summary.js';
 
-/** @extends {Component<Props, {unread: boolean}>} */
-export class ThreadsPanel extends Component {
-  state = { unread: false };
-
-  render() {
-    const { model, actions } = this.props;
-    if (!model.me?.token) return h('div', { class: 'faint' }, 'Sign in to follow threads.');
-    const { unread } = this.state;
-    const page = (/** @type {number | undefined} */ before) => api.threads({ unread: unread || undefined, before });
-    /** @param {string} label @param {boolean} only */
-    const filter = (label, only) =>
-      h('button', { 'aria-pressed': unread === only, onClick: () => this.setState({ unread: only }) }, label);
-    const count = model.unreadThreads.length;
-    const nothing = unread
-      ? 'You have read all replies.'
-      : 'Threads appear here when you start one, reply in one, are mentioned in one, or follow one.';
-    // A root may be edited, or lose replies.
-    const revisions = Object.values(model.chats).reduce((sum, chat) => sum + (chat.revision ?? 0), 0);
-    return h(
-      'div',
-      { class: 'activity-list' },
-      h('p', { class: 'filters' }, filter('All', false), filter(count ? `Unread (${count})` : 'Unread', true)),
-      h(Pages, {
-        key: unread,
-        model,
-        actions,
-        call: page(undefined),
-        revision: model.countedAt + revisions,
-        next: (/** @type {{threads: Entry[], more: boolean}} */ { threads, more }) =>
-          more ? page(threads.at(-1)?.root.lastReply) : null,
-        show: (/** @type {{threads: Entry[]}} */ { threads }) =>
-          threads.length
-            ? h(
-                'ol',
-                null,
-                threads.map((entry) => h('li', { key: entry.root.index }, row(entry, model, actions))),
-              )
-            : h('p', { class: 'faint' }, nothing),
-      }),
-    );
-  }
+/** @param {Props} props */
+export function ThreadsPanel({ model, actions }) {
+  if (!model.me?.token) return h('div', { class: 'faint' }, 'Sign in to follow threads.');
+  // A root may be edited, or lose replies.
+  const revisions = Object.values(model.chats).reduce((sum, chat) => sum + (chat.revision ?? 0), 0);
+  return h(UnreadList, {
+    model,
+    actions,
+    count: model.unreadThreads.length,
+    revision: model.countedAt + revisions,
+    call: api.threads,
+    field: 'threads',
+    keyOf: (/** @type {Entry} */ entry) => entry.root.index,
+    cursorOf: (/** @type {Entry | undefined} */ entry) => entry?.root.lastReply,
+    row: (/** @type {Entry} */ entry) => row(entry, model, actions),
+    nothing: {
+      all: 'Threads appear here when you start one, reply in one, are mentioned in one, or follow one.',
+      unread: 'You have read all replies.',
+    },
+  });
 }
 
 /** @param {Entry} entry @param {Model} model @param {any} actions */
