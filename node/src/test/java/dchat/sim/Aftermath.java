@@ -14,6 +14,9 @@ final class Aftermath {
   /** A node's clock may run at half speed. */
   private static final Duration BOUND = Duration.ofSeconds(30);
 
+  /** On slow lines, a stuck leader waits for many long election timeouts. */
+  private static final int ROUND_TRIPS = 200;
+
   private static final Duration SEVERAL_ELECTIONS = Duration.ofSeconds(4);
 
   private final SimulatedCluster cluster;
@@ -91,11 +94,12 @@ final class Aftermath {
   }
 
   private void require(String what, BooleanSupplier condition) {
-    if (!simulation.runUntil(condition, BOUND)) {
+    Duration bound = BOUND.plus(cluster.network().longestRoundTrip().multipliedBy(ROUND_TRIPS));
+    if (!simulation.runUntil(condition, bound)) {
       throw new Violation(
           "expected within %s: %s; but %s"
               .formatted(
-                  BOUND, what, cluster.nodes().stream().map(SimulatedNode::status).toList()));
+                  bound, what, cluster.nodes().stream().map(SimulatedNode::status).toList()));
     }
   }
 }

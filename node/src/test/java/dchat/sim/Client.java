@@ -47,7 +47,7 @@ final class Client {
     this.history = history;
     this.name = name;
     this.random = cluster.simulation().random("client " + name);
-    this.requests = new Requests(cluster.simulation(), name);
+    this.requests = new Requests(cluster.simulation());
     this.readShare = readShare;
     this.maxPaddingBytes = 1 << random.nextInt(12);
     this.maxThinkTime = Duration.ofMillis(4L << random.nextInt(8));
@@ -89,7 +89,7 @@ final class Client {
     requests.<RaftActor.Command, RaftActor.ProposeReply>ask(
         raft.get(),
         replyTo -> new RaftActor.Propose(operation.command(), forward, replyTo),
-        timeout,
+        timeout(),
         reply -> later(Duration.ofMillis(1), () -> onReply(operation, number, reply)));
   }
 
@@ -139,7 +139,7 @@ final class Client {
     requests.<RaftActor.Command, RaftActor.ReadReply>ask(
         raft.get(),
         RaftActor.ReadIndex::new,
-        timeout,
+        timeout(),
         reply -> {
           boolean sameProcess = node.raft().equals(raft);
           if (sameProcess && reply.orElse(null) instanceof RaftActor.ReadReady) {
@@ -164,6 +164,11 @@ final class Client {
   private SimulatedNode anyNode() {
     List<SimulatedNode> nodes = cluster.nodes();
     return nodes.get(random.nextInt(nodes.size()));
+  }
+
+  /** A forwarded command takes two round trips. */
+  private Duration timeout() {
+    return timeout.plus(cluster.network().longestRoundTrip().multipliedBy(2));
   }
 
   private void trace(String text) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
@@ -38,6 +39,9 @@ final class ClusterRun {
   /** Longest time from the last fault until all nodes agree and every client is served. */
   static final Duration RECOVERY_BOUND = Duration.ofSeconds(20);
 
+  /** On slow lines, the bound starts again this often, as long as nodes are catching up. */
+  private static final int MAX_EXTENSIONS = 15;
+
   private static final Config RAFT = ConfigFactory.load().getConfig("dchat.raft");
 
   private final Simulation simulation;
@@ -49,10 +53,13 @@ final class ClusterRun {
   private final Accidents accidents;
   private final Operator operator;
   private final Optional<LonelyChat> lonely;
+  private final Optional<SlowLines> lines;
 
   private ClusterRun(Simulation simulation) {
     this.simulation = simulation;
     this.random = simulation.random("profile");
+    RandomGenerator distance = simulation.random("distance");
+    boolean isFar = distance.nextInt(3) == 0;
     int size = drawSize();
     boolean serialized = random.nextInt(10) == 0;
     UnaryOperator<PeerMessage> wire =
@@ -64,11 +71,16 @@ final class ClusterRun {
             simulation,
             size,
             random.nextInt(4),
-            drawSettings(),
+            drawSettings(isFar),
             wire,
             (node, replyTo) ->
-                SimulatedJournal.create(
-                    simulation, node.disk(), node.bootstrap(), stored, replyTo));
+                SimulatedJournal.create(simulation, node.disk(), node.bootstrap(), stored, replyTo),
+            true);
+    this.lines = isFar ? Optional.of(new SlowLines(cluster)) : Optional.empty();
+    if (distance.nextInt(4) == 0) {
+      cluster.padSnapshots(
+          distance.nextInt(32) * Math.min(cluster.settings().maxBatchBytes(), 2048));
+    }
     this.history = new History(simulation);
     simulation.trace().useHistory(history::events);
     double readShare = random.nextBoolean() ? random.nextDouble() : 0;
@@ -102,6 +114,7 @@ final class ClusterRun {
       cluster.nodes().forEach(SimulatedNode::start);
       accidents.start();
     }
+    lines.ifPresent(SlowLines::start);
     clients.forEach(Client::start);
     faults.start();
     if (random.nextInt(3) > 0 && lonely.isEmpty() && accidents.kind() != Accidents.Kind.SET_BACK) {
@@ -111,6 +124,7 @@ final class ClusterRun {
     accidents.end();
     faults.end();
     operator.end();
+    lines.ifPresent(SlowLines::end);
     Duration recovery = recover();
     checkEnd();
     new Aftermath(cluster).run(history);
@@ -135,12 +149,11 @@ final class ClusterRun {
     Client last = new Client(cluster, history, "last", 0, false);
     long acknowledged = history.acknowledged();
     last.start();
-    boolean served =
-        simulation.runUntil(() -> history.acknowledged() > acknowledged, RECOVERY_BOUND);
+    boolean served = await(() -> history.acknowledged() > acknowledged);
     last.stop();
     clients.forEach(Client::stop);
     lonely.ifPresent(LonelyChat::stop);
-    if (!served || !simulation.runUntil(cluster::isSettled, RECOVERY_BOUND)) {
+    if (!served || !await(cluster::isSettled)) {
       throw new Violation(
           "%s after the last fault, the cluster still %s: %s"
               .formatted(
@@ -149,6 +162,26 @@ final class ClusterRun {
                   cluster.nodes().stream().map(SimulatedNode::status).toList()));
     }
     return Duration.ofNanos(simulation.nowNanos() - began);
+  }
+
+  /** A small window on a slow line takes long for a backlog, but it must never stand still. */
+  private boolean await(BooleanSupplier condition) {
+    for (int extensions = 0; ; extensions++) {
+      long before = progress();
+      if (simulation.runUntil(condition, RECOVERY_BOUND)) {
+        return true;
+      }
+      if (lines.isEmpty() || progress() == before || extensions == MAX_EXTENSIONS) {
+        return false;
+      }
+    }
+  }
+
+  private long progress() {
+    return cluster.nodes().stream()
+        .map(SimulatedNode::state)
+        .mapToLong(state -> state.lastAppliedIndex() + state.receivedBytes())
+        .sum();
   }
 
   private void checkEnd() {
@@ -186,7 +219,7 @@ final class ClusterRun {
   }
 
   /** Usually the defaults; sometimes limits so small that every run reaches them. */
-  private Config drawSettings() {
+  private Config drawSettings(boolean isFar) {
     if (random.nextBoolean()) {
       return RAFT;
     }
@@ -204,7 +237,7 @@ final class ClusterRun {
             replication.max-in-flight-partial-batches = %3$d
             """
                 .formatted(
-                    1 << random.nextInt(6, 12),
+                    1 << random.nextInt(isFar ? 9 : 6, 12),
                     1 << random.nextInt(12, 16),
                     random.nextInt(1, 9),
                     1 << random.nextInt(1, 8),

@@ -7,10 +7,28 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Short texts for the trace. They are the same in every run, so they contain no object's identity.
+ * Short texts for the trace, and sizes for slow lines. The texts are the same in every run, so they
+ * contain no object's identity.
  */
 final class Describe {
+  /** About the size of a heartbeat, with the headers of Artery, TLS and TCP. */
+  private static final int HEADER_BYTES = 250;
+
   private Describe() {}
+
+  /** Estimates the bytes of a message on a line. */
+  static int size(PeerMessage message) {
+    return HEADER_BYTES
+        + switch (message) {
+          case PeerMessage.AppendEntries m ->
+              m.entries().stream().mapToInt(LogEntry::sizeBytes).sum();
+          case PeerMessage.ForwardedProposal m ->
+              m.commands().stream().mapToInt(c -> c.length).sum();
+          case PeerMessage.InstallSnapshot m -> m.data().length;
+          case PeerMessage.Part m -> m.data().length;
+          default -> 0;
+        };
+  }
 
   static String message(PeerMessage message) {
     String head = message.getClass().getSimpleName() + " t" + message.term();

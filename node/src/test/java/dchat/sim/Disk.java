@@ -51,6 +51,7 @@ final class Disk<R> {
   private Speed speed = Speed.fast();
   private boolean full;
   private int mount;
+  private long writes;
   private long lastDoneNanos;
 
   /**
@@ -83,6 +84,11 @@ final class Disk<R> {
   /** Returns what would survive a crash right now. */
   List<R> stored() {
     return stored;
+  }
+
+  /** Returns how many writes were begun. */
+  long writes() {
+    return writes;
   }
 
   /** Replaces the contents with those of an earlier copy. The disk must not be in use. */
@@ -122,6 +128,7 @@ final class Disk<R> {
   }
 
   private void enqueue(List<R> records, Writer writer) {
+    writes++;
     boolean fails = full || random.nextDouble() < speed.failShare();
     pending.add(new Pending<>(records, writer, fails));
     long done = Math.max(lastDoneNanos + 1, simulation.nowNanos() + drawWriteNanos());

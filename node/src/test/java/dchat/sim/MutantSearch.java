@@ -5,15 +5,21 @@ public final class MutantSearch {
   private MutantSearch() {}
 
   /**
-   * @return the seed that failed with its error, or an empty string if none did
+   * Alternates between the seeds from {@code first} on and variations of {@code first}. Any change
+   * to consensus changes the course of a seed, but its kinds of faults still suit the mistake.
+   *
+   * @param runs of each of the two kinds
+   * @return the run that failed with its error, or an empty string if none did
    */
-  public static String search(long first, long end) {
+  public static String search(long first, long runs) {
     try (SimulatedSystem world = SimulatedSystem.start()) {
-      for (long seed = first; seed < end; seed++) {
+      for (int run = 0; run < 2 * runs; run++) {
+        boolean varies = run % 2 == 1;
+        long seed = varies ? SplittableSeed.variation(first, run) : first + run / 2;
         try {
           ClusterRun.run(world, seed, Trace.off());
         } catch (AssertionError | RuntimeException caught) {
-          return "seed " + seed + ": " + caught.getMessage();
+          return "run %d, seed %d: %s".formatted(run + 1, seed, caught.getMessage());
         }
       }
       return "";

@@ -27,7 +27,7 @@ class MutantTest {
   private static final long MAX_SEEDS = 500;
 
   /** About four seconds. */
-  private static final long MANY_SEEDS = 20;
+  private static final long MANY_RUNS = 20;
 
   @TempDir Path classes;
 
@@ -180,19 +180,16 @@ class MutantTest {
     Class<?> search = mutant.load(classes).loadClass(MutantSearch.class.getName());
     long first = FIRST_SEED == 0 ? mutant.foundBefore() : FIRST_SEED;
     String found =
-        (String)
-            search
-                .getMethod("search", long.class, long.class)
-                .invoke(null, first, first + MAX_SEEDS);
-    if (FIRST_SEED != 0 || isSlow(found, first)) {
+        (String) search.getMethod("search", long.class, long.class).invoke(null, first, MAX_SEEDS);
+    if (FIRST_SEED != 0 || isSlow(found)) {
       System.out.println("mutant '" + mutant + "', searched from seed " + first + ": " + found);
     }
     assertThat(found).as(mutant + ", found within " + MAX_SEEDS + " seeds").isNotEmpty();
   }
 
   /** Returns whether the search should start at another seed. */
-  private static boolean isSlow(String found, long first) {
+  private static boolean isSlow(String found) {
     return !found.isEmpty()
-        && Long.parseLong(found.replaceFirst("(?s)seed (\\d+): .*", "$1")) - first > MANY_SEEDS;
+        && Long.parseLong(found.replaceFirst("(?s)run (\\d+), .*", "$1")) > MANY_RUNS;
   }
 }

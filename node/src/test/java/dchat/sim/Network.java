@@ -1,16 +1,19 @@
 package dchat.sim;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
- * A simulated network, which may deliver messages late, twice, out of order or not at all.
+ * A simulated network, which may deliver messages late, twice, out of order or not at all. A link
+ * may also have a slow {@link Line}, whose delays come on top.
  *
  * @param <M> the type of message
  */
@@ -48,24 +51,46 @@ final class Network<M> {
 
   private record Link(String from, String to) {}
 
+  /** The messages on a slow line. The queue has no limit. */
+  private static final class Traffic {
+    private Line line;
+    private long busyUntilNanos;
+    private long lastArrivalNanos;
+    private long bytes;
+  }
+
   private final Simulation simulation;
   private final RandomGenerator random;
   private final UnaryOperator<M> wire;
   private final Function<M, String> text;
+  private final ToIntFunction<M> size;
+  private final Map<Link, Traffic> lines = new HashMap<>();
   private final Map<String, Consumer<M>> inboxes = new HashMap<>();
   private final Map<Link, Long> lastArrivals = new HashMap<>();
   private final Set<Link> cut = new HashSet<>();
   private Conditions conditions = Conditions.good();
+  private Duration longestRoundTrip = Duration.ZERO;
   private long delivered;
   private long lost;
+
+  /** Creates a network whose messages need no bandwidth. */
+  Network(Simulation simulation, UnaryOperator<M> wire, Function<M, String> text) {
+    this(simulation, wire, text, message -> 0);
+  }
 
   /**
    * @param wire transforms each message on its way, for example by a serializer and back
    * @param text formats messages for the trace
+   * @param size returns the bytes of a message
    */
-  Network(Simulation simulation, UnaryOperator<M> wire, Function<M, String> text) {
+  Network(
+      Simulation simulation,
+      UnaryOperator<M> wire,
+      Function<M, String> text,
+      ToIntFunction<M> size) {
+    this.size = size;
     this.simulation = simulation;
-    this.random = simulation.random("network");
+    this.random = simulation.varyingRandom("network");
     this.wire = wire;
     this.text = text;
   }
@@ -77,6 +102,23 @@ final class Network<M> {
 
   Conditions conditions() {
     return conditions;
+  }
+
+  /** Sets the line of one direction. Messages under way keep their time of arrival. */
+  void setLine(String from, String to, Line line) {
+    lines.computeIfAbsent(new Link(from, to), link -> new Traffic()).line = line;
+    longestRoundTrip =
+        lines.values().stream().map(t -> t.line.roundTrip()).max(Duration::compareTo).orElseThrow();
+    simulation.trace().line(() -> "line " + from + " -> " + to + " " + line);
+  }
+
+  Duration longestRoundTrip() {
+    return longestRoundTrip;
+  }
+
+  /** Returns how many bytes were sent on a slow line. */
+  long sentBytes(String from, String to) {
+    return lines.get(new Link(from, to)).bytes;
   }
 
   /** Delivers messages for {@code node} to {@code inbox} from now on. */
@@ -128,12 +170,28 @@ final class Network<M> {
 
   private void deliverLater(String from, String to, M message) {
     Link link = new Link(from, to);
-    long arrival = simulation.nowNanos() + drawDelay();
+    long arrival = crossLine(link, message) + drawDelay();
     if (conditions.inOrder()) {
       arrival = Math.max(arrival, lastArrivals.getOrDefault(link, 0L) + 1);
       lastArrivals.put(link, arrival);
     }
     simulation.after(arrival - simulation.nowNanos(), () -> arrive(link, message));
+  }
+
+  /** Returns when the message reaches the end of the link's line; at once if it has none. */
+  private long crossLine(Link link, M message) {
+    Traffic traffic = lines.get(link);
+    if (traffic == null) {
+      return simulation.nowNanos();
+    }
+    int bytes = size.applyAsInt(message);
+    traffic.bytes += bytes;
+    traffic.busyUntilNanos =
+        Math.max(traffic.busyUntilNanos, simulation.nowNanos())
+            + traffic.line.transmissionNanos(bytes);
+    long arrival = traffic.busyUntilNanos + traffic.line.drawTravelNanos(bytes, random);
+    traffic.lastArrivalNanos = Math.max(traffic.lastArrivalNanos, arrival);
+    return traffic.lastArrivalNanos;
   }
 
   private long drawDelay() {

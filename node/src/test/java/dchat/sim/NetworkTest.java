@@ -18,10 +18,11 @@ import org.junit.jupiter.api.Timeout;
 class NetworkTest {
   private static final SimulatedSystem WORLD = SimulatedSystem.start();
   private static final int COUNT = 1_000;
+  private static final int BYTES = 1_000;
 
   private final Simulation simulation = Simulation.begin(WORLD, 1, Trace.off());
   private final Network<Integer> network =
-      new Network<>(simulation, UnaryOperator.identity(), Object::toString);
+      new Network<>(simulation, UnaryOperator.identity(), Object::toString, message -> BYTES);
   private final List<Integer> arrived = new ArrayList<>();
 
   @AfterEach
@@ -74,6 +75,28 @@ class NetworkTest {
     assertThat(arrived.size()).isLessThan(COUNT);
     simulation.runFor(Duration.ofSeconds(5));
     assertThat(arrived).hasSize(COUNT);
+  }
+
+  @Test
+  void a_slow_line_takes_half_a_round_trip_and_queues_what_exceeds_its_bandwidth() {
+    network.setLine("a", "b", Line.of(200, 1));
+    network.attach("b", arrived::add);
+    all().forEach(n -> network.send("a", "b", n));
+    simulation.runFor(Duration.ofMillis(107));
+    assertThat(arrived).isEmpty();
+    simulation.runFor(Duration.ofMillis(800));
+    assertThat(arrived).hasSize(100);
+  }
+
+  @Test
+  void a_lost_packet_holds_up_later_messages_and_loses_none() {
+    network.setLine("a", "b", Line.of(100, 1_000).withNoise(Duration.ofMillis(20), 0.02));
+    network.attach("b", arrived::add);
+    all().forEach(n -> network.send("a", "b", n));
+    simulation.runFor(Duration.ofMillis(300));
+    assertThat(arrived).hasSizeLessThan(COUNT / 2);
+    simulation.runFor(Duration.ofSeconds(10));
+    assertThat(arrived).containsExactlyElementsOf(all());
   }
 
   @Test

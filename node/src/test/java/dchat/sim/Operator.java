@@ -35,7 +35,7 @@ final class Operator {
     this.mayRemove = mayRemove;
     this.simulation = cluster.simulation();
     this.random = simulation.random("operator");
-    this.requests = new Requests(simulation, "operator");
+    this.requests = new Requests(simulation);
     this.maxPauseNanos = Duration.ofMillis(500L << random.nextInt(5)).toNanos();
   }
 

@@ -4,9 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.pekko.actor.ActorPath;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Sends requests to actors and receives their replies in virtual time. Pekko's own ask pattern
@@ -14,61 +13,66 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  */
 final class Requests {
   private final Simulation simulation;
-  private final String sender;
-  private int count;
 
-  /**
-   * @param sender names the actors that receive the replies
-   */
-  Requests(Simulation simulation, String sender) {
+  Requests(Simulation simulation) {
     this.simulation = simulation;
-    this.sender = sender;
   }
 
   /**
    * Sends a message that contains a reference for the reply.
    *
-   * @param onReply called in the step in which the reply arrives, or with an empty value after the
-   *     timeout
+   * @param onReply called right after the step that sends the reply, or with an empty value after
+   *     the timeout
    */
   <Q, A> void ask(
       ActorRef<Q> actor,
       Function<ActorRef<A>, Q> request,
       Duration timeout,
       Consumer<Optional<A>> onReply) {
-    Request<A> open = new Request<>(simulation, onReply);
-    ActorRef<A> replyTo = simulation.spawn(open.behavior(), "ask." + sender + "-" + ++count);
-    open.actor = replyTo;
-    simulation.after(timeout.toNanos(), () -> open.end(Optional.empty()));
-    actor.tell(request.apply(replyTo));
+    actor.tell(request.apply(new ReplyTo<>(timeout, onReply)));
   }
 
-  /** A request that ends with the reply or the timeout, whichever comes first. */
-  private static final class Request<A> {
-    private final Simulation simulation;
+  /**
+   * Ends with the reply or the timeout, whichever comes first. It isn't an actor, because starting
+   * and stopping one costs as much as a commit.
+   */
+  private final class ReplyTo<A> implements ActorRef<A> {
+    private static final long serialVersionUID = 1L;
+
     private final Consumer<Optional<A>> onReply;
-    private ActorRef<A> actor;
-    private boolean ended;
+    private final EventLoop.Timer timeout;
 
-    private Request(Simulation simulation, Consumer<Optional<A>> onReply) {
-      this.simulation = simulation;
+    private ReplyTo(Duration limit, Consumer<Optional<A>> onReply) {
       this.onReply = onReply;
+      this.timeout = simulation.startTimer(limit.toNanos(), () -> onReply.accept(Optional.empty()));
     }
 
-    private Behavior<A> behavior() {
-      return Behaviors.receiveMessage(
-          reply -> {
-            end(Optional.of(reply));
-            return Behaviors.same();
-          });
-    }
-
-    private void end(Optional<A> reply) {
-      if (!ended) {
-        ended = true;
-        simulation.stop(actor);
-        onReply.accept(reply);
+    @Override
+    public void tell(A reply) {
+      if (timeout.cancel()) {
+        simulation.after(0, () -> onReply.accept(Optional.of(reply)));
       }
+    }
+
+    @Override
+    public <U extends A> ActorRef<U> narrow() {
+      return unsafeUpcast();
+    }
+
+    @SuppressWarnings("unchecked")
+    @Override
+    public <U> ActorRef<U> unsafeUpcast() {
+      return (ActorRef<U>) this;
+    }
+
+    @Override
+    public ActorPath path() {
+      return simulation.world().pekko().deadLetters().path();
+    }
+
+    @Override
+    public int compareTo(ActorRef<?> other) {
+      return path().compareTo(other.path());
     }
   }
 }

@@ -43,11 +43,13 @@ final class SimulatedCluster {
   private final Map<NodeId, SimulatedNode> nodes = new LinkedHashMap<>();
   private final Journals journals;
   private final RandomGenerator failures;
+  private final boolean hasQuirks;
 
   /** The share of AppendEntries that make their Replicator fail. */
   private final double replicatorFailShare;
 
   private CrashPointListener listener = (node, crashPoint) -> {};
+  private int snapshotPadding;
   private boolean wasSetBack;
   private boolean areRulesSuspended;
   private Optional<NodeId> losingEntries = Optional.empty();
@@ -56,6 +58,8 @@ final class SimulatedCluster {
    * @param spares how many more nodes can be added
    * @param raftConfig the section {@code dchat.raft}
    * @param wire transforms each message on its way
+   * @param hasQuirks whether clocks run at wrong rates, replicators fail and watches give false
+   *     alarms
    */
   SimulatedCluster(
       Simulation simulation,
@@ -63,14 +67,16 @@ final class SimulatedCluster {
       int spares,
       Config raftConfig,
       UnaryOperator<PeerMessage> wire,
-      Journals journals) {
+      Journals journals,
+      boolean hasQuirks) {
     this(
         simulation,
         IntStream.rangeClosed(1, size).mapToObj(SimulatedCluster::name).toList(),
         IntStream.rangeClosed(size + 1, size + spares).mapToObj(SimulatedCluster::name).toList(),
         RaftSettings.from(raftConfig),
-        new Network<>(simulation, wire, Describe::message),
-        journals);
+        new Network<>(simulation, wire, Describe::message, Describe::size),
+        journals,
+        hasQuirks);
   }
 
   private SimulatedCluster(
@@ -79,14 +85,17 @@ final class SimulatedCluster {
       List<NodeId> spares,
       RaftSettings settings,
       Network<PeerMessage> network,
-      Journals journals) {
+      Journals journals,
+      boolean hasQuirks) {
+    this.hasQuirks = hasQuirks;
     this.simulation = simulation;
     this.settings = settings;
     this.journals = journals;
     this.failures = simulation.random("failures of replicators");
-    this.replicatorFailShare = failures.nextInt(4) == 0 ? failures.nextDouble(0.05) : 0;
+    this.replicatorFailShare =
+        hasQuirks && failures.nextInt(4) == 0 ? failures.nextDouble(0.05) : 0;
     this.network = network;
-    this.watches = new Watches(simulation);
+    this.watches = new Watches(simulation, hasQuirks);
     Membership bootstrap =
         new Membership(founders.stream().map(id -> Member.voter(id, addressOf(id))).toList());
     founders.forEach(id -> nodes.put(id, new SimulatedNode(this, id)));
@@ -107,7 +116,7 @@ final class SimulatedCluster {
   SimulatedCluster begunAloneBy(NodeId founder) {
     nodes.put(founder, new SimulatedNode(this, founder));
     return new SimulatedCluster(
-        simulation, List.of(founder), List.of(), settings, network, journals);
+        simulation, List.of(founder), List.of(), settings, network, journals, hasQuirks);
   }
 
   Simulation simulation() {
@@ -116,6 +125,25 @@ final class SimulatedCluster {
 
   RaftSettings settings() {
     return settings;
+  }
+
+  boolean hasQuirks() {
+    return hasQuirks;
+  }
+
+  int snapshotPadding() {
+    return snapshotPadding;
+  }
+
+  /** Makes the snapshots of all nodes larger by that many bytes. */
+  void padSnapshots(int bytes) {
+    snapshotPadding = bytes;
+    nodes().forEach(node -> node.state().setPadding(bytes));
+  }
+
+  /** Returns the names of all nodes, spare ones too. */
+  List<String> names() {
+    return nodes.keySet().stream().map(NodeId::value).toList();
   }
 
   static String addressOf(NodeId id) {

@@ -61,7 +61,8 @@ final class SimulatedNode {
     this.id = id;
     Simulation simulation = cluster.simulation();
     this.random = simulation.random("node " + id);
-    this.clock = new NodeClock(simulation, random.nextLong(-1L << 40, 1L << 40), drawRate(random));
+    long offsetNanos = random.nextLong(-1L << 40, 1L << 40);
+    this.clock = new NodeClock(simulation, offsetNanos, cluster.hasQuirks() ? drawRate(random) : 1);
   }
 
   /** Nothing important may depend on a correct clock. */
@@ -87,6 +88,7 @@ final class SimulatedNode {
             events -> cluster.check(safety -> safety.onStored(id, events)),
             Describe::events);
     state = new SimulatedStateMachine(random);
+    state.setPadding(cluster.snapshotPadding());
     cluster.check(safety -> safety.onNew(id));
     cluster.simulation().trace().line(() -> id + " is installed");
   }
@@ -218,7 +220,7 @@ final class SimulatedNode {
             transport(incarnation),
             clock,
             new AgreedClock(clock, clock),
-            cluster.simulation().random(id + " start " + starts),
+            cluster.simulation().varyingRandom(id + " start " + starts),
             now -> onStatus(incarnation, now),
             RaftMeter.NONE);
     incarnation.guardian =

@@ -35,6 +35,8 @@ final class SimulatedStateMachine implements StateMachine {
   private Optional<String> history = Optional.empty();
   private Optional<byte[]> label = Optional.empty();
   private double failShare;
+  private int paddingBytes;
+  private long receivedBytes;
 
   SimulatedStateMachine(RandomGenerator random) {
     this.random = random;
@@ -49,12 +51,23 @@ final class SimulatedStateMachine implements StateMachine {
     copy.positions.putAll(positions);
     copy.history = history;
     copy.label = label;
+    copy.paddingBytes = paddingBytes;
     return copy;
   }
 
   /** Sets the share of operations that fail, 0 to 1. */
   void setFailShare(double share) {
     failShare = share;
+  }
+
+  /** Makes snapshots larger by that many bytes, and their chunks as large as allowed. */
+  void setPadding(int bytes) {
+    paddingBytes = bytes;
+  }
+
+  /** Returns how many bytes of snapshots have arrived. */
+  long receivedBytes() {
+    return receivedBytes;
   }
 
   /** Returns the ids of the commands that took effect, by index. */
@@ -150,11 +163,12 @@ final class SimulatedStateMachine implements StateMachine {
     text.append(' ').append(position.timestampMillis());
     text.append(' ').append(history.orElseThrow()).append('\n');
     effects.forEach((index, id) -> text.append(index + " " + id + "\n"));
+    text.repeat('\n', paddingBytes);
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
   private void decode(byte[] bytes) {
-    String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n");
+    String[] lines = new String(bytes, StandardCharsets.UTF_8).stripTrailing().split("\n");
     String[] head = lines[0].split(" ");
     Position position =
         new Position(Long.parseLong(head[0]), Long.parseLong(head[1]), Long.parseLong(head[2]));
@@ -191,7 +205,7 @@ final class SimulatedStateMachine implements StateMachine {
       if (read == bytes.length) {
         return Optional.empty();
       }
-      int part = 1 + random.nextInt(Math.max(1, bytes.length / 3));
+      int part = paddingBytes > 0 ? maxBytes : 1 + random.nextInt(Math.max(1, bytes.length / 3));
       int end = Math.min(bytes.length, read + Math.min(maxBytes, part));
       byte[] chunk = Arrays.copyOfRange(bytes, read, end);
       read = end;
@@ -209,6 +223,7 @@ final class SimulatedStateMachine implements StateMachine {
     public void write(byte[] chunk) {
       failSometimes();
       received.writeBytes(chunk);
+      receivedBytes += chunk.length;
     }
 
     @Override

@@ -39,7 +39,7 @@ final class Simulation implements AutoCloseable {
     this.seed = seed;
     this.trace = trace;
     this.seeds = new SplittableSeed(seed);
-    this.picks = random("picks");
+    this.picks = seeds.forCourse("picks");
     this.log = LogCapture.of(this);
   }
 
@@ -76,6 +76,11 @@ final class Simulation implements AutoCloseable {
     return seeds.forPurpose(purpose);
   }
 
+  /** The same for numbers that differ between the variations of a seed. */
+  RandomGenerator varyingRandom(String purpose) {
+    return seeds.forCourse(purpose);
+  }
+
   /**
    * Returns the virtual nanoseconds since the run began. They are monotonic, like {@link
    * System#nanoTime}.
@@ -101,7 +106,12 @@ final class Simulation implements AutoCloseable {
    * ended.
    */
   void after(long delayNanos, Runnable action) {
-    loop.schedule(
+    startTimer(delayNanos, action);
+  }
+
+  /** The same, for an action that may be cancelled. */
+  EventLoop.Timer startTimer(long delayNanos, Runnable action) {
+    return loop.schedule(
         delayNanos,
         () -> {
           if (!closing) {

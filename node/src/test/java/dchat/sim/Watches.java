@@ -33,9 +33,11 @@ final class Watches {
 
   private final Simulation simulation;
   private final RandomGenerator random;
+  private final boolean hasFalseAlarms;
   private final List<Watch> watches = new ArrayList<>();
 
-  Watches(Simulation simulation) {
+  Watches(Simulation simulation, boolean hasFalseAlarms) {
+    this.hasFalseAlarms = hasFalseAlarms;
     this.simulation = simulation;
     this.random = simulation.random("watches");
   }
@@ -44,7 +46,7 @@ final class Watches {
   Runnable begin(NodeId watched, Runnable onEnded) {
     Watch watch = new Watch(watched, onEnded);
     watches.add(watch);
-    if (random.nextInt(8) == 0) {
+    if (hasFalseAlarms && random.nextInt(8) == 0) {
       simulation.after(random.nextLong(LATE_NANOS), watch::notifyWatcher);
     }
     return () -> {
