@@ -203,7 +203,7 @@ public sealed interface PeerMessage extends RaftActor.Command {
 
   /**
    * A part of the leader's state, for a peer whose next entry was compacted (paper, figure 13). The
-   * leader sends the next part when this one is acknowledged.
+   * peer stores the parts in order, and answers each.
    *
    * @param snapshotId identifies the snapshot among all that {@code from} sends in this term,
    *     because two snapshots of the same index may be split differently

@@ -13,9 +13,9 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
- * Sends a snapshot to one peer, part by part. It sends a part only when the peer has stored the
- * previous one, so neither side keeps many in memory. Runs on a blocking dispatcher because it
- * reads the database. Stops with its Replicator, or when the peer needs a new snapshot.
+ * Sends a snapshot to one peer, part by part, as fast as its {@link ChunkWindow} allows. Runs on a
+ * blocking dispatcher because it reads the database. Stops with its Replicator, or when the peer
+ * needs a new snapshot.
  *
  * <p>While a snapshot is open, the database can't shorten its write-ahead log, which then grows
  * with every message. So it is closed as soon as everything is read, and when the peer makes no
@@ -40,7 +40,7 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
   /** The peer needs that part next. */
   record Wanted(long snapshotId, long nextChunk) implements Command {}
 
-  /** The leader is alive. Repeats a part that wasn't answered within an election timeout. */
+  /** The leader is alive. Repeats a part that wasn't answered in time. */
   record Heartbeat() implements Command {}
 
   /** How long to wait until the peer has stored a part. Far longer than slow disks need. */
@@ -63,10 +63,10 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
 
   private final Replicator.Setup setup;
   private final StateMachine.SnapshotReader reader;
+  private final ChunkWindow window;
   private Optional<Described> described = Optional.empty();
   private Optional<byte[]> ahead;
-  private Optional<PeerMessage.InstallSnapshot> underWay = Optional.empty();
-  private long transmittedNanos;
+  private long nextChunk;
   private long progressNanos;
 
   private SnapshotSender(
@@ -74,6 +74,7 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
     super(context);
     this.setup = setup;
     this.reader = reader;
+    this.window = new ChunkWindow(setup.send());
     this.ahead = readChunk();
     this.progressNanos = setup.nanos().getAsLong();
     setup
@@ -88,7 +89,7 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
     return switch (command) {
       case Described answer -> {
         described = Optional.of(answer);
-        sendNext(0);
+        fillWindow();
         yield this;
       }
       case Outdated ignored -> Behaviors.stopped();
@@ -103,9 +104,7 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
       reader.close();
       return rest();
     }
-    if (hasPassed(setup.settings().electionTimeoutMin(), transmittedNanos)) {
-      underWay.ifPresent(this::transmit);
-    }
+    window.repeatIfOverdue(setup.nanos().getAsLong());
     return this;
   }
 
@@ -123,50 +122,44 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
   }
 
   private Behavior<Command> onWanted(Wanted wanted) {
-    if (underWay.isEmpty() || wanted.snapshotId() != described.orElseThrow().snapshotId()) {
+    if (described.isEmpty() || wanted.snapshotId() != described.get().snapshotId()) {
       return this;
     }
-    long sent = underWay.get().chunk();
-    if (wanted.nextChunk() == sent + 1) {
-      progressNanos = setup.nanos().getAsLong();
-      sendNext(sent + 1);
-      return this;
+    if (window.isLostByPeer(wanted.nextChunk())) {
+      // The Replicator starts another sender, with a new snapshot.
+      return Behaviors.stopped();
     }
-    // Either a message arrived twice, or the peer has lost the parts it had stored and needs a new
-    // snapshot.
-    return wanted.nextChunk() < sent ? Behaviors.stopped() : this;
+    long now = setup.nanos().getAsLong();
+    if (window.onStored(wanted.nextChunk(), now)) {
+      progressNanos = now;
+      fillWindow();
+    }
+    return this;
   }
 
-  private void sendNext(long chunk) {
-    if (ahead.isEmpty()) {
-      underWay = Optional.empty();
-      return;
+  private void fillWindow() {
+    Described snapshot = described.orElseThrow();
+    while (ahead.isPresent() && window.hasRoom()) {
+      byte[] data = ahead.get();
+      ahead = readChunk();
+      window.send(
+          new PeerMessage.InstallSnapshot(
+              snapshot.header(),
+              snapshot.meta(),
+              snapshot.snapshotId(),
+              nextChunk++,
+              data,
+              ahead.isEmpty(),
+              setup.clientUrl()),
+          setup.nanos().getAsLong());
     }
-    byte[] data = ahead.get();
-    ahead = readChunk();
-    PeerMessage.InstallSnapshot message =
-        new PeerMessage.InstallSnapshot(
-            described.orElseThrow().header(),
-            described.orElseThrow().meta(),
-            described.orElseThrow().snapshotId(),
-            chunk,
-            data,
-            ahead.isEmpty(),
-            setup.clientUrl());
-    underWay = Optional.of(message);
-    transmit(message);
-  }
-
-  private void transmit(PeerMessage.InstallSnapshot message) {
-    transmittedNanos = setup.nanos().getAsLong();
-    setup.send().accept(message);
   }
 
   private Optional<byte[]> readChunk() {
     Optional<byte[]> chunk = Optional.empty();
     try {
-      chunk =
-          reading(setup, getContext(), () -> reader.nextChunk(setup.settings().maxBatchBytes()));
+      int bytes = window.chunkBytes(setup.settings().maxBatchBytes());
+      chunk = reading(setup, getContext(), () -> reader.nextChunk(bytes));
       return chunk;
     } finally {
       if (chunk.isEmpty()) {

@@ -29,7 +29,7 @@ class SnapshotSenderTest {
 
   @BeforeEach
   void fill() {
-    state.apply(LongStream.rangeClosed(1, 20).mapToObj(i -> ReplicaFixture.entry(i, 1)).toList());
+    state.apply(LongStream.rangeClosed(1, 80).mapToObj(i -> ReplicaFixture.entry(i, 1)).toList());
   }
 
   @Test
@@ -60,13 +60,34 @@ class SnapshotSenderTest {
     var sender = sender();
     sender.run(described());
     for (long next = 1; state.openSnapshots() > 0; next++) {
-      assertThat(sent).hasSize((int) next);
       sender.run(new SnapshotSender.Wanted(7, next));
     }
+    long last = sent.getLast();
+    assertThat(sent).isEqualTo(LongStream.rangeClosed(0, last).boxed().toList());
+    sender.run(new SnapshotSender.Wanted(7, last));
     pass(SnapshotSender.PATIENCE);
     sender.run(new SnapshotSender.Heartbeat());
 
-    assertThat(sent).as("the last part is repeated").endsWith(sent.size() - 2L, sent.size() - 2L);
+    assertThat(sent).as("the last part is repeated").endsWith(last, last);
+  }
+
+  @Test
+  void a_part_is_sent_before_the_previous_one_is_stored() {
+    sender().run(described());
+
+    assertThat(sent).containsExactly(0L, 1L);
+  }
+
+  @Test
+  void a_sender_stops_if_the_peer_has_lost_its_parts() {
+    var sender = sender();
+    sender.run(described());
+    sender.run(new SnapshotSender.Wanted(7, 1));
+
+    sender.run(new SnapshotSender.Wanted(6, 0));
+    assertThat(sender.isAlive()).as("after an answer about another snapshot").isTrue();
+    sender.run(new SnapshotSender.Wanted(7, 0));
+    assertThat(sender.isAlive()).isFalse();
   }
 
   @Test
@@ -100,7 +121,7 @@ class SnapshotSenderTest {
   private static SnapshotSender.Described described() {
     return new SnapshotSender.Described(
         ReplicaFixture.header(ReplicaFixture.SELF, 1),
-        new SnapshotMeta(20, 1, 0, Membership.of(), 0),
+        new SnapshotMeta(80, 1, 0, Membership.of(), 0),
         7);
   }
 
