@@ -6,6 +6,7 @@ import dchat.node.join.NodeClient;
 import dchat.raft.RaftActor;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Timing;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
@@ -43,19 +44,29 @@ final class ShutdownTasks {
    * Transfers leadership before a leader stops, so that clients don't have to wait for an election
    * timeout.
    *
-   * @param within how long to wait for it; longer than that timeout would make no sense
+   * @param within how long to wait for consensus to report that timeout
    */
   void handOverLeadership(ActorRef<RaftActor.Command> raft, Duration within) {
     shutdown.addTask(
         CoordinatedShutdown.PhaseBeforeServiceUnbind(),
         "hand-leadership-over",
         () ->
-            AskPattern.<RaftActor.Command, RaftActor.AdminReply>ask(
-                    raft,
-                    replyTo -> new RaftActor.TransferLeadership(Optional.empty(), replyTo),
-                    within,
-                    system.scheduler())
+            AskPattern.<RaftActor.Command, RaftActor.ClusterView>ask(
+                    raft, RaftActor.GetClusterView::new, within, system.scheduler())
+                .thenApply(view -> view.timing().map(Timing::electionTimeoutMax).orElse(within))
+                .exceptionally(silent -> within)
+                .thenCompose(timeout -> transfer(raft, timeout))
                 .handle((reply, failure) -> Done.done()));
+  }
+
+  /** Waiting longer than an election timeout would make no sense. */
+  private CompletionStage<RaftActor.AdminReply> transfer(
+      ActorRef<RaftActor.Command> raft, Duration electionTimeout) {
+    return AskPattern.ask(
+        raft,
+        replyTo -> new RaftActor.TransferLeadership(Optional.empty(), replyTo),
+        electionTimeout,
+        system.scheduler());
   }
 
   /**

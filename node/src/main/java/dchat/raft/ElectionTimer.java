@@ -12,41 +12,37 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 /**
  * The randomised election timeout (paper, section 5.2). A leader sends thousands of messages a
  * second, so messages don't restart the timer. When it elapses, the replica checks whether a leader
- * has sent anything since, and if so lets the timer run on.
+ * has sent anything since, and if so lets the timer run on. What is drawn is a share of the range,
+ * because the range may change while the timer runs.
  */
 final class ElectionTimer extends AbstractMatchingBehavior<ElectionTimer.Command> {
 
   sealed interface Command {}
 
   /** Starts a new random timeout. */
-  record Start() implements Command {}
+  record Start(TimeoutRange range) implements Command {}
 
-  /** Reports {@code timeout} again after {@code remaining}. */
-  record RunOn(Duration timeout, Duration remaining) implements Command {}
+  /** Reports {@code share} again after {@code remaining}. */
+  record RunOn(double share, Duration remaining) implements Command {}
 
-  private record Elapsed(Duration timeout) implements Command {}
+  private record Elapsed(double share) implements Command {}
 
-  static Behavior<Command> create(
-      RaftSettings settings, RandomGenerator random, ActorRef<RaftActor.Command> raft) {
+  static Behavior<Command> create(RandomGenerator random, ActorRef<RaftActor.Command> raft) {
     return Behaviors.setup(
         context ->
-            Behaviors.withTimers(
-                timers -> new ElectionTimer(context, settings, random, timers, raft)));
+            Behaviors.withTimers(timers -> new ElectionTimer(context, random, timers, raft)));
   }
 
-  private final RaftSettings settings;
   private final RandomGenerator random;
   private final TimerScheduler<Command> timers;
   private final ActorRef<RaftActor.Command> raft;
 
   private ElectionTimer(
       ActorContext<Command> context,
-      RaftSettings settings,
       RandomGenerator random,
       TimerScheduler<Command> timers,
       ActorRef<RaftActor.Command> raft) {
     super(context);
-    this.settings = settings;
     this.random = random;
     this.timers = timers;
     this.raft = raft;
@@ -55,23 +51,17 @@ final class ElectionTimer extends AbstractMatchingBehavior<ElectionTimer.Command
   @Override
   public Behavior<Command> onMessage(Command command) {
     switch (command) {
-      case Start ignored -> {
-        Duration timeout = draw();
-        run(timeout, timeout);
+      case Start(var range) -> {
+        double share = random.nextDouble();
+        run(share, range.at(share));
       }
-      case RunOn(var timeout, var remaining) -> run(timeout, remaining);
-      case Elapsed(var timeout) -> raft.tell(new RaftActor.ElectionTimeout(timeout));
+      case RunOn(var share, var remaining) -> run(share, remaining);
+      case Elapsed(var share) -> raft.tell(new RaftActor.ElectionTimeout(share));
     }
     return Behaviors.same();
   }
 
-  private void run(Duration timeout, Duration remaining) {
-    timers.startSingleTimer("election", new Elapsed(timeout), remaining);
-  }
-
-  private Duration draw() {
-    return Duration.ofNanos(
-        random.nextLong(
-            settings.electionTimeoutMin().toNanos(), settings.electionTimeoutMax().toNanos()));
+  private void run(double share, Duration remaining) {
+    timers.startSingleTimer("election", new Elapsed(share), remaining);
   }
 }

@@ -48,7 +48,7 @@ final class LeadershipTransfer {
       replyTo.tell(
           new RaftActor.Refused(RaftActor.Refusal.NOT_A_VOTER, target.get() + " isn't a voter"));
     } else {
-      long deadline = replica.nanos() + replica.settings().electionTimeoutMax().toNanos();
+      long deadline = replica.nanos() + replica.timeouts().election().max().toNanos();
       handover = Optional.of(new Handover(target.get(), deadline, false, request));
       proceed();
     }

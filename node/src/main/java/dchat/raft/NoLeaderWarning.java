@@ -13,8 +13,9 @@ import org.slf4j.Logger;
 
 /**
  * Logs a warning if this voter has had no leader for a long time, once each time that happens, with
- * the peers it is in contact with. An election takes less than a second. If it takes longer, voters
- * are missing or a connection works in one direction only, which no other log line would show.
+ * the peers it is in contact with. An election takes a few seconds at most. If it takes longer,
+ * voters are missing or a connection works in one direction only, which no other log line would
+ * show.
  */
 final class NoLeaderWarning {
   /** How long an election may take before it is worth a log line. */

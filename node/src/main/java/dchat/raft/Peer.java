@@ -106,7 +106,7 @@ final class Peer {
    */
   boolean isInContact() {
     long silence = replica.nanos() - lastContactNanos;
-    return silence < replica.settings().electionTimeoutMax().toNanos();
+    return silence < replica.timeouts().contact(id()).toNanos();
   }
 
   /** Returns whether the peer is in contact, or has been and may just be restarting. */

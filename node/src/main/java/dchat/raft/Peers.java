@@ -153,10 +153,10 @@ final class Peers {
    * @param committed the current members
    */
   void beginGracePeriods(Membership committed) {
-    long endNanos = replica.nanos() + replica.settings().electionTimeoutMax().toNanos();
     for (NodeId peer : peers.keySet()) {
       if (committed.find(peer).isEmpty()) {
-        removedUntilNanos.putIfAbsent(peer, endNanos);
+        long graceNanos = replica.timeouts().contact(peer).toNanos();
+        removedUntilNanos.putIfAbsent(peer, replica.nanos() + graceNanos);
       }
     }
   }

@@ -5,8 +5,8 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Timing;
 import dchat.raft.log.Journal;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -187,12 +187,14 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
    *
    * @param peers what the leader knows about each other member; empty on other nodes
    * @param warnings whole sentences for administrators, about what needs their attention
+   * @param timing empty if consensus didn't answer
    */
-  public record ClusterView(RaftStatus status, List<PeerProgress> peers, List<String> warnings) {
+  public record ClusterView(
+      RaftStatus status, List<PeerProgress> peers, List<String> warnings, Optional<Timing> timing) {
 
-    /** A view without warnings. */
+    /** A view without warnings and timing. */
     public ClusterView(RaftStatus status, List<PeerProgress> peers) {
-      this(status, peers, List.of());
+      this(status, peers, List.of(), Optional.empty());
     }
   }
 
@@ -215,8 +217,8 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
           FromJournal,
           Reminder {}
 
-  /** This much time has passed since the timer was started. It may have been restarted since. */
-  record ElectionTimeout(Duration timeout) implements Internal {}
+  /** The timeout at this share of its range has passed, unless the timer was restarted since. */
+  record ElectionTimeout(double share) implements Internal {}
 
   /** The process of that term's leader seems to have ended. */
   record LeaderEnded(NodeId leader, long term) implements Internal {}
@@ -294,7 +296,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
     this.timers = timers;
     ActorRef<ElectionTimer.Command> electionTimer =
         context.spawn(
-            ElectionTimer.create(setup.settings(), setup.random(), context.getSelf()),
+            ElectionTimer.create(setup.random(), context.getSelf()),
             "election-timer",
             DispatcherSelector.sameAsParent());
     ActorRef<Applier.Command> applier =
@@ -351,8 +353,8 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
       case Replicator.DescribeSnapshot request -> role.onDescribeSnapshot(request);
       case Replicator.Failed failure -> role.onReplicatorFailed(failure);
       case Applier.Report report -> become(applyScheduler.onReport(report, role));
-      case ElectionTimeout(var timeout) -> {
-        if (replica.isOver(timeout)) {
+      case ElectionTimeout(var share) -> {
+        if (replica.isOver(share)) {
           become(role.onElectionTimeout());
         }
       }
@@ -366,6 +368,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
         become(journalWriter.onTick(role));
         become(role.onTick());
         noLeaderWarning.onTick(role);
+        replica.timeouts().onTick(role);
         if (!needsTicks()) {
           timers.cancel(Reminder.TICK);
         }
@@ -462,12 +465,18 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   private void onPeerMessage(PeerMessage message) {
     boolean ofThisCluster = message.cluster().equals(setup.cluster());
     boolean ownEcho = message.from().equals(setup.self());
+    if (ofThisCluster && !ownEcho && Pings.include(message)) {
+      setup.transport().heard(message);
+      replica.timeouts().onPing(message, role);
+      return;
+    }
     boolean ofThisChat = ofThisCluster && !ownEcho && !otherChats.isFromAnother(message);
     // Until the journal is read, the recorded addresses aren't known.
     if (ofThisChat && (role instanceof Recovering || copies.admit(message))) {
       setup.transport().heard(message);
       noLeaderWarning.onPeerMessage(message);
       become(role.onPeerMessage(message));
+      replica.timeouts().onPeerMessage(message, role);
     }
   }
 
@@ -494,7 +503,8 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   private ClusterView view() {
     List<String> warnings =
         Stream.concat(copies.warnings().stream(), role.warnings().stream()).toList();
-    return new ClusterView(status(), role.progress(), warnings);
+    return new ClusterView(
+        status(), role.progress(), warnings, Optional.of(replica.timeouts().timing()));
   }
 
   private RaftStatus status() {

@@ -54,7 +54,8 @@ public final class RemoteTransport implements PeerTransport {
       case PeerMessage.AppendAccepted reply -> reads(reply.from(), reply.format());
       // The peer has no leader. Perhaps it was replaced by an older version that can't read this
       // format.
-      case PeerMessage.PreVoteRequest request -> reads(request.from(), 0);
+      case PeerMessage.PreVoteRequest request when !Pings.include(request) ->
+          reads(request.from(), 0);
       case PeerMessage other -> {}
     }
   }

@@ -8,7 +8,6 @@ import dchat.raft.log.PersistentState;
 import dchat.raft.log.RaftLog;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.LongSupplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -34,6 +33,7 @@ final class Replica {
   private final MessageParts parts = new MessageParts();
   private final Standstill standstill;
   private final Versions versions;
+  private final Timeouts timeouts;
 
   private PersistentState persistent;
   private long commitIndex;
@@ -61,6 +61,7 @@ final class Replica {
     this.succession = new Succession(setup.self());
     this.standstill = new Standstill(this, context.getLog());
     this.versions = new Versions(this, setup.stateMachine(), context.getLog());
+    this.timeouts = new Timeouts(this, context.getLog());
     this.snapshots = new SnapshotSource(setup.stateMachine());
     this.persistent = new PersistentState(0, Optional.empty(), new RaftLog(setup.bootstrap()), 0);
   }
@@ -305,7 +306,7 @@ final class Replica {
   /** Answers the request for a transfer once the next leader is known. */
   void awaitSuccessor(Optional<NodeId> wanted, ActorRef<RaftActor.AdminReply> replyTo) {
     // Long enough for an ordinary election, in case the successor doesn't win.
-    long patienceNanos = 4 * settings().electionTimeoutMax().toNanos();
+    long patienceNanos = 4 * timeouts.election().max().toNanos();
     succession.await(wanted, nanos() + patienceNanos, replyTo);
     leader().ifPresent(succession::leaderIs);
   }
@@ -316,18 +317,18 @@ final class Replica {
    * cluster (thesis, section 4.2.3).
    */
   boolean hasLiveLeader() {
-    return contact.isFresherThan(settings().electionTimeoutMin());
+    return contact.isFresherThan(timeouts.election().min());
   }
 
   // --- time
 
   /** Monotonic. Only differences are meaningful. */
   long nanos() {
-    return monotonicClock().getAsLong();
+    return setup.monotonicNanos().getAsLong();
   }
 
-  private LongSupplier monotonicClock() {
-    return setup.monotonicNanos();
+  Timeouts timeouts() {
+    return timeouts;
   }
 
   /** Provides the timestamps of entries. Never used for consensus decisions. */
@@ -362,18 +363,16 @@ final class Replica {
     timerRestartedNanos = nanos();
     if (!timerRuns) {
       timerRuns = true;
-      electionTimer.tell(new ElectionTimer.Start());
+      electionTimer.tell(new ElectionTimer.Start(timeouts.election()));
     }
   }
 
-  /**
-   * Returns whether this much time has passed since the last restart. Otherwise the timer runs on.
-   */
-  boolean isOver(Duration electionTimeout) {
-    Duration remaining = electionTimeout.minus(Duration.ofNanos(nanos() - timerRestartedNanos));
+  /** Returns whether the timeout has passed since the last restart. Otherwise the timer runs on. */
+  boolean isOver(double share) {
+    Duration remaining = timeouts.election().at(share).minusNanos(nanos() - timerRestartedNanos);
     timerRuns = remaining.isPositive();
     if (timerRuns) {
-      electionTimer.tell(new ElectionTimer.RunOn(electionTimeout, remaining));
+      electionTimer.tell(new ElectionTimer.RunOn(share, remaining));
     }
     return !timerRuns;
   }

@@ -130,7 +130,10 @@ final class Standstill {
     return replica.nanos() - sinceNanos >= patience().toNanos();
   }
 
+  /** On a slow line, a peer that falls silent must count as silent before it counts as starved. */
   private Duration patience() {
-    return replica.settings().electionTimeoutMax().multipliedBy(TIMEOUTS);
+    Duration configured = replica.settings().electionTimeoutMax().multipliedBy(TIMEOUTS);
+    Duration ofLine = replica.timeouts().longestContact().multipliedBy(2);
+    return configured.compareTo(ofLine) >= 0 ? configured : ofLine;
   }
 }

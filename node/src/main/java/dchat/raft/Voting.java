@@ -206,8 +206,8 @@ final class Voting {
 
   /**
    * Asks all voters whether they lead, if this node has no data. Any answer shows whether its
-   * sender has data, and arrives before the first election timeout. So nodes without data don't
-   * begin a chat beside one that exists.
+   * sender has data, and arrives before the first election timeout, unless the round trip is even
+   * longer. So nodes without data don't begin a chat beside one that exists.
    */
   void askForData() {
     if (hasNoData() && !isCopy()) {

@@ -65,6 +65,7 @@ public final class ReplicaFixture {
   final AtomicReference<RaftStatus> status = new AtomicReference<>();
   final Set<NodeId> askedForData = ConcurrentHashMap.newKeySet();
   final Set<String> askedAt = ConcurrentHashMap.newKeySet();
+  final Map<NodeId, PeerMessage.PreVoteRequest> pings = new ConcurrentHashMap<>();
   final RecordingStateMachine stateMachine = new RecordingStateMachine();
   final RecordingMeter meter = new RecordingMeter();
   private final AtomicReference<Gate> busy = new AtomicReference<>();
@@ -213,6 +214,10 @@ public final class ReplicaFixture {
       // A replica without data asks this at its start.
       askedForData.add(to.id());
       askedAt.add(to.raftAddress());
+      return;
+    }
+    if (message instanceof PeerMessage.PreVoteRequest ping && Pings.include(ping)) {
+      pings.put(to.id(), ping);
       return;
     }
     sent.ref().tell(new Sent(to.id(), message));
