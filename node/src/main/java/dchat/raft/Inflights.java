@@ -1,20 +1,36 @@
 package dchat.raft;
 
 import dchat.raft.log.LogEntry;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** The entries sent to one {@link Peer} that it hasn't accepted yet. */
+/**
+ * The entries sent to one {@link Peer} that it hasn't accepted yet, and whether more may follow.
+ *
+ * <p>If answers come quickly, entries wait for them and so share messages and disk writes. On a
+ * long line that would cost a second round trip. There, messages only keep a short distance in
+ * time.
+ */
 final class Inflights {
+  /** A line is long if even its fastest answer takes that time. */
+  private static final Duration LONG_LINE = Duration.ofMillis(5);
 
-  private record Batch(long lastIndex, int bytes, long sentNanos) {}
+  /** On a long line, a message counts against the limits on their number for that time. */
+  private static final Duration SPACING = Duration.ofMillis(2);
+
+  /** Twice what fills the line, so that the window doesn't slow an upload that is speeding up. */
+  private static final double GAIN = 2;
+
+  private record Batch(long lastIndex, SendWindow.Sent sent) {}
 
   private final int maxBatches;
   private final int maxPartialBatches;
-  private final int maxBytes;
+  private final long spacingNanos;
+  private final SendWindow window;
   private final LongSupplier nanos;
   private final RaftMeter meter;
   private final Deque<Batch> batches = new ArrayDeque<>();
@@ -26,25 +42,33 @@ final class Inflights {
   Inflights(RaftSettings settings, LongSupplier nanos, RaftMeter meter) {
     this.maxBatches = settings.maxInFlightBatches();
     this.maxPartialBatches = settings.maxInFlightPartialBatches();
-    this.maxBytes = settings.maxInFlightBytes();
+    this.spacingNanos = Math.min(SPACING.toNanos(), settings.batchingDelay().toNanos());
+    int maxBytes = settings.maxInFlightBytes();
+    int minBytes = (int) Math.min(maxBytes, (long) maxBatches * settings.maxBatchBytes());
+    this.window = new SendWindow(minBytes, maxBytes, GAIN);
     this.nanos = nanos;
     this.meter = meter;
   }
 
   /** Records one message's entries, which follow the previous ones. */
   void sent(List<LogEntry> entries) {
-    batches.add(new Batch(entries.getLast().index(), sizeBytes(entries), nanos.getAsLong()));
+    batches.add(
+        new Batch(entries.getLast().index(), window.sent(sizeBytes(entries), nanos.getAsLong())));
   }
 
   /** Removes everything up to {@code matchIndex}, because the peer has it. */
   void accepted(long matchIndex) {
     while (!batches.isEmpty() && batches.peek().lastIndex() <= matchIndex) {
-      meter.appended(nanos.getAsLong() - batches.remove().sentNanos());
+      SendWindow.Sent sent = batches.remove().sent();
+      long now = nanos.getAsLong();
+      window.answered(sent, now);
+      meter.appended(now - sent.nanos());
     }
   }
 
   /** Removes everything. The entries count as lost. */
   void clear() {
+    batches.forEach(batch -> window.dropped(batch.sent()));
     batches.clear();
   }
 
@@ -52,21 +76,43 @@ final class Inflights {
     return batches.isEmpty();
   }
 
+  /** Returns whether an answer is about to arrive, so that it is worth waiting for. */
+  boolean expectsAnswerSoon() {
+    return !isEmpty() && !isLineLong();
+  }
+
+  /** Returns whether time alone makes room for the next message, without an answer. */
+  boolean hasRoomSoon() {
+    return isLineLong() && window.hasRoom();
+  }
+
   /**
    * Returns whether the next message may be sent. The last message may exceed the limit in bytes. A
-   * message that isn't full waits for more answers than a full one: each message costs its receiver
-   * a disk write, and entries that arrive meanwhile can be sent with it.
+   * message that isn't full waits longer than a full one: each message costs its receiver a disk
+   * write, and entries that arrive meanwhile can be sent with it.
    *
    * @param isFull returns whether the waiting entries fill a message
    */
   boolean hasRoom(BooleanSupplier isFull) {
-    int bytes = 0;
-    for (Batch batch : batches) {
-      bytes += batch.bytes();
+    int counted = isLineLong() ? justSent() : batches.size();
+    return window.hasRoom()
+        && (counted < maxPartialBatches || (counted < maxBatches && isFull.getAsBoolean()));
+  }
+
+  private boolean isLineLong() {
+    return window.shortest().compareTo(LONG_LINE) >= 0;
+  }
+
+  private int justSent() {
+    long now = nanos.getAsLong();
+    int count = 0;
+    for (Batch batch : batches.reversed()) {
+      if (now - batch.sent().nanos() >= spacingNanos) {
+        break;
+      }
+      count++;
     }
-    return bytes < maxBytes
-        && (batches.size() < maxPartialBatches
-            || (batches.size() < maxBatches && isFull.getAsBoolean()));
+    return count;
   }
 
   private static int sizeBytes(List<LogEntry> entries) {

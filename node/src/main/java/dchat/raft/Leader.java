@@ -269,23 +269,21 @@ final class Leader extends Role {
     commitLatency.committed(replica.commitIndex(), replica.nanos(), replica.meter());
     commitHeldBack = true;
     if (!busy) {
-      announceCommit();
+      sendHeldBack();
     }
     transfer.proceed();
     return membershipCommitted();
   }
 
   @Override
-  boolean holdsCommitBack() {
-    return commitHeldBack;
+  boolean holdsBack() {
+    return commitHeldBack || !hasToFlush() && peers.holdEntriesBack();
   }
 
   @Override
-  void announceCommit() {
-    if (commitHeldBack) {
-      commitHeldBack = false;
-      peers.all().forEach(Peer::announceCommit);
-    }
+  void sendHeldBack() {
+    peers.all().forEach(commitHeldBack ? Peer::announceCommit : Peer::replicate);
+    commitHeldBack = false;
   }
 
   // --- reads

@@ -230,10 +230,19 @@ final class Peer {
       }
     }
     // Entries in flight carry the commit index; if not, their acceptance leads here again.
-    if (mode == Mode.REPLICATE && inflights.isEmpty() && sentCommitIndex < announcedCommitIndex) {
+    if (mode == Mode.REPLICATE
+        && sentCommitIndex < announcedCommitIndex
+        && !inflights.expectsAnswerSoon()) {
       sentCommitIndex = announcedCommitIndex;
       send(new PeerMessage.CommitAdvanced(replica.leaderHeader(), announcedCommitIndex));
     }
+  }
+
+  /** Returns whether entries wait for a moment to pass, and not for an answer. */
+  boolean holdsEntriesBack() {
+    return mode == Mode.REPLICATE
+        && nextIndex <= replica.log().lastIndex()
+        && inflights.hasRoomSoon();
   }
 
   /** Sends the commit index on its own, because no entries follow that could carry it. */

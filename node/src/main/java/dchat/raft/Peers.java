@@ -103,6 +103,15 @@ final class Peers {
         .orElse(Long.MAX_VALUE);
   }
 
+  boolean holdEntriesBack() {
+    for (Peer peer : peers.values()) {
+      if (peer.holdsEntriesBack()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   List<RaftActor.PeerProgress> progress() {
     List<RaftActor.PeerProgress> progress = new ArrayList<>();
     for (Peer peer : peers.values()) {

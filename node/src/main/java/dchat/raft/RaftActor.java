@@ -378,7 +378,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
       case Reminder.FLUSH -> flush();
       case Reminder.BATCHING_DELAY_OVER -> {
         delaying = false;
-        role.announceCommit();
+        role.sendHeldBack();
       }
     }
     applyScheduler.applyCommitted(role);
@@ -425,7 +425,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
 
   /** Delays work that no client is waiting for, because more may arrive and share its cost. */
   private void delayForBatching() {
-    if (!delaying && (role.holdsCommitBack() || applyScheduler.mayApply(role))) {
+    if (!delaying && (role.holdsBack() || applyScheduler.mayApply(role))) {
       delaying = true;
       timers.startSingleTimer(Reminder.BATCHING_DELAY_OVER, setup.settings().batchingDelay());
     }

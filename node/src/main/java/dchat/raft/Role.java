@@ -48,15 +48,15 @@ abstract sealed class Role permits Recovering, Follower, PreCandidate, Candidate
   }
 
   /**
-   * Returns whether the peers haven't received the latest commit index yet, because the next
-   * entries are expected to carry it.
+   * Returns whether the latest commit index or entries haven't been sent yet, because the next
+   * entries are expected to carry them.
    */
-  boolean holdsCommitBack() {
+  boolean holdsBack() {
     return false;
   }
 
-  /** Sends the commit index to the peers, because no entries followed that could carry it. */
-  void announceCommit() {}
+  /** Sends what was held back, because no entries followed that could carry it. */
+  void sendHeldBack() {}
 
   // --- events of this node
 
