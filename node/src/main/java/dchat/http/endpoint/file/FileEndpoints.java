@@ -22,6 +22,7 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
+import dchat.service.Pacer;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -50,12 +51,14 @@ public final class FileEndpoints extends Endpoint {
   private final ActorSystem<?> system;
   private final FileHistory history;
   private final FileDownloads downloads;
+  private final Pacer pacer;
 
   public FileEndpoints(ActorSystem<?> system, Context context) {
     super(context);
     this.system = system;
     history = new FileHistory(services.history());
     downloads = new FileDownloads(history, services.files(), blocking);
+    pacer = new Pacer(SharedFile.PART_BYTES, () -> consensus.status().term());
   }
 
   @Override
@@ -211,7 +214,7 @@ public final class FileEndpoints extends Endpoint {
   }
 
   private Upload upload(Caller member) {
-    return new Upload(consensus, history, services.files(), blocking, member);
+    return new Upload(consensus, pacer, history, services.files(), blocking, member);
   }
 
   private CompletionStage<HttpResponse> store(

@@ -15,6 +15,7 @@ import dchat.http.message.ProblemType;
 import dchat.service.Caller;
 import dchat.service.Consensus;
 import dchat.service.Outcome;
+import dchat.service.Pacer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,9 +34,9 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.util.ByteString;
 
 /**
- * Stores the body of one request as parts of a file. Each part is a command in the log. After each,
- * the upload rests, so that most messages of others meet no part, however slow or busy the nodes
- * are. Parts can be repeated, so this proposes them again while the cluster elects a leader.
+ * Stores the body of one request as parts of a file. Each part is a command in the log, and the
+ * {@link Pacer} decides how many are in flight. Parts can be repeated, so this proposes them again
+ * while the cluster elects a leader.
  */
 final class Upload {
   /** An election takes less than a second. */
@@ -43,10 +44,11 @@ final class Upload {
 
   private static final long AGAIN_AFTER_NANOS = Duration.ofMillis(100).toNanos();
 
-  /** A part that has waited for an election says nothing about the load. */
-  private static final long LONGEST_REST_NANOS = Duration.ofMillis(500).toNanos();
+  /** A part that has been proposed, or needn't be. */
+  private record Begun(CompletionStage<Found> stored) {}
 
   private final Consensus consensus;
+  private final Pacer pacer;
   private final FileHistory history;
   private final CheckedFiles files;
   private final Executor blocking;
@@ -59,11 +61,13 @@ final class Upload {
 
   Upload(
       Consensus consensus,
+      Pacer pacer,
       FileHistory history,
       CheckedFiles files,
       Executor blocking,
       Caller member) {
     this.consensus = consensus;
+    this.pacer = pacer;
     this.history = history;
     this.files = files;
     this.blocking = blocking;
@@ -150,18 +154,9 @@ final class Upload {
               if (index == 0) {
                 announced = announce.apply(bytes);
               }
-              long began = System.nanoTime();
-              return announced
-                  .thenCompose(file -> store(file, firstPart + index, bytes))
-                  .thenCompose(file -> rest(System.nanoTime() - began, file));
-            });
-  }
-
-  /**
-   * Waits twice as long as a part took, so that nothing is under way for two thirds of the time.
-   */
-  private static CompletionStage<Found> rest(long tookNanos, Found file) {
-    return after(Math.min(2 * tookNanos, LONGEST_REST_NANOS), file);
+              return announced.thenCompose(file -> beginPart(file, firstPart + index, bytes));
+            })
+        .mapAsync(Pacer.MAX_PARTS, Begun::stored);
   }
 
   private static <T> CompletionStage<T> after(long nanos, T result) {
@@ -192,23 +187,32 @@ final class Upload {
     return parts;
   }
 
-  private CompletionStage<Found> store(Found file, long number, byte[] bytes) {
+  /** Completes when the part is in flight, so that an upload reads no further ahead than that. */
+  private CompletionStage<Begun> beginPart(Found file, long number, byte[] bytes) {
+    var needless =
+        CompletableFuture.completedFuture(new Begun(CompletableFuture.completedFuture(file)));
     long expected = file.file().bytesIn(number);
     if (bytes.length != expected || expected == 0) {
       // The client has sent a part incompletely, and continues with the whole part.
-      return CompletableFuture.completedFuture(file);
+      return needless;
     }
+    var command = new AddFilePart(member.session(), file.file().id(), number, bytes);
     return CompletableFuture.supplyAsync(() -> isThere(file, number, bytes), blocking)
-        .thenCompose(
-            there ->
-                there
-                    ? CompletableFuture.completedFuture(file)
-                    : propose(new AddFilePart(member.session(), file.file().id(), number, bytes))
-                        .thenApply(
-                            stored -> {
-                              hasAddedPart = true;
-                              return file;
-                            }));
+        .thenCompose(there -> there ? needless : proposeInTurn(command, file));
+  }
+
+  private CompletionStage<Begun> proposeInTurn(AddFilePart part, Found file) {
+    long deadlineNanos = System.nanoTime() + GIVE_UP_AFTER_NANOS;
+    return pacer
+        .start(part.bytes().length, () -> propose(part, deadlineNanos))
+        .thenApply(
+            proposed ->
+                new Begun(
+                    proposed.thenApply(
+                        stored -> {
+                          hasAddedPart = true;
+                          return file;
+                        })));
   }
 
   /** Repetitions needn't go through the log again. */
