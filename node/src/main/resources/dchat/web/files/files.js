@@ -102,10 +102,13 @@ const missing = ({ name }) => localOutcome(410, { detail: `This browser can’t 
 export async function upload(nodes, file, token, report) {
   const content = await contentOf(file.id);
   if (!content) return missing(file);
-  for (let sent = 0, tries = 0; sent < content.size;) {
+  for (let sent = 0, tries = 0, began = 0; sent < content.size;) {
     const session = token();
     if (!session) return OBSOLETE;
-    const slice = await content.slice(sent, sent + SLICE).arrayBuffer().catch(() => null);
+    // Each slice costs a round trip between the nodes. By default, proxies take 1 MiB.
+    const large = sent >= 4 * SLICE && !(sent % (2 * SLICE)) && !tries && Date.now() - began < 2000;
+    began = Date.now();
+    const slice = await content.slice(sent, sent + (large ? 2 : 1) * SLICE).arrayBuffer().catch(() => null);
     if (!slice) return missing(file);
     const call = sent ? api.continueFile(file.id, sent) : api.beginFile(file.id, file.name, content.size);
     const node = nodes.after(nodes.current, tries % nodes.all.length);

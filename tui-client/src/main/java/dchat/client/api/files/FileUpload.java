@@ -23,6 +23,9 @@ public final class FileUpload {
   /** A multiple of the parts that nodes store, and not much for a slow connection. */
   private static final int SLICE = 4 * 128 * 1024;
 
+  /** After a slice that took less, the next one is twice as large. */
+  private static final Duration QUICK_SLICE = Duration.ofSeconds(2);
+
   /** How long a slice may take over a slow connection. */
   private static final Duration LONGEST_SLICE = Duration.ofSeconds(30);
 
@@ -52,8 +55,11 @@ public final class FileUpload {
       throws IOException, InterruptedException {
     long at = 0;
     int restarts = 0;
+    Duration took = Duration.ZERO;
     while (true) {
-      Outcome<Reply> outcome = cluster.deliver(slice(at), patience, progress);
+      long began = System.nanoTime();
+      Outcome<Reply> outcome = cluster.deliver(slice(at, sliceBytes(at, took)), patience, progress);
+      took = Duration.ofNanos(System.nanoTime() - began);
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
@@ -76,7 +82,18 @@ public final class FileUpload {
     }
   }
 
-  private Request slice(long at) throws IOException {
+  /**
+   * The lines between the nodes are idle for a round trip after each slice, so a long upload uses
+   * the largest slices that proxies take by default, 1 MiB.
+   *
+   * @param took the time of the previous slice
+   */
+  static int sliceBytes(long at, Duration took) {
+    boolean isLong = at >= 4 * SLICE && at % (2 * SLICE) == 0;
+    return isLong && took.compareTo(QUICK_SLICE) < 0 ? 2 * SLICE : SLICE;
+  }
+
+  private Request slice(long at, int bytes) throws IOException {
     String path = "/v1/files/" + Request.encoded(file.id());
     Request request =
         at == 0
@@ -84,7 +101,7 @@ public final class FileUpload {
                 "PUT", path + "?name=" + Request.encoded(file.name()) + "&size=" + file.size())
             : new Request("PATCH", path + "?offset=" + at);
     return request
-        .body(file.type(), read(at, (int) Math.min(SLICE, file.size() - at)))
+        .body(file.type(), read(at, (int) Math.min(bytes, file.size() - at)))
         .as(Optional.of(session))
         .waiting(LONGEST_SLICE)
         .with(Request.Trait.LARGE)

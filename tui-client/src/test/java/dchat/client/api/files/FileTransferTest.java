@@ -91,6 +91,15 @@ class FileTransferTest {
   }
 
   @Test
+  void only_a_long_upload_on_a_fast_connection_uses_larger_slices() {
+    Duration quick = Duration.ofMillis(300);
+
+    assertThat(FileUpload.sliceBytes(2 * SLICE, quick)).isEqualTo(SLICE);
+    assertThat(FileUpload.sliceBytes(4 * SLICE, quick)).isEqualTo(1 << 20);
+    assertThat(FileUpload.sliceBytes(4 * SLICE, Duration.ofSeconds(10))).isEqualTo(SLICE);
+  }
+
+  @Test
   void a_refused_upload_ends_at_once_and_one_without_nodes_can_be_continued() throws Exception {
     cluster
         .nodes()
