@@ -47,6 +47,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   private volatile ChatView view;
   private volatile int formatInUse;
   private boolean unverifiedCopy;
+  private boolean mayHaveReceivedParts;
 
   /** The chat's time at the last applied entry. */
   private long appliedAtMillis;
@@ -112,6 +113,11 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   public List<byte[]> apply(List<LogEntry> entries) {
     if (entries.isEmpty()) {
       return List.of();
+    }
+    if (mayHaveReceivedParts) {
+      // The log can replace the snapshot after all, and it contains those parts, too.
+      inSnapshotTables(SnapshotTables::discardReceivedParts);
+      mayHaveReceivedParts = false;
     }
     try {
       return store(begun(), entries);
@@ -295,6 +301,11 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   }
 
   @Override
+  public Optional<SnapshotReader> openSnapshotForPeer() {
+    return Optional.of(ChatSnapshotReader.forPeer(reader, recovery));
+  }
+
+  @Override
   public Optional<byte[]> installedLabel() {
     try {
       return reopenedTables().snapshots().label();
@@ -307,15 +318,29 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
   public SnapshotWriter receiveSnapshot() {
     inSnapshotTables(SnapshotTables::prepare);
     return new SnapshotWriter() {
+      private Optional<byte[]> request = Optional.empty();
+
       @Override
       public void write(byte[] chunk) {
+        request = Optional.empty();
+        if (SnapshotRows.endsTables(chunk)) {
+          inSnapshotTables(tables -> request = Optional.of(tables.requestParts()));
+          return;
+        }
         List<SnapshotRows.Row> rows = SnapshotRows.decode(chunk);
+        mayHaveReceivedParts = true;
         inSnapshotTables(tables -> tables.insert(rows));
+      }
+
+      @Override
+      public Optional<byte[]> request() {
+        return request;
       }
 
       @Override
       public void install(byte[] label) {
         inSnapshotTables(tables -> tables.install(label));
+        mayHaveReceivedParts = false;
         reloadView();
       }
 
@@ -376,6 +401,7 @@ public final class ChatStateMachine implements StateMachine, AutoCloseable {
     formatInUse = Math.max(LogCommand.FIRST_FORMATS, open.highestFormat());
     appliedAtMillis = open.appliedAtMillis();
     unverifiedCopy = open.snapshots().isUnverifiedCopy();
+    mayHaveReceivedParts |= open.snapshots().hasReceivedParts();
   }
 
   private void reloadView() {

@@ -80,7 +80,9 @@ final class Applier extends AbstractMatchingBehavior<Applier.Command> {
   record StateNotDurable(String reason) implements Report {}
 
   /** A part of {@code leader}'s state is stored. */
-  record ChunkStored(NodeId leader, long term, long snapshotId, long nextChunk) implements Report {}
+  record ChunkStored(
+      NodeId leader, long term, long snapshotId, long nextChunk, Optional<byte[]> request)
+      implements Report {}
 
   /** The state machine durably holds the state of this snapshot or a later one. */
   record SnapshotInstalled(NodeId leader, SnapshotMeta meta) implements Report {}
@@ -220,7 +222,13 @@ final class Applier extends AbstractMatchingBehavior<Applier.Command> {
         resultsLost(part.meta().lastIndex());
         raft.tell(new SnapshotInstalled(part.from(), part.meta()));
       } else {
-        raft.tell(new ChunkStored(part.from(), part.term(), part.snapshotId(), nextChunk));
+        raft.tell(
+            new ChunkStored(
+                part.from(),
+                part.term(),
+                part.snapshotId(),
+                nextChunk,
+                snapshots.requestAfter(part)));
       }
     } catch (RuntimeException e) {
       // The leader repeats the part, or starts again if it is asked to.

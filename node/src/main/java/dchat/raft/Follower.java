@@ -245,7 +245,7 @@ final class Follower extends Role {
       replica.send(
           stored.leader(),
           new PeerMessage.SnapshotChunkStored(
-              replica.header(), stored.snapshotId(), stored.nextChunk()));
+              replica.header(), stored.snapshotId(), stored.nextChunk(), stored.request()));
     }
   }
 

@@ -210,7 +210,8 @@ final class Peer {
 
   void onChunkStored(PeerMessage.SnapshotChunkStored reply) {
     heard();
-    replicator.tell(new Replicator.ChunkStored(reply.snapshotId(), reply.nextChunk()));
+    replicator.tell(
+        new Replicator.ChunkStored(reply.snapshotId(), reply.nextChunk(), reply.request()));
   }
 
   // --- what to send

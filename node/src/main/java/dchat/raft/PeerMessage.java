@@ -1,5 +1,6 @@
 package dchat.raft;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.log.LogEntry;
@@ -225,8 +226,14 @@ public sealed interface PeerMessage extends RaftActor.Command {
    *
    * @param snapshotId the snapshot it belongs to
    * @param nextChunk number of the next part; 0 asks the leader to start again
+   * @param request what the following parts must contain, if the leader waits for that; see {@link
+   *     StateMachine.SnapshotReader#awaitsRequest}. Leaders before 0.4.0 never do
    */
-  record SnapshotChunkStored(@JsonUnwrapped Header header, long snapshotId, long nextChunk)
+  record SnapshotChunkStored(
+      @JsonUnwrapped Header header,
+      long snapshotId,
+      long nextChunk,
+      @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<byte[]> request)
       implements PeerMessage {}
 
   /**

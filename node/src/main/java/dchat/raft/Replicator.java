@@ -37,7 +37,8 @@ final class Replicator extends AbstractMatchingBehavior<Replicator.Command> {
   record StopSnapshot() implements Command {}
 
   /** The peer has stored a part of a snapshot and needs the next. */
-  record ChunkStored(long snapshotId, long nextChunk) implements Command {}
+  record ChunkStored(long snapshotId, long nextChunk, Optional<byte[]> request)
+      implements Command {}
 
   private record SenderEnded(ActorRef<SnapshotSender.Command> ended) implements Command {}
 
@@ -105,8 +106,8 @@ final class Replicator extends AbstractMatchingBehavior<Replicator.Command> {
         sender.ifPresent(getContext()::stop);
         sender = Optional.empty();
       }
-      case ChunkStored(var snapshotId, var next) ->
-          sender.ifPresent(s -> s.tell(new SnapshotSender.Wanted(snapshotId, next)));
+      case ChunkStored(var snapshotId, var next, var request) ->
+          sender.ifPresent(s -> s.tell(new SnapshotSender.Wanted(snapshotId, next, request)));
       case SenderEnded(var ended) -> sender = sender.filter(s -> !s.equals(ended));
     }
   }

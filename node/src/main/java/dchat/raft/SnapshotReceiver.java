@@ -53,6 +53,14 @@ final class SnapshotReceiver {
     return nextChunk;
   }
 
+  /**
+   * Returns the request that the sender of this part waits for, if any. Every answer repeats it
+   * until the next part has arrived, because answers may get lost.
+   */
+  Optional<byte[]> requestAfter(PeerMessage.InstallSnapshot part) {
+    return incoming.filter(i -> i.isOf(part)).flatMap(i -> i.writer().request());
+  }
+
   /** Replaces the current state by the received one. */
   void install(SnapshotMeta meta) {
     try {

@@ -17,6 +17,8 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * blocking dispatcher because it reads the database. Stops with its Replicator, or when the peer
  * needs a new snapshot.
  *
+ * <p>A snapshot may pause after it has listed its content, until the peer requests what it lacks.
+ *
  * <p>While a snapshot is open, the database can't shorten its write-ahead log, which then grows
  * with every message. So it is closed as soon as everything is read, and when the peer makes no
  * progress.
@@ -37,8 +39,13 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
   /** The log has since been compacted beyond this snapshot, so the peer needs a new one. */
   record Outdated() implements Command {}
 
-  /** The peer needs that part next. */
-  record Wanted(long snapshotId, long nextChunk) implements Command {}
+  /** The peer needs that part next. See {@link PeerMessage.SnapshotChunkStored}. */
+  record Wanted(long snapshotId, long nextChunk, Optional<byte[]> request) implements Command {
+
+    Wanted(long snapshotId, long nextChunk) {
+      this(snapshotId, nextChunk, Optional.empty());
+    }
+  }
 
   /** The leader is alive. Repeats a part that wasn't answered in time. */
   record Heartbeat() implements Command {}
@@ -99,8 +106,7 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
   }
 
   private Behavior<Command> onHeartbeat() {
-    boolean isOpen = ahead.isPresent();
-    if (isOpen && hasPassed(PATIENCE, progressNanos)) {
+    if (hasMore() && hasPassed(PATIENCE, progressNanos)) {
       reader.close();
       return rest();
     }
@@ -132,6 +138,10 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
     long now = setup.nanos().getAsLong();
     if (window.onStored(wanted.nextChunk(), now)) {
       progressNanos = now;
+      if (reader.awaitsRequest() && wanted.request().isPresent()) {
+        reader.request(wanted.request().get());
+        ahead = readChunk();
+      }
       fillWindow();
     }
     return this;
@@ -149,10 +159,14 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
               snapshot.snapshotId(),
               nextChunk++,
               data,
-              ahead.isEmpty(),
+              !hasMore(),
               setup.clientUrl()),
           setup.nanos().getAsLong());
     }
+  }
+
+  private boolean hasMore() {
+    return ahead.isPresent() || reader.awaitsRequest();
   }
 
   private Optional<byte[]> readChunk() {
@@ -162,7 +176,7 @@ final class SnapshotSender extends AbstractMatchingBehavior<SnapshotSender.Comma
       chunk = reading(setup, getContext(), () -> reader.nextChunk(bytes));
       return chunk;
     } finally {
-      if (chunk.isEmpty()) {
+      if (chunk.isEmpty() && !reader.awaitsRequest()) {
         reader.close();
       }
     }

@@ -53,6 +53,16 @@ final class SnapshotSource {
     }
 
     @Override
+    public boolean awaitsRequest() {
+      return reader.awaitsRequest();
+    }
+
+    @Override
+    public void request(byte[] request) {
+      reader.request(request);
+    }
+
+    @Override
     public void close() {
       if (!closed.getAndSet(true)) {
         try {

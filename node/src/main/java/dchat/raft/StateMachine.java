@@ -58,8 +58,8 @@ public interface StateMachine {
   SnapshotReader openSnapshot();
 
   /**
-   * Opens a snapshot that another replica will install. Called on a thread that may block, at any
-   * time.
+   * Opens a snapshot that another replica will install. It may leave out what that replica has, see
+   * {@link SnapshotReader#awaitsRequest}. Called on a thread that may block, at any time.
    *
    * @return empty if the state may not be sent yet; the leader asks again at its next heartbeat
    */
@@ -102,9 +102,22 @@ public interface StateMachine {
      * Returns the next part.
      *
      * @param maxBytes its maximum length
-     * @return empty at the end
+     * @return empty at the end, and while a request is awaited
      */
     Optional<byte[]> nextChunk(int maxBytes);
+
+    /**
+     * Returns whether the parts so far have listed content that the receiver may already have, so
+     * that the rest depends on its {@link SnapshotWriter#request}.
+     */
+    default boolean awaitsRequest() {
+      return false;
+    }
+
+    /** Takes the awaited request. At least one more part follows. */
+    default void request(byte[] request) {
+      throw new IllegalStateException("this snapshot awaits no request");
+    }
 
     @Override
     void close();
@@ -120,12 +133,23 @@ public interface StateMachine {
     void write(byte[] chunk);
 
     /**
+     * Returns which of the listed content this replica lacks, in at most 64 KiB. Empty unless the
+     * reader {@link SnapshotReader#awaitsRequest awaits} that after the latest part.
+     */
+    default Optional<byte[]> request() {
+      return Optional.empty();
+    }
+
+    /**
      * Replaces the current state by the received one, together with its position and {@code label},
      * completely or not at all. Durable on return.
+     *
+     * @throws RuntimeException if listed content is neither here nor has arrived. Repeated messages
+     *     can bring this writer the content that an earlier one has requested
      */
     void install(byte[] label);
 
-    /** Drops what was received but not installed. */
+    /** Drops what was received but not installed, except content that a later snapshot may list. */
     @Override
     void close();
   }

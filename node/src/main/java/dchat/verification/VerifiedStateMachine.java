@@ -70,7 +70,7 @@ final class VerifiedStateMachine implements StateMachine {
 
   @Override
   public Optional<SnapshotReader> openSnapshotForPeer() {
-    return verification.allowsSnapshot() ? Optional.of(chat.openSnapshot()) : Optional.empty();
+    return verification.allowsSnapshot() ? chat.openSnapshotForPeer() : Optional.empty();
   }
 
   @Override
@@ -80,6 +80,11 @@ final class VerifiedStateMachine implements StateMachine {
       @Override
       public void write(byte[] chunk) {
         writer.write(chunk);
+      }
+
+      @Override
+      public Optional<byte[]> request() {
+        return writer.request();
       }
 
       @Override

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -154,7 +155,7 @@ class ObserversJoinTest {
       replicator.tell(
           part.last()
               ? new Replicator.StopSnapshot()
-              : new Replicator.ChunkStored(part.snapshotId(), part.chunk() + 1));
+              : new Replicator.ChunkStored(part.snapshotId(), part.chunk() + 1, Optional.empty()));
     }
   }
 

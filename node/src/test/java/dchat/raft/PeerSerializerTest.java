@@ -131,6 +131,9 @@ class PeerSerializerTest {
         List.of(
             new PeerMessage.ForwardedProposal(header, 1, List.of(largest)),
             new PeerMessage.Part(header, 3, largest, true),
+            new PeerMessage.SnapshotChunkStored(header, 1, 2, Optional.empty()),
+            new PeerMessage.SnapshotChunkStored(header, 1, 2, Optional.of(new byte[0])),
+            new PeerMessage.SnapshotChunkStored(header, 1, 2, Optional.of(new byte[64 << 10])),
             new PeerMessage.PreVoteReply(header, 8, true),
             new PeerMessage.PreVoteReply(header, 0, false, Optional.of(twins)))) {
       byte[] bytes = serialization.serialize(message).get();

@@ -25,6 +25,7 @@ final class Describe {
           case PeerMessage.ForwardedProposal m ->
               m.commands().stream().mapToInt(c -> c.length).sum();
           case PeerMessage.InstallSnapshot m -> m.data().length;
+          case PeerMessage.SnapshotChunkStored m -> m.request().map(r -> r.length).orElse(0);
           case PeerMessage.Part m -> m.data().length;
           default -> 0;
         };
@@ -61,6 +62,10 @@ final class Describe {
                   m.snapshotId(),
                   m.chunk(),
                   m.last() ? ", the last" : "");
+      case PeerMessage.SnapshotChunkStored m ->
+          "%s snapshot id %d wants part %d%s"
+              .formatted(
+                  head, m.snapshotId(), m.nextChunk(), m.request().isPresent() ? ", request" : "");
       case PeerMessage.Part m -> head + " from byte " + m.offset();
       default -> message.toString();
     };

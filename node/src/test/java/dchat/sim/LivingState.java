@@ -80,6 +80,11 @@ final class LivingState implements StateMachine {
   }
 
   @Override
+  public Optional<SnapshotReader> openSnapshotForPeer() {
+    return state.openSnapshotForPeer();
+  }
+
+  @Override
   public SnapshotWriter receiveSnapshot() {
     SnapshotWriter staging = opened().receiveSnapshot();
     return new SnapshotWriter() {
@@ -87,6 +92,11 @@ final class LivingState implements StateMachine {
       public void write(byte[] chunk) {
         staging.write(chunk);
         reach(CrashPoint.SNAPSHOT_PART_STORED);
+      }
+
+      @Override
+      public Optional<byte[]> request() {
+        return staging.request();
       }
 
       @Override

@@ -6,6 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +143,23 @@ final class SimulatedStateMachine implements StateMachine {
 
   @Override
   public SnapshotReader openSnapshot() {
-    return new ChunkReader(positions.lastEntry().getValue(), encode());
+    return chunksOf(encode(effects));
+  }
+
+  /** Half of the snapshots let their receiver choose, like those of a chat with files. */
+  @Override
+  public Optional<SnapshotReader> openSnapshotForPeer() {
+    if (random.nextBoolean()) {
+      return Optional.of(openSnapshot());
+    }
+    SimulatedStateMachine frozen = copy();
+    return Optional.of(
+        new ListedSnapshot(
+            frozen.effects, frozen::chunksOf, wanted -> frozen.chunksOf(frozen.encode(wanted))));
+  }
+
+  private SnapshotReader chunksOf(byte[] bytes) {
+    return new ChunkReader(positions.lastEntry().getValue(), bytes);
   }
 
   @Override
@@ -156,18 +173,18 @@ final class SimulatedStateMachine implements StateMachine {
     }
   }
 
-  private byte[] encode() {
+  private byte[] encode(Map<Long, String> content) {
     Position position = positions.lastEntry().getValue();
     StringBuilder text = new StringBuilder();
     text.append(position.index()).append(' ').append(position.term());
     text.append(' ').append(position.timestampMillis());
     text.append(' ').append(history.orElseThrow()).append('\n');
-    effects.forEach((index, id) -> text.append(index + " " + id + "\n"));
+    content.forEach((index, id) -> text.append(index + " " + id + "\n"));
     text.repeat('\n', paddingBytes);
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }
 
-  private void decode(byte[] bytes) {
+  private void decode(byte[] bytes, Map<Long, String> kept) {
     String[] lines = new String(bytes, StandardCharsets.UTF_8).stripTrailing().split("\n");
     String[] head = lines[0].split(" ");
     Position position =
@@ -177,6 +194,7 @@ final class SimulatedStateMachine implements StateMachine {
     positions.put(position.index(), position);
     effects.clear();
     seen.clear();
+    effects.putAll(kept);
     for (String line : List.of(lines).subList(1, lines.length)) {
       int gap = line.indexOf(' ');
       effects.put(Long.parseLong(line.substring(0, gap)), line.substring(gap + 1));
@@ -218,18 +236,37 @@ final class SimulatedStateMachine implements StateMachine {
 
   private final class Staging implements SnapshotWriter {
     private final ByteArrayOutputStream received = new ByteArrayOutputStream();
+    private final Map<Long, String> kept = new TreeMap<>();
+    private BitSet missing = new BitSet();
+    private Optional<byte[]> request = Optional.empty();
 
     @Override
     public void write(byte[] chunk) {
       failSometimes();
-      received.writeBytes(chunk);
       receivedBytes += chunk.length;
+      if (ListedSnapshot.endsList(chunk)) {
+        missing = ListedSnapshot.missing(received.toByteArray(), effects, kept);
+        request = Optional.of(missing.toByteArray());
+        received.reset();
+      } else {
+        request = Optional.empty();
+        received.writeBytes(chunk);
+      }
+    }
+
+    @Override
+    public Optional<byte[]> request() {
+      return request;
     }
 
     @Override
     public void install(byte[] newLabel) {
       failSometimes();
-      decode(received.toByteArray());
+      String text = received.toString(StandardCharsets.UTF_8);
+      if (!missing.stream().allMatch(index -> text.contains("\n" + index + " "))) {
+        throw new IllegalStateException("the snapshot lacks a command");
+      }
+      decode(received.toByteArray(), kept);
       label = Optional.of(newLabel);
     }
 

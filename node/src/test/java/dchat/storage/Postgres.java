@@ -67,7 +67,8 @@ public final class Postgres implements BeforeAllCallback, AfterAllCallback {
       statement.execute(
           "DO $$ DECLARE name text; BEGIN"
               + " FOR name IN SELECT tablename FROM pg_tables WHERE schemaname = current_schema()"
-              + " AND (tablename LIKE 'chat%' OR tablename = 'installed_snapshot')"
+              + " AND (tablename LIKE 'chat%'"
+              + " OR tablename IN ('installed_snapshot', 'received_part', 'released_part'))"
               + " LOOP EXECUTE 'TRUNCATE ' || quote_ident(name); END LOOP; END $$");
       statement.execute(
           "TRUNCATE search.search_progress, search.search_line, search.search_message");

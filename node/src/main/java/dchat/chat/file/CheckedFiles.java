@@ -154,7 +154,7 @@ public final class CheckedFiles implements PartRecovery, ChatListener, AutoClose
     try {
       List<PartKey> keys = query(parts -> parts.keysAfter(last, limit));
       for (PartKey key : keys) {
-        if (query(parts -> parts.read(key)).map(this::isIntact).orElse(true)) {
+        if (query(parts -> parts.read(key)).map(this::isIntact).orElse(true) || isReleased(key)) {
           damaged.remove(key);
         } else {
           damaged.add(key, idOf(key));
@@ -214,7 +214,12 @@ public final class CheckedFiles implements PartRecovery, ChatListener, AutoClose
   }
 
   private Optional<StoredPart> readIfDamaged(PartKey key) throws SQLException {
-    return query(parts -> parts.read(key)).filter(part -> !part.isIntact());
+    Optional<StoredPart> found = query(parts -> parts.read(key)).filter(part -> !part.isIntact());
+    return found.isPresent() && isReleased(key) ? Optional.empty() : found;
+  }
+
+  private boolean isReleased(PartKey key) throws SQLException {
+    return query(parts -> parts.isReleased(key));
   }
 
   private Optional<StoredPart> readLocally(PartKey key) {

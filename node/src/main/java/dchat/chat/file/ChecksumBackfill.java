@@ -23,17 +23,10 @@ record ChecksumBackfill(Statements sql) {
     PartKey last =
         sql.first("SELECT file, number FROM chat_file_backfill", StoredParts::key)
             .orElse(PartKey.BEFORE_ALL);
-    // PostgreSQL would turn NOT EXISTS into a join that reads all earlier checksums each time.
     List<PartKey> keys =
-        sql.list(
-            "SELECT file, number FROM chat_file_part p WHERE (file, number) > (?, ?)"
-                + " AND (SELECT count(*) FROM chat_file_checksum c"
-                + " WHERE c.file = p.file AND c.number = p.number) < 1"
-                + " ORDER BY file, number LIMIT "
-                + PARTS_AT_A_TIME,
-            StoredParts::key,
-            last.file(),
-            last.number());
+        new StoredParts(sql)
+            .keysAfter(
+                last, PARTS_AT_A_TIME, "chat_file_part", StoredParts.isNotIn("chat_file_checksum"));
     if (!keys.isEmpty()) {
       addChecksums(keys);
     }

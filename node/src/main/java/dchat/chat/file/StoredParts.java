@@ -32,20 +32,59 @@ public record StoredParts(Statements sql) {
         .formatted(file);
   }
 
-  /** Returns the next keys in order, without reading any bytes. */
+  /**
+   * Returns an SQL expression for a value of the row in {@code table} with the key of {@code p}.
+   */
+  public static String lookUp(String value, String table) {
+    return "(SELECT %s FROM %s o WHERE o.file = p.file AND o.number = p.number)"
+        .formatted(value, table);
+  }
+
+  /** Returns an SQL condition: {@code table} has the key of {@code p}. */
+  public static String isIn(String table) {
+    return lookUp("count(*)", table) + " > 0";
+  }
+
+  /** PostgreSQL would turn NOT EXISTS into a join that reads the whole table for each page. */
+  public static String isNotIn(String table) {
+    return lookUp("count(*)", table) + " < 1";
+  }
+
+  /** Returns the next keys of the state in order, without reading any bytes. */
   public List<PartKey> keysAfter(PartKey last, int limit) throws SQLException {
-    String order = " ORDER BY file, number LIMIT " + limit;
-    String next =
-        "SELECT file, number FROM (SELECT file, number FROM %s WHERE (file, number) > (?, ?)"
-            + order
-            + ") page";
+    String page = "SELECT file, number FROM (%s) page";
     return sql.list(
-        next.formatted("chat_file_part") + " UNION " + next.formatted("chat_file_checksum") + order,
+        page.formatted(next("chat_file_part", isNotIn("received_part"), limit))
+            + " UNION "
+            + page.formatted(next("chat_file_checksum", "true", limit))
+            + " ORDER BY file, number LIMIT "
+            + limit,
         StoredParts::key,
         last.file(),
         last.number(),
         last.file(),
         last.number());
+  }
+
+  /**
+   * Returns the next keys of one table in order.
+   *
+   * @param condition in SQL, about the row {@code p}
+   */
+  public List<PartKey> keysAfter(PartKey last, int limit, String table, String condition)
+      throws SQLException {
+    return sql.list(next(table, condition, limit), StoredParts::key, last.file(), last.number());
+  }
+
+  private static String next(String table, String condition, int limit) {
+    return ("SELECT file, number FROM %s p WHERE (file, number) > (?, ?) AND %s"
+            + " ORDER BY file, number LIMIT %s")
+        .formatted(table, condition, limit);
+  }
+
+  /** Returns whether a part has lost its bytes on purpose, because its erasure is committed. */
+  boolean isReleased(PartKey key) throws SQLException {
+    return sql.exists("SELECT 1 FROM released_part" + OF_KEY, key.file(), key.number());
   }
 
   static PartKey key(ResultSet row) throws SQLException {

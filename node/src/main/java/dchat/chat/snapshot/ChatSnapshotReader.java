@@ -17,15 +17,30 @@ import javax.sql.DataSource;
  * Reads the chat's tables as of one moment, in one read transaction that doesn't see later writes.
  */
 public final class ChatSnapshotReader implements StateMachine.SnapshotReader {
+  private enum Stage {
+    /** Reads the tables with all parts of files, or the parts that the receiver has requested. */
+    TO_THE_END,
+    /** Reads the tables, whose checksums list the parts of files for the receiver. */
+    TABLES,
+    AWAITING_REQUEST,
+    /** The request has arrived. Another chunk must follow, even if it has no rows. */
+    REQUESTED
+  }
+
   private final Connection connection;
+  private final StoredParts stored;
+  private final PartRecovery recovery;
   private final StateMachine.Position position;
   private final Iterator<String> tablesLeft = SnapshotRows.TABLES.iterator();
-  private final SnapshotParts parts;
+  private SnapshotParts parts;
+  private Stage stage = Stage.TO_THE_END;
   private String table = "";
   private Optional<ResultSet> rows = Optional.empty();
   private Optional<byte[]> carried = Optional.empty();
 
   /**
+   * Opens a snapshot with all parts of files.
+   *
    * @throws ChatStorageException if the tables can't be read
    */
   public ChatSnapshotReader(DataSource reader, PartRecovery recovery) {
@@ -34,10 +49,11 @@ public final class ChatSnapshotReader implements StateMachine.SnapshotReader {
     } catch (SQLException e) {
       throw failed(e);
     }
-    parts = new SnapshotParts(new StoredParts(new Statements(connection)), recovery);
+    this.recovery = recovery;
+    stored = new StoredParts(new Statements(connection));
+    parts = SnapshotParts.all(stored, recovery);
     try {
       connection.setAutoCommit(false);
-      keepFiles();
       position = readPosition();
     } catch (SQLException e) {
       close();
@@ -46,12 +62,21 @@ public final class ChatSnapshotReader implements StateMachine.SnapshotReader {
   }
 
   /**
-   * In PostgreSQL, a table that replaces this one while it waits for its turn would look empty. The
-   * lock has to come before the first query.
+   * Opens a snapshot whose receiver chooses the parts of files that it needs.
+   *
+   * @throws ChatStorageException if the tables can't be read
    */
-  private void keepFiles() throws SQLException {
-    if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
-      new Statements(connection).execute("LOCK TABLE chat_file_part IN ACCESS SHARE MODE");
+  public static ChatSnapshotReader forPeer(DataSource reader, PartRecovery recovery) {
+    var opened = new ChatSnapshotReader(reader, recovery);
+    try {
+      if (opened.stored.sql().exists("SELECT 1 FROM chat_file_checksum LIMIT 1")) {
+        opened.stage = Stage.TABLES;
+        opened.parts = SnapshotParts.withoutChecksum(opened.stored, recovery);
+      }
+      return opened;
+    } catch (SQLException e) {
+      opened.close();
+      throw failed(e);
     }
   }
 
@@ -71,6 +96,35 @@ public final class ChatSnapshotReader implements StateMachine.SnapshotReader {
   /** Returns the next rows: at least one, even if it is larger than {@code maxBytes}. */
   @Override
   public Optional<byte[]> nextChunk(int maxBytes) {
+    return switch (stage) {
+      case TO_THE_END -> nextRows(maxBytes);
+      case TABLES -> nextRows(maxBytes).or(this::endTables);
+      case AWAITING_REQUEST -> Optional.empty();
+      case REQUESTED -> {
+        stage = Stage.TO_THE_END;
+        yield nextRows(maxBytes).or(() -> Optional.of(new byte[] {SnapshotRows.VERSION}));
+      }
+    };
+  }
+
+  private Optional<byte[]> endTables() {
+    stage = Stage.AWAITING_REQUEST;
+    return Optional.of(new byte[] {SnapshotRows.END_OF_TABLES});
+  }
+
+  @Override
+  public boolean awaitsRequest() {
+    return stage == Stage.AWAITING_REQUEST;
+  }
+
+  @Override
+  public void request(byte[] request) {
+    parts = SnapshotParts.within(PartRanges.decode(request), stored, recovery);
+    table = SnapshotParts.TABLE;
+    stage = Stage.REQUESTED;
+  }
+
+  private Optional<byte[]> nextRows(int maxBytes) {
     ByteArrayOutputStream chunk = new ByteArrayOutputStream();
     chunk.write(SnapshotRows.VERSION);
     try {

@@ -4,6 +4,7 @@ import dchat.chat.file.PartKey;
 import dchat.chat.file.PartRecovery;
 import dchat.chat.file.StoredPart;
 import dchat.chat.file.StoredParts;
+import dchat.chat.snapshot.PartRanges.Range;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -25,26 +26,64 @@ final class SnapshotParts {
   private static final Logger LOG = LoggerFactory.getLogger(SnapshotParts.class);
   private static final int KEYS_AT_A_TIME = 256;
 
+  /** Lists the parts to be read. */
+  private interface Selection {
+    /** Returns the next keys in order, or none at the end. */
+    List<PartKey> after(PartKey last) throws SQLException;
+  }
+
   private final StoredParts parts;
   private final PartRecovery recovery;
+  private final Selection selection;
   private final Deque<PartKey> keys = new ArrayDeque<>();
   private PartKey last = PartKey.BEFORE_ALL;
   private long lastIncompleteFile = PartKey.BEFORE_ALL.file();
   private boolean askedPeers;
 
+  private SnapshotParts(StoredParts parts, PartRecovery recovery, Selection selection) {
+    this.parts = parts;
+    this.recovery = recovery;
+    this.selection = selection;
+  }
+
   /**
    * @param parts in the snapshot's transaction
    */
-  SnapshotParts(StoredParts parts, PartRecovery recovery) {
-    this.parts = parts;
-    this.recovery = recovery;
+  static SnapshotParts all(StoredParts parts, PartRecovery recovery) {
+    return new SnapshotParts(parts, recovery, last -> parts.keysAfter(last, KEYS_AT_A_TIME));
+  }
+
+  /** Reads the parts from before 0.4.0 that have no checksum yet, so no receiver can list them. */
+  static SnapshotParts withoutChecksum(StoredParts parts, PartRecovery recovery) {
+    String condition =
+        StoredParts.isNotIn("chat_file_checksum") + " AND " + StoredParts.isNotIn("received_part");
+    return new SnapshotParts(
+        parts, recovery, last -> parts.keysAfter(last, KEYS_AT_A_TIME, TABLE, condition));
+  }
+
+  /** Reads the parts in these ranges that have a checksum. */
+  static SnapshotParts within(List<Range> ranges, StoredParts parts, PartRecovery recovery) {
+    return new SnapshotParts(parts, recovery, last -> keysWithin(ranges, parts, last));
+  }
+
+  private static List<PartKey> keysWithin(List<Range> ranges, StoredParts parts, PartKey last)
+      throws SQLException {
+    Optional<Range> next = ranges.stream().filter(r -> r.last().compareTo(last) > 0).findFirst();
+    if (next.isEmpty()) {
+      return List.of();
+    }
+    Range range = next.get();
+    PartKey after = range.after().compareTo(last) > 0 ? range.after() : last;
+    return parts.keysAfter(after, KEYS_AT_A_TIME, "chat_file_checksum", "true").stream()
+        .takeWhile(key -> key.compareTo(range.last()) <= 0)
+        .toList();
   }
 
   /** Returns the next encoded row, or empty at the end. */
   Optional<byte[]> nextRow() throws SQLException {
     askedPeers = false;
     if (keys.isEmpty()) {
-      keys.addAll(parts.keysAfter(last, KEYS_AT_A_TIME));
+      keys.addAll(selection.after(last));
     }
     if (keys.isEmpty()) {
       return Optional.empty();

@@ -87,6 +87,12 @@ public final class SnapshotRows {
    */
   static final byte VERSION = 2;
 
+  /**
+   * The only byte of the chunk that ends the tables, if the receiver may choose the parts of files.
+   * Backups never contain it.
+   */
+  static final byte END_OF_TABLES = 3;
+
   private static final CBORFactory CBOR = new CBORFactory();
 
   /**
@@ -97,6 +103,11 @@ public final class SnapshotRows {
   public record Row(String table, List<Object> cells, boolean isOlder) {}
 
   private SnapshotRows() {}
+
+  /** Returns whether the sender waits for a request after this chunk, which has no rows. */
+  public static boolean endsTables(byte[] chunk) {
+    return chunk.length == 1 && chunk[0] == END_OF_TABLES;
+  }
 
   /** Encodes the current row of {@code at}. */
   static byte[] encode(String table, ResultSet at) throws SQLException {

@@ -2,6 +2,7 @@ package dchat.chat.snapshot;
 
 import dchat.chat.ChatView;
 import dchat.chat.SqlDialect;
+import dchat.chat.file.PartKey;
 import dchat.storage.Statements;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -12,37 +13,39 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Stores another replica's state in separate tables until it is complete, then replaces the current
- * state in one transaction.
+ * state in one transaction. The parts of files are too large for that, see {@link IncomingParts}.
  */
 public final class SnapshotTables {
-  /**
-   * Takes the place of the current table, because it may be too large to be copied: that would need
-   * three times its size on the disk. Only a table without indexes of its own can do that.
-   */
-  private static final String CONTENT_OF_FILES = "chat_file_part";
+  /** Their rows are looked up by key before the installation. */
+  private static final Set<String> STAGED_WITH_KEY =
+      Set.of(SnapshotParts.TABLE, "chat_file_checksum");
 
   private static final Duration LONGEST_INSTALLATION = Duration.ofMinutes(30);
 
   private final Connection connection;
   private final Statements sql;
   private final SqlDialect dialect;
+  private final IncomingParts parts;
 
   public SnapshotTables(Connection connection, SqlDialect dialect) {
     this.connection = connection;
     sql = new Statements(connection);
     this.dialect = dialect;
+    parts = new IncomingParts(sql);
   }
 
   /** Creates empty tables with the same columns, and drops those of an earlier snapshot. */
   public void prepare() throws SQLException {
     drop();
     OlderSnapshot.prepare(sql);
+    parts.prepare(dialect);
     for (String table : SnapshotRows.TABLES) {
-      if (table.equals(CONTENT_OF_FILES)) {
+      if (STAGED_WITH_KEY.contains(table)) {
         dialect.createLike(sql, table, "staged_" + table);
       } else {
         sql.execute("CREATE TABLE staged_" + table + " AS SELECT * FROM " + table + " LIMIT 0");
@@ -50,8 +53,10 @@ public final class SnapshotTables {
     }
   }
 
+  /** Drops an unfinished snapshot, but keeps its parts of files for the next one. */
   public void drop() throws SQLException {
     OlderSnapshot.drop(sql);
+    parts.drop();
     for (String table : SnapshotRows.TABLES) {
       sql.execute("DROP TABLE IF EXISTS staged_" + table);
     }
@@ -62,6 +67,11 @@ public final class SnapshotTables {
     Map<String, PreparedStatement> inserts = new HashMap<>();
     try {
       for (SnapshotRows.Row row : rows) {
+        if (row.table().equals(SnapshotParts.TABLE)) {
+          List<Object> cells = row.cells();
+          parts.store(new PartKey((Long) cells.get(0), (Long) cells.get(1)), (byte[]) cells.get(2));
+          continue;
+        }
         PreparedStatement insert = inserts.get(row.table());
         if (insert == null) {
           insert = connection.prepareStatement(insertInto(row));
@@ -95,13 +105,32 @@ public final class SnapshotTables {
         + ")";
   }
 
+  /**
+   * Makes room for the listed parts of files that this node lacks, and returns the request for
+   * them. Call it when all tables have arrived.
+   */
+  public byte[] requestParts() throws SQLException {
+    parts.releaseObsolete();
+    return parts.missing().encode();
+  }
+
+  /** Returns whether an unfinished snapshot has left parts of files. */
+  public boolean hasReceivedParts() throws SQLException {
+    return parts.hasReceived();
+  }
+
+  /** Deletes those parts. Rules would take them for parts of the state. */
+  public void discardReceivedParts() throws SQLException {
+    parts.discardReceived();
+  }
+
   /** Replaces the state, completely or not at all. Durable on return. */
   public void install(byte[] label) throws SQLException {
-    requireComplete();
     // Each statement copies a whole table, which may take longer than a lost server is waited for.
     int limit = connection.getNetworkTimeout();
     connection.setNetworkTimeout(Runnable::run, (int) LONGEST_INSTALLATION.toMillis());
     try {
+      requireComplete();
       replaceState(label);
     } finally {
       connection.setNetworkTimeout(Runnable::run, limit);
@@ -112,9 +141,8 @@ public final class SnapshotTables {
     durably(
         () -> {
           for (String table : SnapshotRows.TABLES) {
-            if (table.equals(CONTENT_OF_FILES)) {
-              sql.execute("DROP TABLE " + table);
-              sql.execute("ALTER TABLE staged_" + table + " RENAME TO " + table);
+            if (table.equals(SnapshotParts.TABLE)) {
+              parts.install();
             } else {
               sql.execute("DELETE FROM " + table);
               sql.execute("INSERT INTO " + table + " SELECT * FROM staged_" + table);
@@ -153,6 +181,7 @@ public final class SnapshotTables {
     if (count("staged_chat_applied") != 1) {
       throw new SQLException("the snapshot contains no last applied index");
     }
+    parts.requireComplete();
   }
 
   private int count(String table) throws SQLException {

@@ -40,7 +40,7 @@ class SnapshotTablesTest {
 
   /** Copying them would need three times the space: twice in the database, once in its log. */
   @Test
-  void installing_a_snapshot_moves_the_content_of_files_instead_of_copying_it() throws Exception {
+  void installing_a_snapshot_does_not_copy_the_content_of_files() throws Exception {
     try (NodeData data = NewData.in(folder);
         Connection connection = data.chat().writer().getConnection()) {
       var tables = new SnapshotTables(connection, SqlDialect.SQLITE);

@@ -1,0 +1,17 @@
+-- What an unfinished snapshot has changed in chat_file_part. These tables aren't replicated.
+
+-- Rows of chat_file_part that aren't in the state until a snapshot is installed.
+CREATE TABLE received_part (
+  file     BIGINT NOT NULL,
+  number   BIGINT NOT NULL,
+  -- Of the bytes that have arrived.
+  checksum BIGINT NOT NULL,
+  PRIMARY KEY (file, number)
+);
+
+-- Parts of the state whose bytes were dropped early, because a snapshot has shown that later entries erase them.
+CREATE TABLE released_part (
+  file   BIGINT NOT NULL,
+  number BIGINT NOT NULL,
+  PRIMARY KEY (file, number)
+);
