@@ -8,10 +8,12 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.sqlite.SQLiteConnection;
 
 /**
@@ -38,8 +40,11 @@ public final class PresentFiles {
 
   /**
    * Watches the files of the connection's database. Returns empty if it has none on this machine.
+   *
+   * @return supplies their {@link #loss}, cheaply enough for every commit; for one thread at a time
    */
-  public static Optional<PresentFiles> of(Connection connection) throws SQLException {
+  public static Optional<Supplier<Optional<String>>> lossOf(Connection connection)
+      throws SQLException {
     if (!connection.isWrapperFor(SQLiteConnection.class)) {
       return Optional.empty();
     }
@@ -48,14 +53,16 @@ public final class PresentFiles {
       main.next();
       Path file = Path.of(main.getString("file"));
       String name = file.getFileName().toString();
-      return Optional.of(new PresentFiles(file.getParent(), List.of(name, name + "-wal")));
+      var files = new PresentFiles(file.getParent(), List.of(name, name + "-wal"));
+      return Optional.of(
+          new QuietFolder(file.getParent(), files::loss, InstantSource.system())::trouble);
     } catch (IOException e) {
       throw new SQLException(DataFolder.reason(e), e);
     }
   }
 
   /** Returns what has happened to the files, or empty if all are in their place. */
-  public Optional<String> loss() {
+  Optional<String> loss() {
     if (Files.notExists(folder)) {
       return Optional.of("its data folder was deleted: " + folder);
     }

@@ -8,6 +8,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Writes to Pekko Persistence JDBC's table of events. Every message waits for this, so one
@@ -57,7 +58,7 @@ final class EventTable implements AutoCloseable {
   private boolean closed;
 
   /** Outlives the connection, because a new one would take a replaced file for the right one. */
-  private Optional<PresentFiles> files = Optional.empty();
+  private Optional<Supplier<Optional<String>>> lossOfFiles = Optional.empty();
 
   EventTable(Connections connections) {
     this.connections = connections;
@@ -82,7 +83,7 @@ final class EventTable implements AutoCloseable {
         }
       }
       // After the commit, because a write to a deleted file succeeds. It costs a few microseconds.
-      Optional<String> loss = files.flatMap(PresentFiles::loss);
+      Optional<String> loss = lossOfFiles.flatMap(Supplier::get);
       if (loss.isPresent()) {
         throw new SQLException(loss.get());
       }
@@ -159,8 +160,8 @@ final class EventTable implements AutoCloseable {
       Connection connection = connections.open();
       try {
         PreparedStatement insertOne = connection.prepareStatement(INSERT + ROW);
-        if (files.isEmpty()) {
-          files = PresentFiles.of(connection);
+        if (lossOfFiles.isEmpty()) {
+          lossOfFiles = PresentFiles.lossOf(connection);
         }
         open = Optional.of(new Open(connection, insertOne));
       } catch (SQLException e) {
