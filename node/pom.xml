@@ -238,7 +238,7 @@
               <jvmFlag>-XX:MaxGCPauseMillis=50</jvmFlag>
               <jvmFlag>-XX:GCTimeRatio=2</jvmFlag>
               <jvmFlag>-XX:MinHeapFreeRatio=5</jvmFlag>
-              <jvmFlag>-XX:MaxHeapFreeRatio=15</jvmFlag>
+              <jvmFlag>-XX:MaxHeapFreeRatio=60</jvmFlag>
               <jvmFlag>-XX:+UseTransparentHugePages</jvmFlag>
               <jvmFlag>-XX:InlineSmallCode=1000</jvmFlag>
               <jvmFlag>-XX:+ExitOnOutOfMemoryError</jvmFlag>
