@@ -95,6 +95,9 @@ public final class DiskHealth {
 
   /** Returns the worst failure with its reason, or empty if there is none. */
   Optional<String> worst() {
-    return present.values().stream().map(Failure::text).findFirst();
+    // Asked after every message.
+    return present.isEmpty()
+        ? Optional.empty()
+        : Optional.of(present.values().iterator().next().text());
   }
 }

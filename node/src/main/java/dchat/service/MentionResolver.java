@@ -38,7 +38,7 @@ public final class MentionResolver {
    */
   Optional<LogCommand> addTo(LogCommand command) {
     LogCommand change = command instanceof Once once ? once.changed() : command.withoutThread();
-    if (!change.writesMessage()) {
+    if (!change.writesMessage() || !MentionSyntax.mayMention(change.text())) {
       return Optional.empty();
     }
     return Optional.of(in(change.text(), change instanceof ChatCommand))

@@ -26,6 +26,15 @@ final class MentionSyntax {
 
   private MentionSyntax() {}
 
+  /** Returns false for most texts without a mention, much faster than the patterns. */
+  static boolean mayMention(String text) {
+    int space = text.indexOf(' ');
+    int firstWordEnd = space < 0 ? text.length() : space;
+    return text.indexOf('@') >= 0
+        || text.indexOf(':', 0, firstWordEnd) >= 0
+        || text.indexOf(',', 0, firstWordEnd) >= 0;
+  }
+
   /** Returns the name with which a text begins, in lower case. It may belong to nobody. */
   static Optional<String> addressed(String text) {
     Matcher address = ADDRESS.matcher(text);

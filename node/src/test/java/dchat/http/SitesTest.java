@@ -58,6 +58,15 @@ class SitesTest extends HttpTest {
   }
 
   @Test
+  void a_name_that_begins_like_a_known_address_is_refused_each_time() throws IOException {
+    assertThat(ask("GET", "/messages", "", "Host: 203.0.113.7")).startsWith("HTTP/1.1 200 ");
+    for (int i = 0; i < 2; i++) {
+      assertThat(ask("GET", "/messages", "", "Host: 203.0.113.7.example.org"))
+          .contains("\"code\":\"foreign-host\"");
+    }
+  }
+
+  @Test
   void programs_may_use_any_name_for_a_webhook() throws IOException {
     assertThat(ask("POST", "/v1/hooks/alerts/secret", "hi", "Host: alerts.internal"))
         .contains("\"code\":\"unknown-hook\"");

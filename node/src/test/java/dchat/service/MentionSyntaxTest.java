@@ -33,6 +33,7 @@ class MentionSyntaxTest {
       })
   void a_name_is_found_in_prose(String text) {
     assertThat(in(text)).containsExactly("ann");
+    assertThat(MentionSyntax.mayMention(text)).isTrue();
   }
 
   @ParameterizedTest
@@ -62,5 +63,14 @@ class MentionSyntaxTest {
     assertThat(MentionSyntax.addressed("Ann: look")).contains("ann");
     assertThat(MentionSyntax.addressed("look, Ann: here")).contains("look");
     assertThat(MentionSyntax.addressed("ask Ann: now")).isEmpty();
+  }
+
+  @Test
+  void only_texts_that_mention_nobody_are_skipped() {
+    assertThat(List.of("Ann: look", "Ann, look", "Ann:", "Ann,look"))
+        .allMatch(MentionSyntax::mayMention);
+    assertThat(List.of("", "Ann", " Ann: look", "ask Ann: now, please"))
+        .noneMatch(MentionSyntax::mayMention)
+        .allMatch(text -> MentionSyntax.addressed(text).isEmpty());
   }
 }

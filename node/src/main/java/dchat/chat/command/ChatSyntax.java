@@ -69,8 +69,12 @@ public final class ChatSyntax {
    * meaning in URL paths.
    */
   public static boolean isReserved(String name) {
-    return name.chars().noneMatch(Character::isLetterOrDigit)
-        || RESERVED.contains(name.toLowerCase(Locale.ROOT));
+    for (int i = 0; i < name.length(); i++) {
+      if (Character.isLetterOrDigit(name.charAt(i))) {
+        return RESERVED.contains(name.toLowerCase(Locale.ROOT));
+      }
+    }
+    return true;
   }
 
   /**
@@ -119,9 +123,16 @@ public final class ChatSyntax {
    * Returns whether {@code id} is valid for a command: 1 to 64 visible ASCII characters, no space.
    */
   public static boolean isId(String id) {
-    return !id.isEmpty()
-        && id.length() <= MAX_ID_CHARACTERS
-        && id.chars().allMatch(c -> c > ' ' && c < 0x7f);
+    if (id.isEmpty() || id.length() > MAX_ID_CHARACTERS) {
+      return false;
+    }
+    // A loop, because every replica checks every message.
+    for (int i = 0; i < id.length(); i++) {
+      if (id.charAt(i) <= ' ' || id.charAt(i) >= 0x7f) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /**

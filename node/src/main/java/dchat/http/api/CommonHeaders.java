@@ -43,7 +43,7 @@ final class CommonHeaders {
     headers.add(RawHeader.create("X-DChat-Applied-Index", Long.toString(chat.appliedIndex())));
     StrictTransport.header(encrypted, status).ifPresent(headers::add);
     for (HttpHeader header : security) {
-      if (response.getHeader(header.name()).isEmpty()) {
+      if (response.getHeader(header.lowercaseName()).isEmpty()) {
         headers.add(header);
       }
     }

@@ -49,6 +49,9 @@ public final class Sites {
   private final AtomicBoolean hostWarned = new AtomicBoolean();
   private final AtomicBoolean originWarned = new AtomicBoolean();
 
+  /** Saves parsing it again, because nearly all requests name the same host. */
+  private volatile String lastNumericHost = "127.0.0.1";
+
   public Sites(HttpSettings settings, Supplier<RaftStatus> status, Executor blocking) {
     allowed = settings.allowedHosts();
     allowedOrigins = settings.allowedOrigins();
@@ -111,13 +114,24 @@ public final class Sites {
   /** For a numeric address, the browser used no DNS, so it can't have been misled. */
   private boolean isKnown(String host) {
     return host.startsWith("[")
-        || Subnet.address(host).isPresent()
+        || isNumeric(host)
         || host.equals("localhost")
         || host.endsWith(".localhost")
         || isAllowed(host)
         || publicHost.filter(known -> hostOf(known).equals(host)).isPresent()
         || isMember(host)
         || isMachine(host);
+  }
+
+  private boolean isNumeric(String host) {
+    if (host.equals(lastNumericHost)) {
+      return true;
+    }
+    boolean numeric = Subnet.address(host).isPresent();
+    if (numeric) {
+      lastNumericHost = host;
+    }
+    return numeric;
   }
 
   private boolean isAllowed(String host) {
