@@ -80,6 +80,13 @@ test('another chat at the same address, or an older state of this one, begins wi
   assert.deepEqual(does({ commitIndex: 1, leader: null }), ['know-nodes']);
 });
 
+test('a node that is catching up is shown as stale, and the page looks for another', () => {
+  const cluster = { clusterId: 'c1', leader: 'n1', term: 1, node: 'n2', nodes: [], commitIndex: 815 };
+  const [stale, commands] = receive(opened(), ['cluster', { ...cluster, behind: 810 }]);
+  assert.deepEqual([stale.link.stale, commands.map((command) => command.do)], [true, ['know-nodes', 'find-ready-node']]);
+  assert.equal(receive(stale, ['cluster', cluster])[0].link.stale, false);
+});
+
 test('a muted room isn’t bold, but a mention there shows and notifies', () => {
   const [quiet] = receive(after(opened(), { type: 'mute', chat: '#ops', muted: true }), ['chat', line(3, { room: 'ops' })]);
   assert.deepEqual([hasUnread(quiet), hasUnread(after(quiet, { type: 'mute', chat: '#ops', muted: false }))], [false, true]);

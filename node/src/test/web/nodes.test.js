@@ -11,6 +11,19 @@ test('a request on a dead connection ends, although the same name leads to a ser
   assert.equal(answer.status, 0);
 });
 
+test('the page leaves a node that is catching up, but only for one that is ready', async () => {
+  const [first, second, third] = ['https://a.test.example', 'https://b.test.example', 'https://c.test.example'];
+  const nodes = new Nodes(first, [second, third]);
+  let left = 0;
+  nodes.onLeave = () => left++;
+  globalThis.fetch = async () => new Response('', { status: 503 });
+  await nodes.moveToReady();
+  assert.deepEqual([nodes.current, left], [first, 0]);
+  globalThis.fetch = async (url) => new Response('', { status: url === `${third}/ready` ? 200 : 503 });
+  await nodes.moveToReady();
+  assert.deepEqual([nodes.current, left], [third, 1]);
+});
+
 test('a proxy that asks for a password is named, and ends no session', async () => {
   const challenged = (challenge) => {
     globalThis.fetch = async () => new Response('', { status: 401, headers: { 'WWW-Authenticate': challenge } });

@@ -118,7 +118,7 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
     gauge(
         "dchat.raft.apply.lag.entries",
         "Committed entries that this node hasn't applied",
-        status -> status.heardCommitIndex() - status.appliedIndex());
+        RaftStatus::lag);
     gauge(
         "dchat.raft.proposals.in.flight",
         "Entries of this leader that aren't applied yet; 0 elsewhere",

@@ -284,6 +284,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   private final NoLeaderWarning noLeaderWarning;
   private final JournalWriter journalWriter;
   private final ApplyScheduler applyScheduler;
+  private final CatchUp catchUp = new CatchUp();
   private Role role;
   private Optional<RaftStatus> published = Optional.empty();
   private boolean flushing;
@@ -477,6 +478,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
       noLeaderWarning.onPeerMessage(message);
       become(role.onPeerMessage(message));
       replica.timeouts().onPeerMessage(message, role);
+      catchUp.onPeerMessage(message);
     }
   }
 
@@ -515,7 +517,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
         replica.leaderMember(),
         replica.log().lastIndex(),
         replica.commitIndex(),
-        replica.heardCommitIndex(),
+        catchUp.committed(replica.heardCommitIndex()),
         replica.appliedIndex(),
         replica.directory().completedMembership(),
         replica.voting().isAdmitted(),
@@ -526,7 +528,8 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
             .or(copies::trouble)
             .or(otherChats::trouble)
             .or(noLeaderWarning::trouble)
-            .or(replica.standstill()::trouble));
+            .or(replica.standstill()::trouble),
+        catchUp.update(replica));
   }
 
   private void publishStatus() {

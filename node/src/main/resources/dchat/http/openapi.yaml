@@ -26,7 +26,7 @@ paths:
   /ready:
     get:
       operationId: getReady
-      summary: "Whether the node can serve requests; if not, why"
+      summary: "Whether the node has caught up and can serve requests; if not, why"
       security: []
       responses:
         "200":
@@ -3773,6 +3773,7 @@ components:
         commitIndex: {type: integer, format: int64}
         appliedIndex: {type: integer, format: int64}
         lastLogIndex: {type: integer, format: int64}
+        behind: {type: integer, format: int64, description: "only while the node is catching up: the committed entries that it hasn't applied"}
         trouble: {type: [string, "null"], description: "why the node can't take part"}
         warnings: {type: array, items: {type: string}, description: what an administrator should look at}
         verification:
@@ -3880,6 +3881,7 @@ components:
         term: {type: integer, format: int64}
         commitIndex: {type: integer, format: int64}
         appliedIndex: {type: integer, format: int64}
+        behind: {type: integer, format: int64, description: "only while the node is catching up: the committed entries that it hasn't applied"}
         nodes: {type: array, description: URLs of the members for clients, items: {type: string}}
     StreamEnd:
       type: object

@@ -9,6 +9,7 @@ import dchat.http.HttpFixture.Reply;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.RaftStatus.Progress;
 import dchat.raft.cluster.RaftStatus.Role;
 import java.net.http.HttpRequest;
 import java.util.Optional;
@@ -70,10 +71,46 @@ class HealthTest extends HttpTest {
 
   @ParameterizedTest
   @CsvSource({
-    "FOLLOWER, false, 0, leader",
-    "FOLLOWER, true, 11, applied",
-    "RECOVERING, true, 0, journal"
+    "CATCHING_UP, 1, 'catching up. It has applied 999 of 1000 committed entries, and is 1 behind'",
+    "CATCHING_UP, 0, hasn't committed an entry yet",
+    "RECEIVING_SNAPSHOT, 8, with a snapshot",
+    "DELAYED, 11, is 11 behind"
   })
+  void a_node_that_is_behind_is_not_ready_and_reports_how_far(
+      Progress progress, long lag, String reason) {
+    node.status.set(lagging(progress, lag));
+
+    assertFails("/ready", reason);
+    assertThat(node.get("/v1/cluster").json().path("behind").asLong(-1)).isEqualTo(lag);
+    assertThat(node.get("/started").status()).isEqualTo(200);
+    assertThat(node.get("/live").status()).isEqualTo(200);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UP_TO_DATE, 900", "DELAYED, 10"})
+  void a_busy_node_stays_ready(Progress progress, long lag) {
+    node.status.set(lagging(progress, lag));
+
+    assertThat(node.get("/ready").status()).isEqualTo(200);
+    assertThat(node.get("/v1/cluster").json().has("behind")).isFalse();
+  }
+
+  @Test
+  void a_stream_reports_when_its_node_is_catching_up_and_when_it_is_done() throws Exception {
+    node.status.set(lagging(Progress.RECEIVING_SNAPSHOT, 810));
+    try (EventReader stream = node.events("/v1/events?after=0")) {
+      assertThat(stream.nextCluster().data().toString())
+          .contains("\"commitIndex\":1000,\"appliedIndex\":190,\"behind\":810");
+
+      node.status.set(lagging(Progress.UP_TO_DATE, 0));
+      while (stream.nextCluster().data().toString().contains("behind")) {
+        // Skips events that were sent before the change.
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"FOLLOWER, false, 0, leader", "RECOVERING, true, 0, journal"})
   void a_node_that_is_not_ready_reports_why(Role role, boolean leader, long lag, String reason) {
     node.status.set(
         HttpFixture.status(role, 1, Optional.of(NODE1).filter(l -> leader), 100, 100 - lag));
@@ -153,6 +190,24 @@ class HealthTest extends HttpTest {
     assertProblem(reply, 503, "not-ready");
     assertThat(reply.json().path("detail").asText()).contains(reason);
     assertThat(reply.header("Retry-After")).hasValue("1");
+  }
+
+  private static RaftStatus lagging(Progress progress, long lag) {
+    long applied = 1_000 - lag;
+    return new RaftStatus(
+        NODE0.id(),
+        Role.FOLLOWER,
+        1,
+        Optional.of(NODE1),
+        applied,
+        applied,
+        1_000,
+        applied,
+        Membership.of(NODE0, NODE1),
+        true,
+        false,
+        Optional.empty(),
+        progress);
   }
 
   private static RaftStatus failing(Role role, String trouble) {

@@ -16,8 +16,9 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.util.ByteString;
 
 /**
- * Sends {@code cluster} events to all streams: when leader, term or members change, and regularly
- * in between so that clients notice a broken stream. The status is read once for all streams.
+ * Sends {@code cluster} events to all streams: when leader, term or members change, when this node
+ * begins or ends catching up, and regularly in between so that clients notice a broken stream. The
+ * status is read once for all streams.
  */
 public final class ClusterEvents {
   private static final Duration LOOK_EVERY = Duration.ofMillis(100);
@@ -39,7 +40,11 @@ public final class ClusterEvents {
   private long sentAtNanos;
 
   private record State(
-      long term, Optional<Member> leader, Membership membership, Optional<String> clusterId) {}
+      long term,
+      Optional<Member> leader,
+      Membership membership,
+      Optional<String> clusterId,
+      boolean isCatchingUp) {}
 
   /** An event stream. Called on any thread; must not block. */
   interface Listener {
@@ -110,7 +115,8 @@ public final class ClusterEvents {
       listeners.forEach(Listener::onClose);
     }
     Optional<String> clusterId = chat.get().clusterId();
-    var state = new State(now.term(), now.leader(), now.membership(), clusterId);
+    var state =
+        new State(now.term(), now.leader(), now.membership(), clusterId, now.isCatchingUp());
     boolean due = System.nanoTime() - sentAtNanos >= heartbeatNanos;
     if (due || !sent.equals(Optional.of(state))) {
       sent = Optional.of(state);

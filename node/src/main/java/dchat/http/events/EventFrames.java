@@ -101,8 +101,13 @@ public final class EventFrames {
     body.put("node", status.self().value());
     body.put("leader", status.leader().map(Member::id).map(id -> id.value()).orElse(null));
     body.put("term", status.term());
-    body.put("commitIndex", status.commitIndex());
+    // The log of a node that is catching up ends early, and readers must learn what they lack.
+    body.put(
+        "commitIndex", status.isCatchingUp() ? status.heardCommitIndex() : status.commitIndex());
     body.put("appliedIndex", status.appliedIndex());
+    if (status.isCatchingUp()) {
+      body.put("behind", status.lag());
+    }
     // Readers need the current members so that they can reconnect to another node if this one
     // fails.
     ArrayNode nodes = body.putArray("nodes");

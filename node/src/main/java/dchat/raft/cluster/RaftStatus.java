@@ -10,12 +10,13 @@ import java.util.Optional;
  * @param lastLogIndex index of the last entry in this node's log, committed or not
  * @param commitIndex the highest index of this node's log that it knows to be committed
  * @param heardCommitIndex the highest committed index that a leader has announced, even if this
- *     node's log doesn't reach that far. The node's lag is this minus {@code appliedIndex}
+ *     node's log doesn't reach that far. See {@link #lag}
  * @param appliedIndex the highest index that this node has applied
  * @param admitted whether the node knows that the cluster has accepted its disk. Before that, its
  *     vote doesn't count
  * @param removed whether the node knows that the cluster continues without it
  * @param trouble why the node can't take part at the moment, for example a failed disk write
+ * @param progress whether the node keeps up with what the cluster commits
  */
 public record RaftStatus(
     NodeId self,
@@ -29,7 +30,38 @@ public record RaftStatus(
     Membership membership,
     boolean admitted,
     boolean removed,
-    Optional<String> trouble) {
+    Optional<String> trouble,
+    Progress progress) {
+
+  /** The status of a node that keeps up. */
+  public RaftStatus(
+      NodeId self,
+      Role role,
+      long term,
+      Optional<Member> leader,
+      long lastLogIndex,
+      long commitIndex,
+      long heardCommitIndex,
+      long appliedIndex,
+      Membership membership,
+      boolean admitted,
+      boolean removed,
+      Optional<String> trouble) {
+    this(
+        self,
+        role,
+        term,
+        leader,
+        lastLogIndex,
+        commitIndex,
+        heardCommitIndex,
+        appliedIndex,
+        membership,
+        admitted,
+        removed,
+        trouble,
+        Progress.UP_TO_DATE);
+  }
 
   /** The role of a node (paper, section 5.1). */
   public enum Role {
@@ -40,6 +72,41 @@ public record RaftStatus(
     PRE_CANDIDATE,
     CANDIDATE,
     LEADER
+  }
+
+  /** How well a node keeps up with what the cluster commits. */
+  public enum Progress {
+    /** Applies entries a moment after they are committed. */
+    UP_TO_DATE,
+    /** Was up to date, and has lagged for a few seconds. */
+    DELAYED,
+    /** Lacks what was committed a long time ago, or while it was away. */
+    CATCHING_UP,
+    /** Catches up by receiving or installing a snapshot. */
+    RECEIVING_SNAPSHOT;
+
+    public boolean isCatchingUp() {
+      return this == CATCHING_UP || this == RECEIVING_SNAPSHOT;
+    }
+  }
+
+  /** Returns how many committed entries this node hasn't applied, as far as it knows. */
+  public long lag() {
+    return Math.max(0, heardCommitIndex - appliedIndex);
+  }
+
+  /** Returns whether the cluster works, and this node's state is out of date. */
+  public boolean isCatchingUp() {
+    return leader.isPresent() && progress.isCatchingUp();
+  }
+
+  /**
+   * Returns whether this node is catching up, or has lagged by more than {@code maxLag} entries for
+   * seconds. A busy cluster commits thousands of entries in a moment, so their number alone says
+   * nothing.
+   */
+  public boolean isBehind(long maxLag) {
+    return isCatchingUp() || progress == Progress.DELAYED && lag() > maxLag;
   }
 
   public boolean isLeader() {

@@ -68,6 +68,19 @@ export class Nodes {
     this.onLeave();
   }
 
+  /** Leaves a node that is catching up if another one is ready. */
+  async moveToReady() {
+    const stale = this.current;
+    const answers = this.all.filter((node) => node !== stale).map(async (node) => {
+      const { ok } = await fetch(`${node}/ready`, { signal: AbortSignal.timeout(LONGEST_READ), cache: 'no-store' });
+      return ok ? node : Promise.reject(node);
+    });
+    const ready = await Promise.any(answers).catch(() => null);
+    if (!ready || this.current !== stale) return;
+    this.current = ready;
+    this.onLeave();
+  }
+
   /** @param {string} node @param {number} steps */
   after(node, steps) {
     return this.all[(Math.max(0, this.all.indexOf(node)) + steps) % this.all.length];

@@ -29,7 +29,10 @@ const links = (urls) => urls.map((url, at) => [at > 0 && ', ', h('a', { href: ur
 
 /** @param {{model: import('../state/model.js').Model}} props */
 function Outage({ model }) {
-  const { phase, since, urls } = model.link;
+  const { phase, since, urls, stale } = model.link;
+  if (phase === 'live' && stale && model.now - since >= PATIENCE) {
+    return h('p', { class: 'trouble note' }, 'This server is catching up. New messages appear later.');
+  }
   if (model.now - since < PATIENCE || (phase !== 'offline' && phase !== 'electing')) return null;
   const waiting = model.outbox.filter((line) => !line.kind && line.state !== 'sent' && line.state !== 'rejected');
   const kept = waiting.some((line) => line.stored === false)

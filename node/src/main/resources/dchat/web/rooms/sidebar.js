@@ -209,13 +209,13 @@ function Me({ model, actions }) {
 
 /** The connection's state in a few words, always in the same place. @param {Props} props */
 function ClusterWords({ model, actions }) {
-  const { phase, leader, urls, since } = model.link;
+  const { phase, leader, urls, since, stale } = model.link;
   const long = model.now - since > PATIENCE;
   const expert = showsCluster(model);
   const electing = long ? `No leader for ${spanWords(model.now - since)}` : 'Choosing a leader …';
   const words = {
     connecting: 'Connecting …',
-    live: 'Connected',
+    live: stale ? 'Catching up …' : 'Connected',
     electing: expert ? electing : 'Reconnecting …',
     offline: long ? `Offline for ${spanWords(model.now - since)}` : 'Reconnecting …',
   }[phase];

@@ -162,6 +162,7 @@ export function effects({ nodes, outbox, markers, model, dispatch, restart }) {
       if (nodes.learn(urls)) keep('nodes', urls);
       reach().then((loaded) => loaded.learned(urls), () => {});
     },
+    'find-ready-node': () => nodes.moveToReady(),
     'know-cluster': ({ id }) => id && keep('cluster', id),
 
     restart,

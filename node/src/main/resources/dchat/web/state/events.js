@@ -164,15 +164,17 @@ function withUnlisted(next, chat, { chats, me }) {
 const livingFirst = (directs) => [...directs].sort((a, b) => Number(a.gone ?? false) - Number(b.gone ?? false));
 
 /** @param {Model} model @param {any} data @returns {Result} */
-function cluster(model, { leader, term, node, nodes, clusterId, commitIndex = Infinity }) {
+function cluster(model, { leader, term, node, nodes, clusterId, commitIndex = Infinity, behind }) {
   const phase = leader ? 'live' : 'electing';
-  const since = phase === model.link.phase ? model.link.since : model.now;
+  const stale = behind !== undefined;
+  const since = phase === model.link.phase && stale === model.link.stale ? model.link.since : model.now;
   const other = model.started && clusterId && clusterId !== model.cluster;
   return [
-    { ...model, link: { phase, since, node, leader: leader ?? '', term, urls: nodes } },
+    { ...model, link: { phase, since, node, leader: leader ?? '', term, urls: nodes, stale } },
     [
       { do: 'know-nodes', nodes },
       ...(other ? [{ do: 'restart' }] : []),
+      ...(stale ? [{ do: 'find-ready-node' }] : []),
       // This node may be late, or the chat was restored from a backup.
       ...(leader && commitIndex < model.cursor ? [{ do: 'check-position' }] : []),
     ],

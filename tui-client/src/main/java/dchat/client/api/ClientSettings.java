@@ -12,7 +12,8 @@ import javax.net.ssl.SSLContext;
  * @param seeds configured nodes, tried in this order; at least one
  * @param publicAddress the load balancer's address, to which redirects may lead as well
  * @param connectTimeout for one connection
- * @param attemptTimeout for one node's answer; after that the outcome of the attempt is unknown
+ * @param attemptTimeout for one node's first answer; after that the outcome of the attempt is
+ *     unknown
  * @param maxHops redirects followed in a row
  * @param firstPause before the first retry; doubles from then on
  * @param longestPause between two attempts

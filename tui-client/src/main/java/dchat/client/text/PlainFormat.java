@@ -96,6 +96,7 @@ public final class PlainFormat {
           .map(reason -> member.id() + " refused: " + reason)
           .map(Sanitizer::line)
           .ifPresent(lines::add);
+      survey.behind(member.id()).ifPresent(entries -> lines.add(catchingUp(member, entries)));
     }
     status.verification().latest().ifPresent(l -> lines.add(Sanitizer.line(l.describe())));
     survey.warnings().forEach(warning -> lines.add(WARNING + Sanitizer.line(warning)));
@@ -106,8 +107,16 @@ public final class PlainFormat {
     if (member.reachable().isEmpty() && survey.refusal(member).isPresent()) {
       return "refused";
     }
+    if (survey.behind(member.id()).isPresent() && survey.isUp(member).orElse(false)) {
+      return "catching up";
+    }
     String down = survey.hasAnswered(member.id()) ? CUT_OFF : DOWN;
     return survey.isUp(member).map(up -> up ? "up" : down).orElse("no answer");
+  }
+
+  private static String catchingUp(ClusterStatus.Member member, long entries) {
+    return "%s is catching up, %d %s behind: don't stop another node yet"
+        .formatted(Sanitizer.line(member.id()), entries, entries == 1 ? "entry" : "entries");
   }
 
   /** Returns whether a line of the status is a warning or reports a member that is down. */

@@ -230,6 +230,42 @@ class ClusterClientTest {
   }
 
   @Test
+  void a_node_that_does_not_answer_in_time_gets_longer_for_each_attempt() {
+    cluster.node(0).setBehavior(new Behavior.NeverResponds());
+    Duration pause = Duration.ofMillis(1);
+    var settings =
+        new ClientSettings(
+            List.of(cluster.node(0).url()),
+            Optional.empty(),
+            LONG,
+            Duration.ofMillis(100),
+            4,
+            pause,
+            pause,
+            Optional.empty(),
+            Optional.empty());
+    List<String> reasons = new ArrayList<>();
+    try (var impatient = new ClusterClient(settings)) {
+      impatient.send(
+          command,
+          LONG,
+          step -> {
+            if (step instanceof Progress.Retrying retry
+                && retry.reason().contains("no answer in")) {
+              reasons.add(retry.reason());
+              if (retry.reason().endsWith("400 ms")) {
+                cluster.node(0).setBehavior(new Behavior.Leader());
+              }
+            }
+          });
+    }
+
+    assertThat(reasons)
+        .map(reason -> reason.replaceAll(".* in ", ""))
+        .startsWith("100 ms", "200 ms", "400 ms");
+  }
+
+  @Test
   void a_command_that_no_majority_can_take_was_not_sent() {
     cluster.nodes().forEach(n -> n.setBehavior(new Behavior.Refuses(503, "no-quorum", "none")));
     assertThat(send(SHORT)).isInstanceOf(Outcome.Unavailable.class);
@@ -390,6 +426,7 @@ class ClusterClientTest {
             0,
             0,
             0,
+            OptionalLong.empty(),
             Optional.empty(),
             List.of(member),
             List.of(),

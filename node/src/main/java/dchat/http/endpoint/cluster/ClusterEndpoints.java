@@ -112,6 +112,9 @@ public final class ClusterEndpoints extends Endpoint {
     body.put("commitIndex", status.commitIndex());
     body.put("appliedIndex", status.appliedIndex());
     body.put("lastLogIndex", status.lastLogIndex());
+    if (status.isBehind(settings.readyMaxLag())) {
+      body.put("behind", status.lag());
+    }
     body.put("trouble", services.trouble(status).orElse(null));
     services.warnings(view).forEach(body.putArray("warnings")::add);
     VerificationJson.put(body, services.verification().get());

@@ -107,10 +107,8 @@ public final class HealthEndpoints extends Endpoint {
     if (status.leader().isEmpty()) {
       return Optional.of("No leader is known.");
     }
-    if (lag(status) > settings.readyMaxLag()) {
-      return Optional.of(
-          "%d committed entries aren't applied yet; the limit is %d."
-              .formatted(lag(status), settings.readyMaxLag()));
+    if (status.isBehind(settings.readyMaxLag())) {
+      return Optional.of(describeBacklog(status));
     }
     return status
         .membership()
@@ -125,14 +123,24 @@ public final class HealthEndpoints extends Endpoint {
                     : Optional.of("The cluster hasn't recorded this node's disk yet."));
   }
 
-  private static long lag(RaftStatus status) {
-    return status.heardCommitIndex() - status.appliedIndex();
+  private static String describeBacklog(RaftStatus status) {
+    if (status.lag() == 0) {
+      return "The new leader hasn't committed an entry yet.";
+    }
+    return "The node is %s. It has applied %d of %d committed entries, and is %d behind."
+        .formatted(
+            status.progress() == RaftStatus.Progress.RECEIVING_SNAPSHOT
+                ? "catching up with a snapshot"
+                : "catching up",
+            status.appliedIndex(),
+            status.heardCommitIndex(),
+            status.lag());
   }
 
   private static String describe(RaftStatus status) {
     return "%s leads. This node has %d committed entries left to apply."
         .formatted(
-            status.leader().map(leader -> leader.id().value()).orElse("nobody"), lag(status));
+            status.leader().map(leader -> leader.id().value()).orElse("nobody"), status.lag());
   }
 
   /**

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
  * @param node the node that answered
  * @param role the node's Raft role, in the API's words
  * @param leader empty while the node knows none
+ * @param behind while the node is catching up, the committed entries that it hasn't applied
  * @param trouble the problem that stops the node from working, if there is one
  * @param warnings what an administrator should look at
  */
@@ -22,6 +23,7 @@ public record ClusterStatus(
     long commitIndex,
     long appliedIndex,
     long lastLogIndex,
+    OptionalLong behind,
     Optional<String> trouble,
     List<Member> members,
     List<String> warnings,

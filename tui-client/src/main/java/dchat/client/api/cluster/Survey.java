@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
@@ -60,6 +61,14 @@ public record Survey(List<Reply> replies, Map<URI, String> refusals) {
 
   public boolean hasAnswered(String node) {
     return replies.stream().anyMatch(r -> r.status().node().equals(node));
+  }
+
+  /** Returns how many entries a node lacks, if it has answered that it is catching up. */
+  public OptionalLong behind(String node) {
+    return replies.stream()
+        .filter(reply -> reply.status().node().equals(node))
+        .flatMapToLong(reply -> reply.status().behind().stream())
+        .findFirst();
   }
 
   /** Returns why a member that answered didn't tell its state. */

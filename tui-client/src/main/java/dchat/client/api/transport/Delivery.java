@@ -18,6 +18,7 @@ import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +34,8 @@ import javax.net.ssl.SSLException;
 public final class Delivery {
   /** The minimum time for an attempt that starts just before the deadline. */
   private static final Duration LAST_CHANCE = Duration.ofMillis(200);
+
+  private static final int MAX_DOUBLINGS = 2;
 
   private static final String NO_CONNECTION = "no connection";
   private static final String NO_LEADER = "no leader elected";
@@ -53,6 +56,7 @@ public final class Delivery {
 
   private final Deque<URI> round = new ArrayDeque<>();
   private final Map<URI, String> failures = new LinkedHashMap<>();
+  private final Map<URI, Integer> timeouts = new HashMap<>();
   private int hops;
   private boolean forwarding;
   private boolean mayHaveHappened;
@@ -94,8 +98,8 @@ public final class Delivery {
       }
       progress.accept(new Progress.Asking(node));
       Duration rest = longer(left(), LAST_CHANCE);
-      switch (ask(
-          node, chat, request.is(Request.Trait.LARGE) ? patience() : shorter(patience(), rest))) {
+      Duration timeout = patience(node);
+      switch (ask(node, chat, request.is(Request.Trait.LARGE) ? timeout : shorter(timeout, rest))) {
         case Answer.Certain(Outcome.Rejected<Reply> refusal) -> {
           return explained(node, refusal);
         }
@@ -131,7 +135,7 @@ public final class Delivery {
   /** Asks each node once, for a request that changes nothing and needs no leader. Never pauses. */
   public Outcome<Reply> toAnyNode() throws InterruptedException {
     for (URI node : addresses.all()) {
-      switch (ask(node, request.chat(), patience())) {
+      switch (ask(node, request.chat(), patience(node))) {
         case Answer.Certain(Outcome<Reply> outcome) -> {
           return outcome;
         }
@@ -169,8 +173,10 @@ public final class Delivery {
     return cluster.adminTokens().of(node).filter(token -> request.is(Request.Trait.ADMINISTRATIVE));
   }
 
-  private Duration patience() {
-    return request.patience().orElse(settings.attemptTimeout());
+  /** Doubles after each timeout at that node. On a slow line, equal attempts would all fail. */
+  private Duration patience(URI node) {
+    int doublings = Math.min(timeouts.getOrDefault(Addresses.origin(node), 0), MAX_DOUBLINGS);
+    return request.patience().orElse(settings.attemptTimeout().multipliedBy(1L << doublings));
   }
 
   /** Makes one attempt, unless the node serves another chat. */
@@ -190,6 +196,7 @@ public final class Delivery {
     } catch (HttpConnectTimeoutException e) {
       return new Answer.NotThere(NO_CONNECTION);
     } catch (HttpTimeoutException e) {
+      timeouts.merge(Addresses.origin(node), 1, Integer::sum);
       return new Answer.Unknown("no answer in " + timeout.toMillis() + " ms");
     } catch (ConnectException | NoRouteToHostException e) {
       cluster.chats().forget(node);

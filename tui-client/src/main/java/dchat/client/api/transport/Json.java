@@ -256,6 +256,7 @@ public final class Json {
         node.path("commitIndex").asLong(),
         node.path("appliedIndex").asLong(),
         node.path("lastLogIndex").asLong(),
+        number(node, "behind"),
         optional(node, "trouble"),
         members,
         node.path("warnings").valueStream().map(JsonNode::asText).toList(),

@@ -5,6 +5,7 @@ import dchat.client.api.events.StreamEvent;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -114,11 +115,29 @@ public record Link(Phase phase, Server server, Optional<Survey> survey, Instant 
           yield Health.CONNECTING;
         }
         if (server.leaderlessSince.isEmpty()) {
-          yield lag() > TOLERABLE_LAG ? Health.BEHIND : Health.LIVE;
+          yield lag() > TOLERABLE_LAG || survey.filter(this::isCatchingUp).isPresent()
+              ? Health.BEHIND
+              : Health.LIVE;
         }
         yield hasQuorum() ? Health.ELECTING : Health.NO_QUORUM;
       }
     };
+  }
+
+  private boolean isCatchingUp(Survey answers) {
+    return node().filter(node -> answers.behind(node).isPresent()).isPresent();
+  }
+
+  /** Returns a node that is up to date, if the serving one is catching up. */
+  public Optional<URI> fresherNode(Survey answers) {
+    if (stage() != Stage.LIVE || !isCatchingUp(answers)) {
+      return Optional.empty();
+    }
+    return answers.replies().stream()
+        .filter(r -> r.status().leader().isPresent() && r.status().trouble().isEmpty())
+        .filter(r -> r.status().behind().isEmpty())
+        .min(Comparator.comparing(Survey.Reply::roundTrip))
+        .map(Survey.Reply::from);
   }
 
   private boolean hasQuorum() {

@@ -310,9 +310,10 @@ public final class Update {
   }
 
   private static Step onPolled(Model model, Survey survey) {
+    Optional<URI> fresher = model.link().fresherNode(survey);
     List<Cmd> commands =
-        model.link().shouldReconnect(survey, model.now())
-            ? List.of(new Cmd.Reconnect(Optional.empty()))
+        fresher.isPresent() || model.link().shouldReconnect(survey, model.now())
+            ? List.of(new Cmd.Reconnect(fresher))
             : List.of();
     return new Step(model.link(model.link().learned(survey)), commands);
   }

@@ -62,6 +62,7 @@ class SurveyTest {
         1,
         1,
         1,
+        OptionalLong.empty(),
         Optional.empty(),
         members,
         List.of(),

@@ -210,6 +210,7 @@ public final class TestClient {
             index,
             index,
             index,
+            OptionalLong.empty(),
             Optional.empty(),
             members,
             List.of(),
