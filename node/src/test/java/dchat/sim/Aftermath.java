@@ -32,13 +32,16 @@ final class Aftermath {
    */
   void run(History history) {
     int draw = simulation.random("aftermath").nextInt(8);
-    if (draw > 1 || cluster.wasSetBack() || !hasThreeVotersThatCount()) {
+    if (draw > 4 || cluster.wasSetBack() || !hasThreeVotersThatCount()) {
       return;
     }
-    if (draw == 0) {
-      entriesOfTheLeaderAreLost(history);
-    } else {
-      allButTheLeaderLoseTheirDisks();
+    ScriptedFaults scripts = new ScriptedFaults(cluster, history);
+    switch (draw) {
+      case 0 -> entriesOfTheLeaderAreLost(history);
+      case 1 -> allButTheLeaderLoseTheirDisks();
+      case 2 -> scripts.formerLeaderReturnsWithLongerLog();
+      case 3 -> scripts.deposedLeaderIsAskedToRead();
+      default -> scripts.followerRestartsBeforeItsAnswerArrives();
     }
   }
 
@@ -95,11 +98,6 @@ final class Aftermath {
 
   private void require(String what, BooleanSupplier condition) {
     Duration bound = BOUND.plus(cluster.network().longestRoundTrip().multipliedBy(ROUND_TRIPS));
-    if (!simulation.runUntil(condition, bound)) {
-      throw new Violation(
-          "expected within %s: %s; but %s"
-              .formatted(
-                  bound, what, cluster.nodes().stream().map(SimulatedNode::status).toList()));
-    }
+    cluster.require(what, bound, condition);
   }
 }

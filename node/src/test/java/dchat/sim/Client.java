@@ -27,7 +27,7 @@ final class Client {
   private final Duration timeout;
 
   /** Some clients always use the same node and let it forward their commands. */
-  private final Optional<SimulatedNode> home;
+  private Optional<SimulatedNode> home;
 
   private Optional<SimulatedNode> believedLeader = Optional.empty();
   private int count;
@@ -62,6 +62,19 @@ final class Client {
   /** Finishes the current request and sends no others. */
   void stop() {
     stopped = true;
+  }
+
+  /** Sends one command to this node, without retries, and nothing else. */
+  void writeOnce(SimulatedNode node) {
+    stop();
+    home = Optional.of(node);
+    attempt(history.invoke(name, name, 0), MAX_ATTEMPTS);
+  }
+
+  /** Sends one read to this node, and nothing else. */
+  void readOnce(SimulatedNode node) {
+    stop();
+    read(node);
   }
 
   private void next() {

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The simulator has to find each of these well-known mistakes within 500 seeds. Most are found
- * within a few. The search for a rare one starts near the seed that found it before, to save time,
- * and prints a line if that has changed.
+ * The simulator has to find each of these well-known mistakes within 500 seeds, or as many
+ * variations of the first. Most are found within a few. The search for a rare one starts at the
+ * seed that found it before, to save time, and prints a line if that has changed.
  */
 @Tag("simulation")
 @Tag("thorough")
@@ -95,7 +95,7 @@ class MutantTest {
                 RAFT + "log/RaftLog.java",
                 "return otherLastTerm > lastTerm()",
                 "return otherLastIndex > lastIndex()")
-            .foundBefore(1567),
+            .foundBefore(9),
         Mutant.of(
                 "takes a late write for the one that replaced its entries",
                 RAFT + "log/PersistentState.java",
@@ -107,13 +107,13 @@ class MutantTest {
                 RAFT + "Commitment.java",
                 "membership.voters().stream()",
                 "membership.members().stream()")
-            .foundBefore(37),
+            .foundBefore(39),
         Mutant.of(
                 "reads without asking a majority",
                 RAFT + "ReadRounds.java",
                 "!peers.areMajority(peer -> peer.answeredRound() >= round)",
                 "false")
-            .foundBefore(557),
+            .foundBefore(21),
         new Mutant(
             "finds a waiting client by its index alone",
             1,
@@ -128,12 +128,13 @@ class MutantTest {
                 RAFT + "Replica.java",
                 "new LeaderRequests(this, setup.random().nextLong())",
                 "new LeaderRequests(this, 0)")
-            .foundBefore(1046),
+            .foundBefore(34),
         Mutant.of(
-            "reports a transfer as soon as it steps down",
-            RAFT + "LeadershipTransfer.java",
-            "replica.awaitSuccessor(h.request().to(), h.request().replyTo())",
-            "h.answer(new RaftActor.Done(\"handed over\", Optional.of(h.target())))"),
+                "reports a transfer as soon as it steps down",
+                RAFT + "LeadershipTransfer.java",
+                "replica.awaitSuccessor(h.request().to(), h.request().replyTo())",
+                "h.answer(new RaftActor.Done(\"handed over\", Optional.of(h.target())))")
+            .foundBefore(12),
         Mutant.of(
             "takes entries of another chat",
             RAFT + "RaftActor.java",
@@ -141,7 +142,7 @@ class MutantTest {
             "true"),
         new Mutant(
             "counts a voter that has lost its data",
-            160,
+            166,
             List.of(
                 edit(
                     RAFT + "cluster/Membership.java",
@@ -163,10 +164,29 @@ class MutantTest {
                 "")
             .foundBefore(88),
         Mutant.of(
-            "gives entries the time of the leader's own clock",
-            RAFT + "AgreedClock.java",
-            "if (agreeing >= majority)",
-            "if (true)"),
+                "gives entries the time of the leader's own clock",
+                RAFT + "AgreedClock.java",
+                "if (agreeing >= majority)",
+                "if (true)")
+            .foundBefore(6),
+        Mutant.of(
+                "keeps the configured timeouts on a slow line",
+                RAFT + "TimeoutRange.java",
+                "roundTrip.compareTo(LOCAL) < 0",
+                "true")
+            .foundBefore(16),
+        Mutant.of(
+                "stores a chunk of a snapshot after a gap",
+                RAFT + "SnapshotReceiver.java",
+                "part.chunk() == nextChunk",
+                "part.chunk() >= nextChunk")
+            .foundBefore(15),
+        Mutant.of(
+                "never repeats a lost chunk of a snapshot",
+                RAFT + "SnapshotSender.java",
+                "window.repeatIfOverdue(setup.nanos().getAsLong());",
+                "")
+            .foundBefore(25),
         Mutant.of(
             "forgets earlier commands when it installs a snapshot",
             "src/test/java/dchat/sim/SimulatedStateMachine.java",

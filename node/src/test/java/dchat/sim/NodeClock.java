@@ -12,6 +12,7 @@ final class NodeClock implements LongSupplier, InstantSource {
   private final long offsetNanos;
   private final double rate;
   private long jumpedMillis;
+  private long frozenAtNanos = Long.MAX_VALUE;
 
   /**
    * @param offsetNanos the monotonic clock's time when the run begins
@@ -25,7 +26,7 @@ final class NodeClock implements LongSupplier, InstantSource {
 
   @Override
   public long getAsLong() {
-    return offsetNanos + (long) (simulation.nowNanos() * rate);
+    return offsetNanos + (long) (Math.min(simulation.nowNanos(), frozenAtNanos) * rate);
   }
 
   @Override
@@ -35,6 +36,11 @@ final class NodeClock implements LongSupplier, InstantSource {
 
   static Instant rightTime(Simulation simulation) {
     return START.plusNanos(simulation.nowNanos());
+  }
+
+  /** Stops the monotonic clock for good. */
+  void freeze() {
+    frozenAtNanos = simulation.nowNanos();
   }
 
   /** Moves the wall clock forward or back. */

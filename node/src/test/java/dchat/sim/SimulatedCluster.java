@@ -8,11 +8,13 @@ import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.log.Journal;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -259,6 +261,15 @@ final class SimulatedCluster {
             || message instanceof PeerMessage.AppendAccepted;
     if (promises) {
       reached(from, CrashPoint.PROMISE_SENT);
+    }
+  }
+
+  /** Runs until the condition holds, and fails the run if that takes longer than the bound. */
+  void require(String what, Duration bound, BooleanSupplier condition) {
+    if (!simulation.runUntil(condition, bound)) {
+      throw new Violation(
+          "expected within %s: %s; but %s"
+              .formatted(bound, what, nodes().stream().map(SimulatedNode::status).toList()));
     }
   }
 

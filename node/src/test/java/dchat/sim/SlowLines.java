@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
  */
 final class SlowLines {
   /** The cluster has to work up to this round trip. While faults last, lines may be slower. */
-  private static final int MAX_ROUND_TRIP_MILLIS = 200;
+  private static final int MAX_ROUND_TRIP_MILLIS = 800;
 
   private static final int MAX_PAUSE_MILLIS = 6_000;
 
