@@ -108,6 +108,17 @@ final class Follower extends Role {
     return this;
   }
 
+  /** Heartbeats wait behind a long message, so its parts keep both sides from timing out. */
+  @Override
+  Role onPart(PeerMessage.Part part) {
+    if (part.term() == replica.term() && replica.leader().equals(Optional.of(part.from()))) {
+      replica.leaderIs(part.from());
+      replica.restartElectionTimer();
+      accept();
+    }
+    return this;
+  }
+
   /**
    * A leader's log contains every committed entry (paper, section 5.4), unless disks were set back.
    * Without this check, this node would follow with a history of its own.

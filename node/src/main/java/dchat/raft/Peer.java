@@ -351,7 +351,8 @@ final class Peer {
             replica.readableFormat(),
             Optional.of(replica.clock().millis()));
     // Only a peer of this version is known to read parts.
-    if (MessageParts.isTooLarge(message) && commandFormat >= replica.readableFormat()) {
+    if (MessageParts.isTooLarge(message, () -> replica.timeouts().roundTrip(id()))
+        && commandFormat >= replica.readableFormat()) {
       MessageParts.of(message).forEach(this::send);
     } else {
       send(message);

@@ -211,7 +211,8 @@ abstract sealed class Role permits Recovering, Follower, PreCandidate, Candidate
       case PeerMessage.VoteReply reply ->
           isNewer(reply) ? stepDown(reply) : isStale(reply) ? this : onVoteReply(reply);
       case PeerMessage.AppendEntries append -> receive(append);
-      case PeerMessage.Part part -> replica.parts().add(part).map(this::receive).orElse(this);
+      case PeerMessage.Part part ->
+          replica.parts().add(part).map(this::receive).orElseGet(() -> onPart(part));
       case PeerMessage.AppendAccepted reply ->
           isNewer(reply) ? stepDown(reply) : isStale(reply) ? this : onAppendAccepted(reply);
       case PeerMessage.AppendRejected reply ->
@@ -291,6 +292,11 @@ abstract sealed class Role permits Recovering, Follower, PreCandidate, Candidate
   }
 
   Role onAppendRejected(PeerMessage.AppendRejected reply) {
+    return this;
+  }
+
+  /** Handles a part of a message that isn't complete yet. Its term hasn't been checked. */
+  Role onPart(PeerMessage.Part part) {
     return this;
   }
 

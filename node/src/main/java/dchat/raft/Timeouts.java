@@ -46,6 +46,11 @@ final class Timeouts {
     return contactTimeouts.getOrDefault(peer, settings.electionTimeoutMax());
   }
 
+  /** Returns the last known round trip to a peer, or zero. */
+  Duration roundTrip(NodeId peer) {
+    return pings.latest(peer);
+  }
+
   /** Returns the longest {@link #contact} timeout of any voter. */
   Duration longestContact() {
     return TimeoutRange.contactTimeout(settings, longestRoundTrip());

@@ -78,7 +78,7 @@ class LargeCommandsTest extends ReplicaTest {
     follower.tell(parts.getLast());
     follower.tell(parts.getFirst());
     follower.tell(new PeerMessage.Part(second.header(), second.offset(), ofAnother, false));
-    follower.tell(parts.getLast());
+    parts.subList(2, parts.size()).forEach(follower::tell);
     assertThat(follower.settle().status().lastLogIndex()).isZero();
 
     parts.forEach(follower::tell);

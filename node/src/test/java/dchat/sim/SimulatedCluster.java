@@ -249,9 +249,10 @@ final class SimulatedCluster {
       throw new InjectedFailure("a replicator of " + from.id() + " fails");
     }
     check(rules -> rules.onSend(to, message));
-    if (message instanceof PeerMessage.AppendEntries append
-        && !append.entries().isEmpty()
-        && losingEntries.equals(Optional.of(from.id()))) {
+    boolean hasEntries =
+        message instanceof PeerMessage.Part
+            || message instanceof PeerMessage.AppendEntries append && !append.entries().isEmpty();
+    if (hasEntries && losingEntries.equals(Optional.of(from.id()))) {
       return;
     }
     network.send(from.id().value(), to.value(), message);
