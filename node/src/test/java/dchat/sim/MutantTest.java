@@ -188,6 +188,11 @@ class MutantTest {
                 "")
             .foundBefore(25),
         Mutant.of(
+            "keeps lost entries in its send window",
+            RAFT + "Inflights.java",
+            "batches.forEach(batch -> window.dropped(batch.sent()));",
+            ""),
+        Mutant.of(
             "forgets earlier commands when it installs a snapshot",
             "src/test/java/dchat/sim/SimulatedStateMachine.java",
             "    effects.forEach((index, id) -> seen.put(id, index));\n",
