@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -177,6 +178,29 @@ class CatchUpFilesTest {
 
     assertThat(catchUp()).containsExactly("c");
     assertThat(bytesOnDisk(follower)).containsExactly("", "", "c");
+  }
+
+  @Tag("thorough")
+  @Test
+  void thousands_of_kept_and_erased_parts_cost_no_transfer() throws Exception {
+    int kept = Integer.getInteger("dchat.kept.parts", 5_000);
+    multiplyFirstPart(leader, kept);
+    multiplyFirstPart(follower, kept + 5_000);
+    send("c");
+
+    assertThat(catchUp()).containsExactly("c");
+    assertCaughtUp();
+  }
+
+  private static void multiplyFirstPart(ChatFixture node, int copies) throws SQLException {
+    String copy =
+        """
+        INSERT INTO %1$s
+        WITH RECURSIVE counter (n) AS (SELECT 1 UNION ALL SELECT n + 1 FROM counter WHERE n < %3$s)
+        SELECT file, n, %2$s FROM counter, (SELECT * FROM %1$s ORDER BY file LIMIT 1) original\
+        """;
+    node.sql(copy.formatted("chat_file_part", "bytes", copies));
+    node.sql(copy.formatted("chat_file_checksum", "checksum", copies));
   }
 
   @Test
