@@ -9,6 +9,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Timing;
 import dchat.verification.Difference;
 import dchat.verification.VerificationStatus;
 import io.micrometer.core.instrument.Counter;
@@ -73,6 +74,8 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
   private final AtomicReference<Moment> moment;
   private final MultiGauge peerLag;
   private final MultiGauge peerContact;
+  private final MultiGauge roundTrips;
+  private final MultiGauge electionTimeout;
   private final MultiGauge differences;
   private final Timer journal;
   private final Timer append;
@@ -166,6 +169,14 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
         MultiGauge.builder("dchat.raft.peer.last.contact")
             .description("Time since a peer last answered this leader")
             .baseUnit("seconds")
+            .register(registry);
+    roundTrips =
+        MultiGauge.builder("dchat.raft.peer.round.trip.seconds")
+            .description("Shortest recent round trip to a member that answers")
+            .register(registry);
+    electionTimeout =
+        MultiGauge.builder("dchat.raft.election.timeout.seconds")
+            .description("The ends of the range of election timeouts in use")
             .register(registry);
 
     journal = timer("dchat.raft.journal.write", "A write to the journal, until it is durable");
@@ -275,7 +286,25 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
     peerLag.register(lags, true);
     peerContact.register(contacts, true);
     differences.register(rowsOf(now.verification().differences()), true);
+    register(now.view().timing());
     return registry.scrape();
+  }
+
+  private void register(Optional<Timing> known) {
+    List<Row<?>> times = new ArrayList<>();
+    List<Row<?>> bounds = new ArrayList<>();
+    known.ifPresent(
+        timing -> {
+          timing.roundTrips().forEach((id, time) -> times.add(seconds("peer", id.value(), time)));
+          bounds.add(seconds("bound", "min", timing.electionTimeoutMin()));
+          bounds.add(seconds("bound", "max", timing.electionTimeoutMax()));
+        });
+    roundTrips.register(times, true);
+    electionTimeout.register(bounds, true);
+  }
+
+  private static Row<?> seconds(String label, String value, Duration time) {
+    return Row.of(Tags.of(label, value), () -> time.toNanos() / 1e9);
   }
 
   private static List<Row<?>> rowsOf(List<Difference> differences) {

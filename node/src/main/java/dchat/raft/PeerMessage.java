@@ -66,7 +66,7 @@ public sealed interface PeerMessage extends RaftActor.Command {
 
   /**
    * Asks whether the receiver would vote for the sender in {@code electionTerm}. Changes nothing at
-   * the receiver (thesis, section 9.6).
+   * the receiver (thesis, section 9.6). With a negative term, it is one of the {@link Pings}.
    */
   record PreVoteRequest(
       @JsonUnwrapped Header header, long electionTerm, long lastLogIndex, long lastLogTerm)

@@ -3753,6 +3753,11 @@ components:
         leader: {type: boolean}
         matchIndex: {type: [integer, "null"], format: int64}
         lag: {type: [integer, "null"], format: int64, description: log entries that it lacks}
+        roundTripMs:
+          type: [number, "null"]
+          description: >-
+            the shortest recent round trip from this node to the member. Every node measures it. Null for the node
+            itself and for a member that doesn't answer
         lastContactMs: {type: [integer, "null"], format: int64}
         reachable: {type: [boolean, "null"]}
         presence: {type: [string, "null"], description: as Pekko Cluster sees the node}
@@ -3775,6 +3780,11 @@ components:
         lastLogIndex: {type: integer, format: int64}
         behind: {type: integer, format: int64, description: "only while the node is catching up: the committed entries that it hasn't applied"}
         trouble: {type: [string, "null"], description: "why the node can't take part"}
+        electionTimeoutMs:
+          type: object
+          description: the range of election timeouts that this node uses now. Missing if consensus doesn't respond
+          required: [min, max]
+          properties: {min: {type: integer}, max: {type: integer}}
         warnings: {type: array, items: {type: string}, description: what an administrator should look at}
         verification:
           type: object

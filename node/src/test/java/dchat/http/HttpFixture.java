@@ -24,6 +24,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Timing;
 import dchat.raft.log.LogEntry;
 import dchat.service.AccountSettings;
 import dchat.service.AuditLines;
@@ -47,6 +48,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -87,6 +89,7 @@ final class HttpFixture implements AutoCloseable {
   volatile long logMillis = T0;
 
   volatile List<RaftActor.PeerProgress> progress = List.of();
+  volatile Timing timing = new Timing(Duration.ofMillis(300), Duration.ofMillis(500), Map.of());
 
   final AtomicReference<Optional<String>> exclusion = new AtomicReference<>(Optional.empty());
   final AtomicReference<VerificationStatus> verification =
@@ -254,7 +257,10 @@ final class HttpFixture implements AutoCloseable {
             RaftActor.GetClusterView.class,
             ask -> {
               if (answersView) {
-                ask.replyTo().tell(new RaftActor.ClusterView(status.get(), progress));
+                ask.replyTo()
+                    .tell(
+                        new RaftActor.ClusterView(
+                            status.get(), progress, List.of(), Optional.of(timing)));
               }
               return Behaviors.same();
             })

@@ -15,10 +15,13 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Timing;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -162,7 +165,7 @@ class ReadRoutesTest extends HttpTest {
     assertThat(view.path("trouble").isNull()).isTrue();
     assertThat(view.path("members").get(0).toString())
         .isEqualTo(
-            "{'id':'node0','suffrage':'voter','raft':'127.0.0.1:19000','http':'http://127.0.0.1:9000','leader':true,'matchIndex':12,'lag':0,'lastContactMs':0,'reachable':true,'presence':null}"
+            "{'id':'node0','suffrage':'voter','raft':'127.0.0.1:19000','http':'http://127.0.0.1:9000','leader':true,'roundTripMs':null,'matchIndex':12,'lag':0,'lastContactMs':0,'reachable':true,'presence':null}"
                 .replace('\'', '"'));
     assertThat(view.path("members").get(1).toString())
         .contains("\"matchIndex\":10,\"lag\":2,\"lastContactMs\":12,\"reachable\":true");
@@ -181,6 +184,19 @@ class ReadRoutesTest extends HttpTest {
           .endsWith(
               "\"matchIndex\":null,\"lag\":null,\"lastContactMs\":null,\"reachable\":null,\"presence\":null}");
     }
+  }
+
+  @Test
+  void a_follower_reports_round_trips_and_its_election_timeouts() {
+    node.status.set(following(2, Optional.of(NODE1)));
+    node.timing =
+        new Timing(
+            Duration.ofMillis(440),
+            Duration.ofMillis(640),
+            Map.of(NODE1.id(), Duration.ofNanos(80_260_000)));
+    JsonNode view = node.get("/v1/cluster").json();
+    assertThat(view.path("electionTimeoutMs")).hasToString("{\"min\":440,\"max\":640}");
+    assertThat(view.findValues("roundTripMs")).hasToString("[null, 80.3]");
   }
 
   @Test

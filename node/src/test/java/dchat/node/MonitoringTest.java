@@ -15,6 +15,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Timing;
 import dchat.verification.Difference;
 import dchat.verification.VerificationStatus;
 import java.nio.file.Path;
@@ -187,7 +188,11 @@ class MonitoringTest {
       metrics.route("POST", "/chat").answered(200, 1);
       HttpMeter.Moment moment =
           new HttpMeter.Moment(
-              new ClusterView(leading, List.of(new PeerProgress(peer.id(), 1, Optional.of(1L)))),
+              new ClusterView(
+                  leading,
+                  List.of(new PeerProgress(peer.id(), 1, Optional.of(1L))),
+                  List.of(),
+                  Optional.of(new Timing(TIMEOUT, TIMEOUT, Map.of(peer.id(), TIMEOUT)))),
               true,
               1,
               new VerificationStatus(

@@ -12,9 +12,11 @@ import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.RaftStatus.Role;
+import dchat.raft.cluster.Timing;
 import dchat.verification.VerificationStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -25,6 +27,8 @@ class NodeMetricsTest {
 
   private final NodeMetrics metrics =
       new NodeMetrics("chat", status(Role.RECOVERING, 0, Optional.empty(), 0, 0));
+
+  private Optional<Timing> timing = Optional.empty();
 
   @AfterEach
   void close() {
@@ -71,6 +75,18 @@ class NodeMetricsTest {
         .contains(
             "dchat_raft_proposals_in_flight{cluster=\"chat\",node=\"node0\"} 0.0",
             "dchat_ready{cluster=\"chat\",node=\"node0\"} 0.0");
+  }
+
+  @Test
+  void a_follower_shows_round_trips_and_election_timeouts() {
+    var roundTrips = Map.of(NODE1.id(), Duration.ofMillis(80));
+    timing = Optional.of(new Timing(Duration.ofMillis(440), Duration.ofMillis(640), roundTrips));
+    String labels = "cluster=\"chat\",node=\"node0\"";
+    assertThat(page())
+        .contains(
+            "dchat_raft_peer_round_trip_seconds{" + labels + ",peer=\"node1\"} 0.08",
+            "dchat_raft_election_timeout_seconds{bound=\"min\"," + labels + "} 0.44",
+            "dchat_raft_election_timeout_seconds{bound=\"max\"," + labels + "} 0.64");
   }
 
   @Test
@@ -146,7 +162,7 @@ class NodeMetricsTest {
     return metrics
         .page(
             new HttpMeter.Moment(
-                new ClusterView(status, peers),
+                new ClusterView(status, peers, List.of(), timing),
                 ready,
                 streams,
                 VerificationStatus.NONE,

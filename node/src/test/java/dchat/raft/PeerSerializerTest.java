@@ -190,6 +190,14 @@ class PeerSerializerTest {
   }
 
   @Test
+  void a_ping_is_no_sign_of_a_downgrade() {
+    transport.heard(ACCEPTED);
+    transport.heard(new PeerMessage.PreVoteRequest(ReplicaFixture.header(B, 7), -1, 0, 0));
+
+    assertThat(transport.framed(B, ENTRIES)).isEqualTo(new PeerSerializer.Frame(ENTRIES));
+  }
+
+  @Test
   void a_peer_without_a_leader_may_have_been_downgraded_and_receives_no_frames() {
     transport.heard(ACCEPTED);
     transport.heard(PRE_VOTE);

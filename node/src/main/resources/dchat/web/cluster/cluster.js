@@ -3,6 +3,7 @@
 
 import { h } from '../preact.js';
 import { Picture, inWords } from './picture.js';
+import { RoundTrips } from './round-trips.js';
 import { timeOf } from '../messages/text.js';
 
 /** How many of the newest entries are drawn for each node. */
@@ -35,7 +36,8 @@ export function ClusterPage({ model, actions }) {
     watch.story.length === 0
       ? h('p', { class: 'faint' }, playable ? 'Nothing yet. Kill a node and see.' : `${inWords(watch.nodes)} Changes appear here.`)
       : h('ol', { class: 'story' }, watch.story.map((event) =>
-        h('li', { key: event.at + event.text, class: event.kind }, h('time', null, timeOf(event.at)), event.text))));
+        h('li', { key: event.at + event.text, class: event.kind }, h('time', null, timeOf(event.at)), event.text))),
+    h(RoundTrips, { nodes: watch.nodes }));
 }
 
 function progress(node, last) {

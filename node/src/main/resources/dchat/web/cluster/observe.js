@@ -1,6 +1,8 @@
 // @ts-check
 /** Combines the answers of all nodes into one state of the cluster. Pure. */
 
+import { timingOf } from './round-trips.js';
+
 /**
  * @typedef {object} Seen        a node as the cluster page shows it
  * @prop {string} id
@@ -10,6 +12,7 @@
  * @prop {number} term
  * @prop {number} last           index of its newest entry
  * @prop {number} commit
+ * @prop {import('./round-trips.js').Timing} [timing]
  *
  * @typedef {object} Watch
  * @prop {Seen[]} nodes
@@ -57,7 +60,7 @@ function seen(member, reply, before) {
     return { ...fixed, role: 'gone', term: old?.term ?? 0, last: old?.last ?? 0, commit: old?.commit ?? 0 };
   }
   const role = /candidate/.test(reply.role) ? 'candidate' : reply.role === 'leader' ? 'leader' : 'follower';
-  return { ...fixed, role, term: reply.term, last: reply.lastLogIndex, commit: reply.commitIndex };
+  return { ...fixed, role, term: reply.term, last: reply.lastLogIndex, commit: reply.commitIndex, timing: timingOf(reply) };
 }
 
 /** Returns what has changed, in the order in which it must have happened. */

@@ -100,6 +100,7 @@ public final class PlainFormat {
     }
     status.verification().latest().ifPresent(l -> lines.add(Sanitizer.line(l.describe())));
     survey.warnings().forEach(warning -> lines.add(WARNING + Sanitizer.line(warning)));
+    lines.addAll(RoundTripTable.lines(survey, status.members()));
     return lines;
   }
 

@@ -430,7 +430,8 @@ class ClusterClientTest {
             Optional.empty(),
             List.of(member),
             List.of(),
-            VerificationStatus.NONE),
+            VerificationStatus.NONE,
+            Optional.empty()),
         Duration.ZERO);
   }
 

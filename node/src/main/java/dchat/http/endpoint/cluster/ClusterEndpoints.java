@@ -18,6 +18,7 @@ import dchat.raft.RaftActor.PeerProgress;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Timing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +33,9 @@ public final class ClusterEndpoints extends Endpoint {
   static final Duration VIEW_TIMEOUT = Duration.ofSeconds(1);
 
   private static final long REACHABLE_WITHIN_MILLIS = 1_000;
+
+  /** A lost packet delays a member's answers by a few round trips. */
+  private static final int STALL_ROUND_TRIPS = 4;
 
   public ClusterEndpoints(Context context) {
     super(context);
@@ -116,11 +120,14 @@ public final class ClusterEndpoints extends Endpoint {
       body.put("behind", status.lag());
     }
     body.put("trouble", services.trouble(status).orElse(null));
+    view.timing().ifPresent(timing -> putTimeouts(body, timing));
     services.warnings(view).forEach(body.putArray("warnings")::add);
     VerificationJson.put(body, services.verification().get());
     ArrayNode members = body.putArray("members");
     for (Member member : status.membership().members()) {
       ObjectNode described = member(member, status);
+      described.put(
+          "roundTripMs", roundTrip(view, member).map(ClusterEndpoints::millis).orElse(null));
       putProgress(described, member, view);
       described.put(
           "presence",
@@ -128,6 +135,21 @@ public final class ClusterEndpoints extends Endpoint {
       members.add(described);
     }
     return body;
+  }
+
+  private static void putTimeouts(ObjectNode body, Timing timing) {
+    body.putObject("electionTimeoutMs")
+        .put("min", timing.electionTimeoutMin().toMillis())
+        .put("max", timing.electionTimeoutMax().toMillis());
+  }
+
+  private static Optional<Duration> roundTrip(ClusterView view, Member member) {
+    return view.timing().map(timing -> timing.roundTrips().get(member.id()));
+  }
+
+  /** Rounds to a tenth, because round trips in a LAN are shorter than a millisecond. */
+  private static double millis(Duration time) {
+    return Math.round(time.toNanos() / 100_000.0) / 10.0;
   }
 
   private static String lowerCase(Enum<?> value) {
@@ -156,12 +178,15 @@ public final class ClusterEndpoints extends Endpoint {
       put(body, status.lastLogIndex(), 0L, Optional.of(0L), true);
     } else if (status.isLeader() && peer.isPresent()) {
       Optional<Long> contact = peer.get().lastContactMillis();
+      long within =
+          REACHABLE_WITHIN_MILLIS
+              + STALL_ROUND_TRIPS * roundTrip(view, member).orElse(Duration.ZERO).toMillis();
       put(
           body,
           peer.get().matchIndex(),
           Math.max(0, status.lastLogIndex() - peer.get().matchIndex()),
           contact,
-          contact.filter(millis -> millis <= REACHABLE_WITHIN_MILLIS).isPresent());
+          contact.filter(millis -> millis <= within).isPresent());
     } else {
       put(body, null, null, Optional.empty(), null);
     }

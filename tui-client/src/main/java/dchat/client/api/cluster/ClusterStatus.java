@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param behind while the node is catching up, the committed entries that it hasn't applied
  * @param trouble the problem that stops the node from working, if there is one
  * @param warnings what an administrator should look at
+ * @param timing empty if the node doesn't report it
  */
 public record ClusterStatus(
     String node,
@@ -27,7 +28,8 @@ public record ClusterStatus(
     Optional<String> trouble,
     List<Member> members,
     List<String> warnings,
-    VerificationStatus verification) {
+    VerificationStatus verification,
+    Optional<Timing> timing) {
 
   public ClusterStatus {
     members = List.copyOf(members);

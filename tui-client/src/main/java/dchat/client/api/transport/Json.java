@@ -11,6 +11,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.ActivePeople;
 import dchat.client.api.accounts.DisplayName;
 import dchat.client.api.cluster.ClusterStatus;
+import dchat.client.api.cluster.Timing;
 import dchat.client.api.cluster.VerificationStatus;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.files.SharedFile;
@@ -260,7 +261,8 @@ public final class Json {
         optional(node, "trouble"),
         members,
         node.path("warnings").valueStream().map(JsonNode::asText).toList(),
-        VerificationStatus.of(node));
+        VerificationStatus.of(node),
+        Timing.of(node));
   }
 
   private static ClusterStatus.Member member(JsonNode node) {

@@ -51,7 +51,7 @@ public final class ClusterCommand implements Runnable {
   /** Prints the members as a table. */
   @Command(
       name = "status",
-      description = "Show the members, the leader, and how far each member lags.",
+      description = "Show the members, the leader, how far each member lags, and the round trips.",
       footer = {
         "",
         "Examples:",

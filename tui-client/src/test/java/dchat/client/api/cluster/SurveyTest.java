@@ -66,7 +66,8 @@ class SurveyTest {
         Optional.empty(),
         members,
         List.of(),
-        VerificationStatus.NONE);
+        VerificationStatus.NONE,
+        Optional.empty());
   }
 
   private static ClusterStatus.Member member(String id, Optional<URI> http) {

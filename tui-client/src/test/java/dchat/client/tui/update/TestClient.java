@@ -214,7 +214,8 @@ public final class TestClient {
             Optional.empty(),
             members,
             List.of(),
-            VerificationStatus.NONE);
+            VerificationStatus.NONE,
+            Optional.empty());
     URI from = URI.create("http://127.0.0.1:9000");
     return send(
         new Msg.Polled(new Survey(List.of(new Survey.Reply(from, status, Duration.ofMillis(18))))));
