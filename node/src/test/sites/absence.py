@@ -1,6 +1,7 @@
 """A follower that misses files and returns."""
 
 import contextlib
+import sqlite3
 import time
 
 import files
@@ -17,6 +18,12 @@ def _disk_usage(folder):
     return total
 
 
+def _installed_snapshot(folder):
+    """Reads the running node's database, because neither its log nor its API shows this."""
+    with contextlib.closing(sqlite3.connect(f"{(folder / 'chat.db').as_uri()}?mode=ro", uri=True)) as database:
+        return database.execute("SELECT * FROM installed_snapshot").fetchall()
+
+
 class Absence:
     def __init__(self, cluster, size):
         """Stops a follower, and stores files of this size without it."""
@@ -24,6 +31,7 @@ class Absence:
         self.size = size
         cluster.await_ready()
         self.site = cluster.follower()
+        self._earlier_snapshot = _installed_snapshot(cluster.folder(self.site))
         cluster.stop(self.site)
         with cluster.network.changed_to(UNLIMITED):
             self._missed = files.store(cluster, size)
@@ -33,7 +41,6 @@ class Absence:
 
     def end(self):
         """Starts the node, and the measurements."""
-        self._log_offset = self._cluster.log(self.site).stat().st_size
         self._received_before = self._cluster.network.received(self.site)
         self._watching = True
         self._growth = in_background(self._peak_growth, _disk_usage(self._cluster.folder(self.site)))
@@ -64,7 +71,7 @@ class Absence:
         received = self.received()
         self._watching = False
         growth = self._growth.result()
-        snapshot = b"snapshot" in self._cluster.log(self.site).read_bytes()[self._log_offset :].lower()
+        snapshot = _installed_snapshot(self._cluster.folder(self.site)) != self._earlier_snapshot
 
         print(f"  ready after {ready:.1f} s, " + (f"TOO EARLY: {behind} entries behind" if behind else "not too early"))
         print(f"  caught up after {seconds:.1f} s, {'with' if snapshot else 'WITHOUT'} a snapshot")

@@ -58,7 +58,7 @@ class Cluster(abc.ABC):
                 stdout=log,
                 stderr=log,
                 env=os.environ | self.environment(),
-                start_new_session=True,
+                process_group=0,
             )
 
     def stop(self, site):

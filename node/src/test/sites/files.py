@@ -29,11 +29,11 @@ def send(cluster, site, file, content, bot):
     return cluster.put_message(site, file.id, {"files": [file.id]}, bot) if response.ok else response
 
 
-def store(cluster, size):
+def store(cluster, size, file_size=USUAL_SIZE):
     """Sends files of this total size to the leader, and returns them."""
     stored = []
-    for offset in range(0, size, USUAL_SIZE):
-        file, content = random_file(min(USUAL_SIZE, size - offset))
+    for offset in range(0, size, file_size):
+        file, content = random_file(min(file_size, size - offset))
         bot = cluster.bot()
         for _ in range(5):
             if (response := send(cluster, cluster.leader(), file, content, bot)).ok:

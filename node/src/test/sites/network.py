@@ -67,7 +67,7 @@ class Network:
         self._home = os.open(_OWN_NAMESPACE, os.O_RDONLY)
         self._namespaces, devices = zip(*(self._create_site(site) for site in SITES), strict=True)
         self._lines = subprocess.Popen(
-            [program, *map(str, devices)], stdin=subprocess.PIPE, pass_fds=devices, start_new_session=True
+            [program, *map(str, devices)], stdin=subprocess.PIPE, pass_fds=devices, process_group=0
         )
         self._set(line)
 

@@ -16,7 +16,7 @@ import latencies
 from dchat_cluster import CHECKOUT, DChatCluster
 from etcd_cluster import EtcdCluster
 from network import Line, Network
-from trials import failover, interrupted, messages, returning, soak, upload
+from trials import failover, fill, interrupted, messages, returning, soak, upload
 from waiting import Failure, for_seconds
 
 # Each trial prints its figures, and yields a sentence for each aim that it misses.
@@ -24,6 +24,7 @@ TRIALS = {
     "messages": messages,
     "upload": upload,
     "failover": failover,
+    "fill": fill,
     "return": returning,
     "interrupted": interrupted,
     "soak": soak,
@@ -50,7 +51,7 @@ def parse_options():
     add("--data", type=pathlib.Path, metavar="DIR", help="keep the nodes' data here, and use it again")
     add("--warmup", type=float, default=10, metavar="SECONDS", help="messages before the first trial (default: 10)")
     add("--upload-mib", type=int, default=20, metavar="MIB", help="upload: the file's size (default: 20)")
-    add("--files-mib", type=int, default=300, metavar="MIB", help="return, interrupted: all files (default: 300)")
+    add("--files-mib", type=int, default=300, metavar="MIB", help="fill, return, interrupted: files (default: 300)")
     add("--missed-mib", type=int, default=100, metavar="MIB", help="return, interrupted: missed files (default: 100)")
     add("--minutes", type=float, default=60, help="soak: its length (default: 60)")
     add("--allow-elections", action="store_true", help="soak: for a machine that is busy with other work")
@@ -72,8 +73,9 @@ def parse_options():
 
 def time_limit(name, options):
     """Returns the seconds after which a trial is given up."""
-    filling = options.files_mib // 2
-    return 900 + int({"soak": options.minutes * 60, "return": filling, "interrupted": filling}.get(name, 0))
+    if name in ("fill", "return", "interrupted"):
+        return 900 + options.files_mib // 2
+    return 900 + (int(options.minutes * 60) if name == "soak" else 0)
 
 
 def stop(number, _frame):
