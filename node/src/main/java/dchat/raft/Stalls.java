@@ -15,7 +15,8 @@ final class Stalls {
   /** Busy machines cause shorter ones all the time. */
   static final Duration SHORTEST = Duration.ofMillis(150);
 
-  static final Duration MEMORY = Duration.ofMinutes(5);
+  /** A line that loses packets stalls again within that time, while an accident is forgotten. */
+  static final Duration MEMORY = Duration.ofMinutes(1);
 
   /** One stall may be an accident, but a line that keeps stalling will do worse one day. */
   private static final int COUNTED = 4;

@@ -70,7 +70,11 @@ final class Timeouts {
 
   /** Called for every other message, after the role has handled it. */
   void onPeerMessage(PeerMessage message, Role role) {
-    if (message instanceof PeerMessage.AppendEntries && message.term() == replica.term()) {
+    boolean isOfLeader =
+        message instanceof PeerMessage.AppendEntries
+            || message instanceof PeerMessage.Part
+            || message instanceof PeerMessage.InstallSnapshot;
+    if (isOfLeader && message.term() == replica.term()) {
       long sentMillis = message.header().clockMillis().orElse(0L);
       if (sentMillis != 0 && stalls.arrived(message.term(), sentMillis, replica.nanos())) {
         adapt();

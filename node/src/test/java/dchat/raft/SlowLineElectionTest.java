@@ -92,6 +92,21 @@ class SlowLineElectionTest extends ReplicaTest {
   }
 
   @Test
+  void a_heartbeat_that_waits_behind_the_parts_of_a_file_is_no_stall() {
+    var replica = follower();
+    PeerMessage first = heartbeatSentAt(1_000);
+    replica.tell(first);
+
+    for (int part = 0; part < 9; part++) {
+      replica.advance(ofMillis(100));
+      replica.tell(new PeerMessage.Part(first.header(), part, new byte[1], false));
+    }
+    replica.tell(heartbeatSentAt(1_100));
+
+    assertThat(replica.settle().timing().orElseThrow().electionTimeoutMin()).isEqualTo(MIN);
+  }
+
+  @Test
   void a_ping_is_answered_and_changes_nothing() {
     var replica = replica(3);
     replica.appendEntries(A, 3, 0, 0, 0);

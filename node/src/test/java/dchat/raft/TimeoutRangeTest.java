@@ -97,7 +97,7 @@ class TimeoutRangeTest {
   }
 
   @Test
-  void the_four_longest_stalls_count_for_five_minutes() {
+  void the_four_longest_stalls_count_for_a_minute() {
     long sent = 0;
     for (long stall : new long[] {0, 200, 500, 149, 300, 160, 400}) {
       sent += 100;
