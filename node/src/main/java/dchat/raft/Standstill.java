@@ -18,6 +18,8 @@ final class Standstill {
   /** The patience in longest election timeouts, which administrators raise on slow machines. */
   private static final int TIMEOUTS = 10;
 
+  private static final int MAX_DOUBLINGS = 3;
+
   /** Since when the leader of that term has had entries after that commit index. */
   private record Wait(long term, long commitIndex, long sinceNanos) {}
 
@@ -29,6 +31,9 @@ final class Standstill {
   private Optional<Report> report = Optional.empty();
   private OptionalLong steppedDownNanos = OptionalLong.empty();
 
+  /** How often this node has stepped down since it last committed or followed another leader. */
+  private int stepDowns;
+
   Standstill(Replica replica, Logger log) {
     this.replica = replica;
     this.log = log;
@@ -38,6 +43,7 @@ final class Standstill {
   boolean callsForAnotherLeader(Peers peers) {
     if (report.isPresent() && trouble().isEmpty()) {
       report = Optional.empty();
+      stepDowns = 0;
       log.info("{} commits entries again", replica.self());
     }
     if (!hasLostPatience()) {
@@ -54,6 +60,7 @@ final class Standstill {
       return false;
     }
     steppedDownNanos = OptionalLong.of(replica.nanos());
+    stepDowns++;
     return true;
   }
 
@@ -107,10 +114,14 @@ final class Standstill {
 
   /**
    * Returns whether this node leaves the next election to the others. With its longer log it would
-   * win and be stuck again. The pause ends, because the others may fail to elect a leader.
+   * win and be stuck again. The pause ends, because the others may fail to elect a leader. It
+   * doubles each time, because a slow line between the others gives them timeouts that this node
+   * doesn't know.
    */
   boolean isStandingBack() {
-    return steppedDownNanos.isPresent() && !hasPatiencePassed(steppedDownNanos.getAsLong());
+    return steppedDownNanos.isPresent()
+        && replica.nanos() - steppedDownNanos.getAsLong()
+            < patience().toNanos() << Math.clamp(stepDowns - 1, 0, MAX_DOUBLINGS);
   }
 
   /** Another leader ends this node's trouble. */
@@ -118,6 +129,7 @@ final class Standstill {
     if (!leader.equals(replica.self())) {
       report = Optional.empty();
       steppedDownNanos = OptionalLong.empty();
+      stepDowns = 0;
     }
   }
 
