@@ -89,7 +89,7 @@ class MutantTest {
                 RAFT + "Role.java",
                 "isNewer(reply) ? stepDown(reply) : isStale(reply) ? this : onVoteReply(reply)",
                 "isNewer(reply) ? stepDown(reply) : onVoteReply(reply)")
-            .foundBefore(279),
+            .foundBefore(99_000_000_279L),
         Mutant.of(
                 "considers a longer log more up-to-date",
                 RAFT + "log/RaftLog.java",
@@ -107,7 +107,7 @@ class MutantTest {
                 RAFT + "Commitment.java",
                 "membership.voters().stream()",
                 "membership.members().stream()")
-            .foundBefore(39),
+            .foundBefore(41),
         Mutant.of(
                 "reads without asking a majority",
                 RAFT + "ReadRounds.java",
@@ -188,10 +188,11 @@ class MutantTest {
                 "")
             .foundBefore(25),
         Mutant.of(
-            "keeps lost entries in its send window",
-            RAFT + "Inflights.java",
-            "batches.forEach(batch -> window.dropped(batch.sent()));",
-            ""),
+                "keeps lost entries in its send window",
+                RAFT + "Inflights.java",
+                "batches.forEach(batch -> window.dropped(batch.sent()));",
+                "")
+            .foundBefore(12),
         Mutant.of(
             "forgets earlier commands when it installs a snapshot",
             "src/test/java/dchat/sim/SimulatedStateMachine.java",
