@@ -38,6 +38,7 @@ final class Load implements AutoCloseable {
   private final ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
   private final AtomicLong longestWaitNanos = new AtomicLong();
   private volatile boolean stopped;
+  private volatile boolean suspended;
 
   Load(ProcessCluster cluster) {
     this(cluster, MAX_PAUSE);
@@ -76,6 +77,19 @@ final class Load implements AutoCloseable {
             ? MAX_PAUSE_DURING_A_START.toNanos()
             : maxPauseNanos;
     LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(longest));
+    while (suspended && !stopped) {
+      LockSupport.parkNanos(MAX_PAUSE.toNanos());
+    }
+  }
+
+  /** Begins no new messages while the action runs. */
+  void suspendDuring(Runnable action) {
+    suspended = true;
+    try {
+      action.run();
+    } finally {
+      suspended = false;
+    }
   }
 
   /** Starts the measurements again. */

@@ -80,13 +80,12 @@ class RollingUpgradeTest {
         load.awaitMore(100);
         node.useThisVersion();
         node.startAgain();
-        cluster.awaitReady(node);
+        awaitReady(node, load);
         load.awaitMore(100);
       }
       NodeProcess joiner = cluster.node(3);
-      // With so short a log, a follower may need one snapshot after the other and answer no read.
       joiner.join(cluster.awaitLeader());
-      cluster.awaitReady(joiner);
+      awaitReady(joiner, load);
       load.awaitMore(50);
       load.stop();
       List<Message> messages = load.requireAllOn(cluster.nodes());
@@ -131,6 +130,16 @@ class RollingUpgradeTest {
     }
     assertThat(admin.verify(victim).at("/verification/agreeing")).hasSize(3);
     assertThat(large.nodes()).as("repaired nodes").noneMatch(node -> node.hasLogged("differ"));
+  }
+
+  /**
+   * With so short a log, a follower may need one snapshot after the other as long as the load
+   * lasts. It is then rightly not ready.
+   */
+  private void awaitReady(NodeProcess node, Load load) {
+    Await.until(node.id() + " listens", ProcessCluster.TIMEOUT, () -> !node.isStarting());
+    load.awaitMore(50);
+    load.suspendDuring(() -> cluster.awaitReady(node));
   }
 
   private void postOldMessages(NodeProcess leader) {
