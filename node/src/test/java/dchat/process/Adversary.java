@@ -93,14 +93,26 @@ final class Adversary {
   }
 
   /**
-   * Starts the nodes and sometimes waits until they are ready, so that the next fault may hit a
+   * Starts the nodes and sometimes waits until they take part, so that the next fault may hit a
    * starting one.
    */
   private void start(List<NodeProcess> nodes) {
     nodes.forEach(cluster::start);
     if (random.nextBoolean()) {
-      nodes.forEach(cluster::awaitReady);
+      nodes.forEach(Adversary::awaitLeaderKnown);
     }
+  }
+
+  /** With so short a log, a node may need one snapshot after the other and never become ready. */
+  private static void awaitLeaderKnown(NodeProcess node) {
+    Await.until(
+        node.id() + " is ready or catching up",
+        ProcessCluster.TIMEOUT,
+        () ->
+            node.get("/ready")
+                .filter(
+                    answer -> answer.statusCode() == 200 || answer.body().contains("catching up"))
+                .isPresent());
   }
 
   /**

@@ -396,7 +396,7 @@ final class NodeProcess {
     return folder.resolve(id + ".log");
   }
 
-  private Optional<HttpResponse<String>> get(String path) {
+  Optional<HttpResponse<String>> get(String path) {
     return send(HttpRequest.newBuilder(uri(path)).timeout(RESPONSE_TIMEOUT));
   }
 
