@@ -18,7 +18,13 @@ final class Stalls {
   /** A line that loses packets stalls again within that time, while an accident is forgotten. */
   static final Duration MEMORY = Duration.ofMinutes(1);
 
-  /** One stall may be an accident, but a line that keeps stalling will do worse one day. */
+  /**
+   * Fewer within {@link #MEMORY} are accidents, such as a pause of this node or TCP probing a full
+   * line. They must not delay the replacement of a leader.
+   */
+  static final int FREQUENT = 8;
+
+  /** A line that keeps stalling will do worse one day. */
   private static final int COUNTED = 4;
 
   private record Arrival(long term, long sentMillis, long nanos) {}
@@ -52,9 +58,12 @@ final class Stalls {
     return true;
   }
 
-  /** Returns the sum of the few longest stalls within {@link #MEMORY}. */
+  /** Returns the sum of the few longest stalls within {@link #MEMORY}, if stalls are frequent. */
   Duration sumOfLongest(long nowNanos) {
     forgetOld(nowNanos);
+    if (recent.size() < FREQUENT) {
+      return Duration.ZERO;
+    }
     return recent.stream()
         .map(Stall::length)
         .sorted(Comparator.reverseOrder())

@@ -81,12 +81,15 @@ class SlowLineElectionTest extends ReplicaTest {
   }
 
   @Test
-  void a_follower_learns_from_a_stall() {
+  void a_follower_learns_from_frequent_stalls() {
     var replica = follower();
     replica.tell(heartbeatSentAt(1_000));
 
-    replica.advance(ofMillis(900));
-    replica.tell(heartbeatSentAt(1_100));
+    for (int stall = 1; stall <= Stalls.FREQUENT; stall++) {
+      assertThat(replica.settle().timing().orElseThrow().electionTimeoutMin()).isEqualTo(MIN);
+      replica.advance(ofMillis(300));
+      replica.tell(heartbeatSentAt(1_000 + 100 * stall));
+    }
 
     assertThat(replica.settle().timing().orElseThrow().electionTimeoutMin()).hasMillis(1_600);
   }
@@ -97,11 +100,13 @@ class SlowLineElectionTest extends ReplicaTest {
     PeerMessage first = heartbeatSentAt(1_000);
     replica.tell(first);
 
-    for (int part = 0; part < 9; part++) {
-      replica.advance(ofMillis(100));
-      replica.tell(new PeerMessage.Part(first.header(), part, new byte[1], false));
+    for (int heartbeat = 1; heartbeat <= Stalls.FREQUENT; heartbeat++) {
+      for (int part = 0; part < 9; part++) {
+        replica.advance(ofMillis(100));
+        replica.tell(new PeerMessage.Part(first.header(), part, new byte[1], false));
+      }
+      replica.tell(heartbeatSentAt(1_000 + 100 * heartbeat));
     }
-    replica.tell(heartbeatSentAt(1_100));
 
     assertThat(replica.settle().timing().orElseThrow().electionTimeoutMin()).isEqualTo(MIN);
   }

@@ -97,9 +97,10 @@ class TimeoutRangeTest {
   }
 
   @Test
-  void the_four_longest_stalls_count_for_a_minute() {
+  void the_four_longest_stalls_count_for_a_minute_once_stalls_are_frequent() {
     long sent = 0;
-    for (long stall : new long[] {0, 200, 500, 149, 300, 160, 400}) {
+    for (long stall : new long[] {0, 200, 500, 149, 300, 160, 400, 150, 150, 150}) {
+      assertThat(stalls.sumOfLongest(now)).isZero();
       sent += 100;
       now += (100 + stall) * MILLIS;
       stalls.arrived(1, sent, now);
