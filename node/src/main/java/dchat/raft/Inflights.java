@@ -12,15 +12,12 @@ import java.util.function.LongSupplier;
  * The entries sent to one {@link Peer} that it hasn't accepted yet, and whether more may follow.
  *
  * <p>If answers come quickly, entries wait for them and so share messages and disk writes. On a
- * long line that would cost a second round trip. There, messages only keep a short distance in
- * time.
+ * long line that would cost a second round trip. There, they wait only if several messages were
+ * sent a moment ago.
  */
 final class Inflights {
   /** A line is long if even its fastest answer takes that time. */
   private static final Duration LONG_LINE = Duration.ofMillis(5);
-
-  /** On a long line, a message counts against the limits on their number for that time. */
-  private static final Duration SPACING = Duration.ofMillis(2);
 
   /** Twice what fills the line, so that the window doesn't slow an upload that is speeding up. */
   private static final double GAIN = 2;
@@ -29,7 +26,7 @@ final class Inflights {
 
   private final int maxBatches;
   private final int maxPartialBatches;
-  private final long spacingNanos;
+  private final long batchingNanos;
   private final SendWindow window;
   private final LongSupplier nanos;
   private final RaftMeter meter;
@@ -42,7 +39,7 @@ final class Inflights {
   Inflights(RaftSettings settings, LongSupplier nanos, RaftMeter meter) {
     this.maxBatches = settings.maxInFlightBatches();
     this.maxPartialBatches = settings.maxInFlightPartialBatches();
-    this.spacingNanos = Math.min(SPACING.toNanos(), settings.batchingDelay().toNanos());
+    this.batchingNanos = settings.batchingDelay().toNanos();
     int maxBytes = settings.maxInFlightBytes();
     int minBytes = (int) Math.min(maxBytes, (long) maxBatches * settings.maxBatchBytes());
     this.window = new SendWindow(minBytes, maxBytes, GAIN);
@@ -94,12 +91,17 @@ final class Inflights {
    * @param isFull returns whether the waiting entries fill a message
    */
   boolean hasRoom(BooleanSupplier isFull) {
-    int counted = isLineLong() ? justSent() : batches.size();
-    return window.hasRoom()
-        && (counted < maxPartialBatches || (counted < maxBatches && isFull.getAsBoolean()));
+    if (!window.hasRoom()) {
+      return false;
+    }
+    if (isLineLong()) {
+      return justSent() < maxBatches || isFull.getAsBoolean();
+    }
+    return batches.size() < maxPartialBatches
+        || (batches.size() < maxBatches && isFull.getAsBoolean());
   }
 
-  private boolean isLineLong() {
+  boolean isLineLong() {
     return window.shortest().compareTo(LONG_LINE) >= 0;
   }
 
@@ -107,7 +109,7 @@ final class Inflights {
     long now = nanos.getAsLong();
     int count = 0;
     for (Batch batch : batches.reversed()) {
-      if (now - batch.sent().nanos() >= spacingNanos) {
+      if (now - batch.sent().nanos() >= batchingNanos) {
         break;
       }
       count++;

@@ -270,6 +270,9 @@ final class Leader extends Role {
     commitHeldBack = true;
     if (!busy) {
       sendHeldBack();
+    } else {
+      // Their clients have waited for two round trips already.
+      peers.all().stream().filter(Peer::isDistant).forEach(Peer::announceCommit);
     }
     transfer.proceed();
     return membershipCommitted();

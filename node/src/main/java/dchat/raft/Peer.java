@@ -239,6 +239,11 @@ final class Peer {
     }
   }
 
+  /** Returns whether a round trip to the peer costs much more than a message. */
+  boolean isDistant() {
+    return inflights.isLineLong();
+  }
+
   /** Returns whether entries wait for a moment to pass, and not for an answer. */
   boolean holdsEntriesBack() {
     return mode == Mode.REPLICATE
