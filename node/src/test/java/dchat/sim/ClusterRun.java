@@ -146,14 +146,15 @@ final class ClusterRun {
   /** Without faults, a new command is soon committed, and every node learns of it. */
   private Duration recover() {
     long began = simulation.nowNanos();
+    long delayedUntil = cluster.network().lastArrivalNanos();
     Client last = new Client(cluster, history, "last", 0, false);
     long acknowledged = history.acknowledged();
     last.start();
-    boolean served = await(() -> history.acknowledged() > acknowledged);
+    boolean served = await(() -> history.acknowledged() > acknowledged, delayedUntil);
     last.stop();
     clients.forEach(Client::stop);
     lonely.ifPresent(LonelyChat::stop);
-    if (!served || !await(cluster::isSettled)) {
+    if (!served || !await(cluster::isSettled, delayedUntil)) {
       throw new Violation(
           "%s after the last fault, the cluster still %s: %s"
               .formatted(
@@ -164,14 +165,19 @@ final class ClusterRun {
     return Duration.ofNanos(simulation.nowNanos() - began);
   }
 
-  /** A small window on a slow line takes long for a backlog, but it must never stand still. */
-  private boolean await(BooleanSupplier condition) {
+  /**
+   * A small window on a slow line takes long for a backlog, but it must never stand still.
+   *
+   * @param delayedUntil a bad line holds up all later messages until then, even after its repair
+   */
+  private boolean await(BooleanSupplier condition, long delayedUntil) {
     for (int extensions = 0; ; extensions++) {
       long before = progress();
       if (simulation.runUntil(condition, RECOVERY_BOUND)) {
         return true;
       }
-      if (lines.isEmpty() || progress() == before || extensions == MAX_EXTENSIONS) {
+      boolean wasBlocked = simulation.nowNanos() - delayedUntil < RECOVERY_BOUND.toNanos() / 2;
+      if (lines.isEmpty() || progress() == before && !wasBlocked || extensions == MAX_EXTENSIONS) {
         return false;
       }
     }

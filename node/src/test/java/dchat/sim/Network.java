@@ -112,6 +112,11 @@ final class Network<M> {
     simulation.trace().line(() -> "line " + from + " -> " + to + " " + line);
   }
 
+  /** Returns when everything that is on the slow lines now will have arrived. */
+  long lastArrivalNanos() {
+    return lines.values().stream().mapToLong(traffic -> traffic.lastArrivalNanos).max().orElse(0);
+  }
+
   Duration longestRoundTrip() {
     return longestRoundTrip;
   }
