@@ -73,11 +73,6 @@ final class Inflights {
     return batches.isEmpty();
   }
 
-  /** Returns whether an answer is about to arrive, so that it is worth waiting for. */
-  boolean expectsAnswerSoon() {
-    return !isEmpty() && !isLineLong();
-  }
-
   /** Returns whether time alone makes room for the next message, without an answer. */
   boolean hasRoomSoon() {
     return isLineLong() && window.hasRoom();

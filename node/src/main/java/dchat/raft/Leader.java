@@ -270,9 +270,6 @@ final class Leader extends Role {
     commitHeldBack = true;
     if (!busy) {
       sendHeldBack();
-    } else {
-      // Their clients have waited for two round trips already.
-      peers.all().stream().filter(Peer::isDistant).forEach(Peer::announceCommit);
     }
     transfer.proceed();
     return membershipCommitted();

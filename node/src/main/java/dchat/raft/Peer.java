@@ -231,17 +231,21 @@ final class Peer {
       }
     }
     // Entries in flight carry the commit index; if not, their acceptance leads here again.
-    if (mode == Mode.REPLICATE
-        && sentCommitIndex < announcedCommitIndex
-        && !inflights.expectsAnswerSoon()) {
-      sentCommitIndex = announcedCommitIndex;
-      send(new PeerMessage.CommitAdvanced(replica.leaderHeader(), announcedCommitIndex));
+    boolean waitsForAnswer = !inflights.isEmpty() && !inflights.hasRoomSoon();
+    long due = dueCommitIndex();
+    if (mode == Mode.REPLICATE && sentCommitIndex < due && !waitsForAnswer) {
+      sentCommitIndex = due;
+      send(new PeerMessage.CommitAdvanced(replica.leaderHeader(), due));
     }
   }
 
-  /** Returns whether a round trip to the peer costs much more than a message. */
-  boolean isDistant() {
-    return inflights.isLineLong();
+  /**
+   * The clients of a distant peer have waited for two round trips, so it learns at once that its
+   * entries are committed. That takes at most one message per answer, however fast others commit.
+   */
+  private long dueCommitIndex() {
+    long held = inflights.isLineLong() ? Math.min(matchIndex, replica.commitIndex()) : 0;
+    return Math.max(announcedCommitIndex, held);
   }
 
   /** Returns whether entries wait for a moment to pass, and not for an answer. */

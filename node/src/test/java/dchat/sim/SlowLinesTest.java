@@ -44,6 +44,26 @@ class SlowLinesTest {
     }
   }
 
+  @Test
+  void commits_of_two_near_nodes_do_not_flood_the_line_to_the_third() {
+    try (Sites sites = settled(LOOPBACK)) {
+      String leader = sites.leader().id().value();
+      String far = sites.follower().id().value();
+      Network<?> network = sites.cluster().network();
+      network.setLine(leader, far, Line.of(80, 20));
+      network.setLine(far, leader, Line.of(80, 20));
+      // The leader needs that long to forget how fast the line was.
+      sites.startWriters(sites.leader(), 1, Duration.ofSeconds(1));
+      sites.runFor(Duration.ofSeconds(35));
+      long before = network.sentBytes(leader, far);
+
+      sites.startWriters(sites.leader(), 2, Duration.ofMillis(1));
+      sites.await("3,000 messages", () -> sites.acknowledged() >= 3_000);
+
+      assertThat((network.sentBytes(leader, far) - before) / 3_000).isLessThan(2 * 200);
+    }
+  }
+
   /** The limits are a tenth above what one AppendEntries at a time needs. */
   @ParameterizedTest
   @CsvSource({"16, 0.25, 0.49", "64, 0.064, 0.124"})
