@@ -1,7 +1,7 @@
 # Makes an image from a release. The build context is the folder with its archive: run
 # "mvn -Prelease package", or put dchat-VERSION-linux-x64.tar.gz into target/release.
 FROM debian:bookworm-slim
-ARG VERSION=0.4.0
+ARG VERSION=0.5.0
 ADD dchat-${VERSION}-linux-x64.tar.gz /opt/
 RUN ln -s dchat-${VERSION}-linux-x64 /opt/dchat \
   && groupadd --gid 10001 dchat \
