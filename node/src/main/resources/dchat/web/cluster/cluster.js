@@ -29,9 +29,9 @@ export function ClusterPage({ model, actions }) {
     h(Picture, { watch, states }),
     watch.slow && h('p', { class: 'faint' }, 'Your connection is slow, so changes appear late here.'),
     playable && h('p', { class: 'dare' },
-      h('button', { class: 'main', disabled: !leader, onClick: () => actions.demo(`kill/${leader?.id}`) },
+      h('button', { class: 'main', disabled: !leader, onClick: () => actions.demo('kill/leader') },
         'Kill the leader'),
-      h('span', null, 'and keep typing. No message gets lost.')),
+      h('span', { 'aria-live': 'polite' }, demo.notice || 'and keep typing. No message gets lost.')),
     h('table', { class: 'log' },
       h('caption', null, 'The newest entries on each node'),
       h('tbody', null, watch.nodes.map((node) =>

@@ -125,6 +125,6 @@ export class Watcher {
     if (!demo) return;
     const call = { method: act ? 'POST' : 'GET', path: `/${act ?? 'nodes'}` };
     const { data } = await sendTo(demo.url, call, demo.token, AbortSignal.timeout(act ? 10_000 : PATIENCE));
-    this.dispatch({ type: 'set', change: { demo: { ...demo, nodes: data?.nodes ?? [] } } });
+    this.dispatch({ type: 'set', change: { demo: { ...demo, nodes: data?.nodes ?? [], notice: data?.notice } } });
   }
 }

@@ -49,6 +49,7 @@ public final class DemoCluster implements AutoCloseable {
   private final Consumer<String> onDeath;
   private final Thread shutdownHook = new Thread(this::end, "demo-end");
   private volatile boolean kept;
+  private volatile String notice = "";
   private boolean ended;
 
   private DemoCluster(int httpPort, Path data, boolean temporary, Consumer<String> onDeath) {
@@ -321,6 +322,19 @@ public final class DemoCluster implements AutoCloseable {
         .map(Survey.Reply::status)
         .filter(s -> working.contains(s.node()) && s.leader().filter(working::contains).isPresent())
         .max(Comparator.comparingLong(ClusterStatus::term));
+  }
+
+  List<String> alive() {
+    return nodes.stream().filter(DemoNode::isAlive).map(DemoNode::id).toList();
+  }
+
+  /** Returns why the latest kill or pause is waiting or was refused; otherwise an empty string. */
+  String notice() {
+    return notice;
+  }
+
+  void notice(String text) {
+    notice = text;
   }
 
   /** Returns the number of running nodes. */

@@ -12,6 +12,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 /** Commands that act on the nodes of a demo from inside its chat. */
@@ -22,14 +24,22 @@ public final class DemoCommands implements Host {
               "kill", "/kill leader, /kill nodeN", "kill a node, like a power failure"),
           new Model.ExtraCommand("start", "/start nodeN", "start a node that was killed"),
           new Model.ExtraCommand("pause", "/pause leader, /pause nodeN", "freeze a node"),
-          new Model.ExtraCommand("resume", "/resume nodeN", "continue a paused node"));
+          new Model.ExtraCommand("resume", "/resume nodeN", "continue a paused node"),
+          new Model.ExtraCommand(
+              "demo", "/demo", "show how to join from a browser or another terminal"));
 
   private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(120);
+  private static final long WAIT_MILLIS = 250;
   private static final long LOOK_EVERY_MILLIS = 50;
 
   private final DemoCluster cluster;
   private final ClusterClient client;
   private final URI page;
+
+  /** Keeps two commands from each counting on the node that the other one kills. */
+  private final Lock deciding = new ReentrantLock();
+
   private volatile Consumer<Msg.Told> tell = told -> {};
 
   /**
@@ -70,14 +80,8 @@ public final class DemoCommands implements Host {
   @Override
   public void begin(Consumer<Msg.Told> consumer) {
     reportTo(consumer);
-    String nodes = cluster.nodes().size() + " nodes run on this machine, ";
     tell.accept(
-        new Msg.Told(nodes + "join from another terminal with: " + cluster.howToJoin(), false));
-    tell.accept(new Msg.Told("in a browser: " + page, false));
-    tell.accept(
-        new Msg.Told(
-            "try /kill leader to see what happens when a machine dies; F1 lists all commands",
-            false));
+        new Msg.Told("try /kill leader and keep chatting; /demo shows how others join", false));
   }
 
   /** A node has ended unexpectedly. */
@@ -88,17 +92,22 @@ public final class DemoCommands implements Host {
   @Override
   public void run(Cmd.Extra command) {
     try {
-      Optional<DemoNode> node = find(command.arguments());
-      if (node.isEmpty()) {
-        tell.accept(new Msg.Told(whichNode(command), true));
-        return;
-      }
-      switch (command.name()) {
-        case "kill" -> kill(node.get());
-        case "start" -> start(node.get());
-        case "pause" -> pause(node.get());
-        case "resume" -> resume(node.get());
-        default -> throw new IllegalArgumentException(command.name());
+      String target = command.arguments().replaceFirst("^(\\d)$", "node$1");
+      Optional<DemoNode> node = cluster.node(target);
+      boolean stops = List.of("kill", "pause").contains(command.name());
+      if (command.name().equals("demo")) {
+        tell.accept(new Msg.Told("in a browser: " + page, false));
+        tell.accept(new Msg.Told("in another terminal: " + cluster.howToJoin(), false));
+      } else if (stops && (node.isPresent() || target.equals(KillRule.LEADER))) {
+        stopWhenSafe(command.name(), target);
+      } else if (node.isEmpty()) {
+        String ids = String.join(" ", cluster.nodes().stream().map(DemoNode::id).toList());
+        tell.accept(
+            new Msg.Told("which node? " + (stops ? "leader, or " : "") + "one of " + ids, true));
+      } else if (command.name().equals("start")) {
+        start(node.get());
+      } else {
+        resume(node.get());
       }
     } catch (IOException e) {
       tell.accept(new Msg.Told(command.name() + " failed: " + e.getMessage(), true));
@@ -107,43 +116,82 @@ public final class DemoCommands implements Host {
     }
   }
 
-  private Optional<DemoNode> find(String name) {
-    if (name.equals("leader")) {
-      return cluster.ledStatus(client).flatMap(ClusterStatus::leader).flatMap(cluster::node);
+  /** Kills or pauses a node as soon as {@link KillRule} allows it. */
+  private void stopWhenSafe(String verb, String target) throws IOException, InterruptedException {
+    String action = verb + (target.equals(KillRule.LEADER) ? " the " : " ") + target;
+    List<String> aliveBefore = cluster.alive();
+    long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+    String announced = "";
+    while (true) {
+      switch (tryToStop(verb, target, aliveBefore)) {
+        case KillRule.Proceed done -> {
+          return;
+        }
+        case KillRule.Refuse(String reason) -> {
+          announce("didn't " + action + ": " + reason, true);
+          return;
+        }
+        case KillRule.Wait(String reason) -> {
+          if (System.nanoTime() - deadline > 0) {
+            announce(
+                "didn't %s: %s after %d s; see the logs in %s"
+                    .formatted(action, reason, START_TIMEOUT.toSeconds(), cluster.data()),
+                true);
+            return;
+          }
+          if (!reason.equals(announced)) {
+            announce(reason + "; waiting to " + action + " ...", false);
+            announced = reason;
+          }
+          Thread.sleep(WAIT_MILLIS);
+        }
+      }
     }
-    return cluster.node(name.matches("\\d") ? "node" + name : name);
   }
 
-  private String whichNode(Cmd.Extra command) {
-    if (command.arguments().equals("leader")) {
-      return "there is no leader at the moment";
+  private KillRule.Verdict tryToStop(String verb, String target, List<String> aliveBefore)
+      throws IOException, InterruptedException {
+    KillRule.Verdict verdict;
+    DemoNode node;
+    Optional<ClusterStatus> before;
+    long began;
+    deciding.lockInterruptibly();
+    try {
+      verdict = rule().judge(target, aliveBefore);
+      if (!(verdict instanceof KillRule.Proceed proceed)) {
+        return verdict;
+      }
+      node = cluster.node(proceed.node()).orElseThrow();
+      if (!node.isRunning() || verb.equals("pause") && node.isPaused()) {
+        return new KillRule.Refuse("it isn't running");
+      }
+      before = cluster.ledStatus(client);
+      began = System.nanoTime();
+      if (verb.equals("kill")) {
+        node.kill();
+      } else {
+        node.pause();
+      }
+      cluster.notice("");
+    } finally {
+      deciding.unlock();
     }
-    return "which node? /"
-        + command.name()
-        + " leader, or one of "
-        + String.join(" ", cluster.nodes().stream().map(DemoNode::id).toList());
+    lost(node, verb.equals("kill") ? "killed" : "paused", before, began);
+    return verdict;
   }
 
-  private void kill(DemoNode node) throws InterruptedException {
-    if (!node.isRunning()) {
-      tell.accept(new Msg.Told(node.id() + " isn't running", true));
-      return;
-    }
-    Optional<ClusterStatus> before = cluster.ledStatus(client);
-    long began = System.nanoTime();
-    node.kill();
-    lost(node, "killed", before, began);
+  private KillRule rule() {
+    return new KillRule(
+        cluster.nodes().size(),
+        cluster.alive(),
+        id -> cluster.node(id).filter(n -> n.isRunning() && client.isReady(n.url())).isPresent(),
+        () -> cluster.ledStatus(client).flatMap(ClusterStatus::leader));
   }
 
-  private void pause(DemoNode node) throws IOException, InterruptedException {
-    if (!node.isRunning() || node.isPaused()) {
-      tell.accept(new Msg.Told(node.id() + " isn't running", true));
-      return;
-    }
-    Optional<ClusterStatus> before = cluster.ledStatus(client);
-    long began = System.nanoTime();
-    node.pause();
-    lost(node, "paused", before, began);
+  /** Reports to both the terminal and the browser. */
+  private void announce(String text, boolean isError) {
+    cluster.notice(text);
+    tell.accept(new Msg.Told(text, isError));
   }
 
   /** Reports the consequences of losing a node, and the new leader. */
@@ -187,6 +235,7 @@ public final class DemoCommands implements Host {
     }
     long began = System.nanoTime();
     node.start();
+    cluster.notice("");
     tell.accept(new Msg.Told("starting " + node.id() + " ...", false));
     while (node.isRunning() && System.nanoTime() - began < PATIENCE.toNanos()) {
       if (client.isReady(node.url())) {
@@ -204,6 +253,7 @@ public final class DemoCommands implements Host {
       return;
     }
     node.resume();
+    cluster.notice("");
     tell.accept(new Msg.Told(node.id() + " continues", false));
   }
 

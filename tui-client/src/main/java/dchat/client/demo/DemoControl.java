@@ -87,7 +87,7 @@ public final class DemoControl implements AutoCloseable {
       }
       Matcher deed = DEED.matcher(exchange.getRequestURI().getPath());
       if (method.equals("POST") && deed.matches()) {
-        // Don't wait for the command, because it also waits for a new leader.
+        // Don't wait for the command, because it waits for starting nodes and for a new leader.
         var command = new Cmd.Extra(deed.group(1), deed.group(2));
         Thread.startVirtualThread(() -> commands.run(command));
       } else if (!method.equals("GET")) {
@@ -109,7 +109,7 @@ public final class DemoControl implements AutoCloseable {
   }
 
   private static ObjectNode states(DemoCluster cluster) {
-    ObjectNode body = JSON.createObjectNode();
+    ObjectNode body = JSON.createObjectNode().put("notice", cluster.notice());
     ArrayNode nodes = body.putArray("nodes");
     for (DemoNode node : cluster.nodes()) {
       String state = node.isPaused() ? "paused" : node.isRunning() ? "running" : "stopped";

@@ -76,6 +76,11 @@ public final class DemoNode {
     return diedByItself;
   }
 
+  /** Returns whether the node is running and not paused, or is still to be launched. */
+  synchronized boolean isAlive() {
+    return isNew || isRunning() && !paused;
+  }
+
   synchronized void startIfNew() throws IOException {
     if (isNew) {
       start();
