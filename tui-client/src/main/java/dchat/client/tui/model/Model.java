@@ -77,14 +77,19 @@ public record Model(
             Optional.empty(),
             Map.of(),
             now);
-    return me.isPresent()
-        ? model
-        : model
+    if (me.isPresent()) {
+      return model;
+    }
+    Model naming =
+        model
             .mode(new Mode.Naming(""))
-            .note("Welcome to DChat. Which name should others see? Type it and press Enter.")
-            .note(
-                "If you have an account, type its name; its password comes next. /users al lists"
-                    + " the names that begin with al.");
+            .note("Welcome to DChat. Which name should others see? Type it and press Enter.");
+    // Only the demo has extra commands, and a newcomer has no account there.
+    return extras.isEmpty()
+        ? naming.note(
+            "If you have an account, type its name; its password comes next. /users al lists"
+                + " the names that begin with al.")
+        : naming;
   }
 
   public Listing listing() {
