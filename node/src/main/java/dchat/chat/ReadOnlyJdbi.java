@@ -9,6 +9,8 @@ import org.jdbi.v3.core.ConnectionException;
 import org.jdbi.v3.core.HandleCallback;
 import org.jdbi.v3.core.Jdbi;
 import org.jdbi.v3.core.JdbiException;
+import org.jdbi.v3.core.statement.ColonPrefixSqlParser;
+import org.jdbi.v3.core.statement.SqlParser;
 
 /**
  * Reads the chat's tables on separate connections. If the database isn't available or its disk
@@ -19,10 +21,16 @@ public final class ReadOnlyJdbi {
   /** SQLITE_IOERR, _CORRUPT, _FULL, _CANTOPEN and _NOTADB. */
   private static final Set<Integer> SQLITE_DISK_FAILURES = Set.of(10, 11, 13, 14, 26);
 
+  /**
+   * Shared, because it remembers what it has parsed, and parsing a statement takes longer than
+   * running it.
+   */
+  private static final SqlParser PARSER = new ColonPrefixSqlParser();
+
   private final Jdbi jdbi;
 
   public ReadOnlyJdbi(DataSource dataSource) {
-    jdbi = Jdbi.create(dataSource);
+    jdbi = Jdbi.create(dataSource).setSqlParser(PARSER);
   }
 
   public <T> T withHandle(HandleCallback<T, RuntimeException> read) {
