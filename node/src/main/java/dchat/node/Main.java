@@ -182,7 +182,7 @@ final class Main implements Callable<Integer> {
    * its data contradicts the chat or the majority, it keeps that data aside and starts again
    * without.
    */
-  private static int run(
+  static int run(
       NodeSettings settings, AtomicReference<Optional<Node>> running, AtomicBoolean stopping)
       throws InterruptedException {
     Node node = Node.start(settings);
@@ -312,7 +312,7 @@ final class Main implements Callable<Integer> {
     return code;
   }
 
-  private Config options() {
+  Config options() {
     Map<String, Object> given = new HashMap<>();
     id.ifPresent(value -> given.put("dchat.node.id", value));
     peers.ifPresent(value -> given.put("dchat.node.peers", value));

@@ -41,7 +41,8 @@ class AccidentsTest {
       Pattern.compile("dchat cluster add (node[0-9]) --raft (\\S+[0-9])");
 
   @RegisterExtension
-  final ProcessCluster cluster = new ProcessCluster(3, "dchat.http.admin-token=" + TOKEN);
+  final ProcessCluster cluster =
+      new ProcessCluster(3, "dchat.http.admin-token=" + TOKEN).inThisJvm();
 
   private final Set<String> acknowledged = new HashSet<>();
   private final Set<String> done = new HashSet<>();
@@ -279,11 +280,12 @@ class AccidentsTest {
     owner.ifPresent(NodeProcess::awaitExit);
     List<String> line = new ArrayList<>(NodeJar.command(List.of()));
     line.addAll(List.of("recover", "--data", folder.toString(), "--node", url, "--yes"));
-    ProcessBuilder recovery = new ProcessBuilder(line).inheritIO();
+    ProcessBuilder recovery = new ProcessBuilder(line).redirectErrorStream(true);
     recovery.environment().put("DCHAT_ADMIN_TOKEN", TOKEN);
     try {
       Process process = recovery.start();
       assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+      process.getInputStream().transferTo(System.out);
       assertThat(process.exitValue()).as(String.join(" ", line)).isZero();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);

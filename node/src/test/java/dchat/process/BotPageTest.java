@@ -84,7 +84,8 @@ class BotPageTest {
     Path home = Files.createDirectory(folder.resolve("bot" + bots.size()));
     Files.write(home.resolve("Bot.java"), new ManualPage("integrate/bots.md").codeBlocks("java"));
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    List<String> command = new ArrayList<>(List.of(java, "Bot.java"));
+    List<String> command =
+        new ArrayList<>(List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "Bot.java"));
     nodes.forEach(node -> command.add(node.uri("").toString()));
     Path output = home.resolve("output");
     var builder = new ProcessBuilder(command).directory(home.toFile());

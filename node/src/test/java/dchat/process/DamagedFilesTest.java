@@ -39,8 +39,6 @@ class DamagedFilesTest {
   final ProcessCluster cluster =
       new ProcessCluster(
           3,
-          "dchat.raft.election-timeout.min=1s",
-          "dchat.raft.election-timeout.max=2s",
           "dchat.raft.compaction.after-entries=10",
           "dchat.raft.compaction.keep-entries=2",
           "dchat.raft.compaction.after-bytes=4KiB",

@@ -96,7 +96,7 @@ class DiskFullTest {
       disk.freeSpace();
       cluster.awaitReady(node);
       assertThat(node.trouble()).isEmpty();
-      assertThat(lines(node, "ERROR")).allMatch(line -> line.contains(FULL));
+      assertThat(lines(node, "ERROR")).isNotEmpty().allMatch(line -> line.contains(FULL));
       assertThat(lines(node, "ERROR node0 " + trouble)).as("one error").hasSize(1);
       assertThat(lines(node, recovery)).as("one message about the recovery").hasSize(1);
       assertThat(lines(node, "\tat ")).as("stack traces").isEmpty();

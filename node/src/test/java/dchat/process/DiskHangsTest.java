@@ -21,7 +21,8 @@ class DiskHangsTest {
    * disk.
    */
   @RegisterExtension
-  final ProcessCluster cluster = new ProcessCluster(3, "dchat.raft.journal.write-timeout=1h");
+  final ProcessCluster cluster =
+      ProcessCluster.withDefaultTimeouts(3, "dchat.raft.journal.write-timeout=1h");
 
   @TempDir Path images;
   private Optional<SmallDisk> disk = Optional.empty();

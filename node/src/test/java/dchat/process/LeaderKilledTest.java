@@ -25,7 +25,7 @@ class LeaderKilledTest {
   /** Compacts so often that a node that missed a hundred messages needs a snapshot. */
   @RegisterExtension
   static final ProcessCluster cluster =
-      new ProcessCluster(
+      ProcessCluster.withDefaultTimeouts(
           3, "dchat.raft.compaction.after-entries=60", "dchat.raft.compaction.keep-entries=10");
 
   @BeforeEach

@@ -45,7 +45,7 @@ class LinearizabilityTest {
   /** Compacts so often that a node that was briefly away may need a snapshot. */
   @RegisterExtension
   final ProcessCluster cluster =
-      new ProcessCluster(
+      ProcessCluster.withDefaultTimeouts(
           3,
           "dchat.raft.compaction.after-entries=200",
           "dchat.raft.compaction.keep-entries=50",

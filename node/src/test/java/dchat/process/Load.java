@@ -27,16 +27,19 @@ final class Load implements AutoCloseable {
 
   private static final Duration MAX_PAUSE = Duration.ofMillis(20);
 
-  /** A node that doesn't listen yet notices nothing of the load but the lack of CPU time. */
-  private static final Duration MAX_PAUSE_DURING_A_START = Duration.ofMillis(200);
+  /** While the test waits for something else, such as a start, that needs the CPU time. */
+  private static final Duration MAX_PAUSE_IN_THE_BACKGROUND = Duration.ofMillis(300);
 
-  private final List<NodeProcess> nodes;
+  /** Tests inject their faults right after {@link #awaitMore}, and these must meet a full load. */
+  private static final Duration FULL_LOAD_CONTINUES = Duration.ofSeconds(2);
+
   private final long maxPauseNanos;
   private final ConcurrentLinkedQueue<Message> acknowledged = new ConcurrentLinkedQueue<>();
   private final List<Writer> writers = new ArrayList<>();
   private final List<Future<?>> running = new ArrayList<>();
   private final ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
   private final AtomicLong longestWaitNanos = new AtomicLong();
+  private volatile long awaitedAtNanos = System.nanoTime();
   private volatile boolean stopped;
   private volatile boolean suspended;
 
@@ -45,7 +48,6 @@ final class Load implements AutoCloseable {
   }
 
   Load(ProcessCluster cluster, Duration maxPause) {
-    nodes = List.copyOf(cluster.nodes());
     maxPauseNanos = maxPause.toNanos();
     for (int i = 0; i < WRITERS; i++) {
       Writer writer = new Writer(cluster, "writer" + i);
@@ -73,8 +75,8 @@ final class Load implements AutoCloseable {
 
   private void pause() {
     long longest =
-        nodes.stream().anyMatch(NodeProcess::isStarting)
-            ? MAX_PAUSE_DURING_A_START.toNanos()
+        System.nanoTime() - awaitedAtNanos > FULL_LOAD_CONTINUES.toNanos()
+            ? Math.max(MAX_PAUSE_IN_THE_BACKGROUND.toNanos(), maxPauseNanos)
             : maxPauseNanos;
     LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(longest));
     while (suspended && !stopped) {
@@ -112,7 +114,10 @@ final class Load implements AutoCloseable {
     Await.until(
         goal + " messages are acknowledged",
         ProcessCluster.TIMEOUT,
-        () -> acknowledged.size() >= goal);
+        () -> {
+          awaitedAtNanos = System.nanoTime();
+          return acknowledged.size() >= goal;
+        });
   }
 
   void stop() throws Exception {

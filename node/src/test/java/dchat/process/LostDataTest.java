@@ -28,7 +28,7 @@ class LostDataTest {
     node = cluster.node(0);
     node.start(node.raftAddress());
     cluster.awaitReady(node);
-    assertThat(node.post("pay-1000")).isTrue();
+    Await.until("a message is stored", ProcessCluster.TIMEOUT, () -> node.post("pay-1000"));
   }
 
   @Test

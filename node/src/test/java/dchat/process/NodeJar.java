@@ -50,6 +50,8 @@ public final class NodeJar {
     command.add("--enable-native-access=ALL-UNNAMED");
     command.addAll(SHORT_LIVED);
     command.addAll(List.of("-XX:+UseSerialGC", "-Xmx192m"));
+    // Huge pages save a tenth of the time, but only Linux has them.
+    command.addAll(List.of("-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages"));
     command.addAll(options);
     command.addAll(List.of("-jar", jar.toString()));
     return command;

@@ -2,6 +2,7 @@ package dchat.process;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.node.NodeInThisJvm;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +13,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +46,7 @@ final class NodeProcess {
   private volatile boolean starting;
   private Optional<Path> otherJar = Optional.empty();
   private List<String> jvmOptions = List.of();
+  private boolean inThisJvm;
 
   NodeProcess(
       String id, int httpPort, int raftPort, Path folder, List<String> settings, HttpClient http) {
@@ -81,6 +84,11 @@ final class NodeProcess {
   /** Adds JVM options from the next start on. */
   void setJvmOptions(String... options) {
     jvmOptions = List.of(options);
+  }
+
+  /** Runs the node as a {@link NodeInThisJvm} from the next start on. */
+  void useThisJvm() {
+    inThisJvm = true;
   }
 
   void useThisVersion() {
@@ -150,8 +158,19 @@ final class NodeProcess {
         data().toString());
   }
 
-  /** Starts the packaged node. */
+  /** Starts the node with these options of its command line. */
   void start(List<String> options) {
+    lastOptions = options;
+    try {
+      oldLogBytes = Files.exists(log()) ? Files.size(log()) : 0;
+      process = Optional.of(inThisJvm ? startInThisJvm(options) : startPackaged(options));
+      starting = true;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private Process startPackaged(List<String> options) throws IOException {
     List<String> command = new ArrayList<>(runner);
     List<String> keys =
         Stream.concat(settings.stream().map(setting -> "-D" + setting), jvmOptions.stream())
@@ -159,19 +178,15 @@ final class NodeProcess {
     command.addAll(
         otherJar.map(jar -> NodeJar.command(jar, keys)).orElseGet(() -> NodeJar.command(keys)));
     command.addAll(options);
-    lastOptions = options;
-    try {
-      oldLogBytes = Files.exists(log()) ? Files.size(log()) : 0;
-      process =
-          Optional.of(
-              new ProcessBuilder(command)
-                  .redirectErrorStream(true)
-                  .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
-                  .start());
-      starting = true;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return new ProcessBuilder(command)
+        .redirectErrorStream(true)
+        .redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile()))
+        .start();
+  }
+
+  private Process startInThisJvm(List<String> options) throws IOException {
+    Files.write(log(), new byte[0], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    return new NodeInThisJvm(options, settings, log());
   }
 
   /** Kills the process with SIGKILL. */

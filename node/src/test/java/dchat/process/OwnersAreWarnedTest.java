@@ -3,11 +3,6 @@ package dchat.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.io.IOException;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,14 +14,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("processes")
 @Tag("thorough")
 class OwnersAreWarnedTest {
-  private static final ObjectMapper JSON = new ObjectMapper();
-  private static final String OLGA = "{\"name\":\"olga\",\"password\":\"nobody guesses this\"}";
 
   @RegisterExtension
   static final ProcessCluster CLUSTER =
       new ProcessCluster(3, "dchat.http.not-leader=forward", "dchat.node.warn-of-absence-after=6s");
 
-  private String token = "";
+  private ApiClient olga;
 
   @Test
   void the_warning_survives_a_change_of_the_leader() {
@@ -34,8 +27,7 @@ class OwnersAreWarnedTest {
     NodeProcess first = CLUSTER.awaitLeader();
     NodeProcess second = CLUSTER.nodesExcept(first).getFirst();
     NodeProcess lost = CLUSTER.nodesExcept(first).getLast();
-    call(first, "POST", "/v1/accounts", OLGA);
-    token = call(first, "POST", "/v1/session", OLGA).required("token").asText();
+    olga = ApiClient.registered(CLUSTER.http(), first, "olga");
 
     awaitState(first, "up", lost);
     lost.kill();
@@ -61,27 +53,14 @@ class OwnersAreWarnedTest {
   }
 
   private JsonNode health(NodeProcess node) {
-    return call(node, "GET", "/v1/cluster/health", "");
+    return olga.json(node, "GET", "/v1/cluster/health", "");
   }
 
   private List<String> with(String words, NodeProcess node) {
-    return call(node, "GET", "/v1/dms/dchat/messages", "").findValuesAsText("text").stream()
+    return ApiClient.parse(olga.answer(node, "GET", "/v1/dms/dchat/messages", "").body())
+        .findValuesAsText("text")
+        .stream()
         .filter(text -> text.contains(words))
         .toList();
-  }
-
-  private JsonNode call(NodeProcess node, String method, String path, String body) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(node.uri(path))
-            .timeout(Duration.ofSeconds(20))
-            .method(method, HttpRequest.BodyPublishers.ofString(body));
-    if (!token.isEmpty()) {
-      request.header("Authorization", "Bearer " + token);
-    }
-    try {
-      return JSON.readTree(CLUSTER.http().send(request.build(), BodyHandlers.ofString()).body());
-    } catch (IOException | InterruptedException e) {
-      throw new AssertionError(e);
-    }
   }
 }

@@ -9,12 +9,14 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("processes")
 @Timeout(300)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Order(1)
 @Tag("thorough")
 class PresenceProcessTest {
@@ -32,15 +35,16 @@ class PresenceProcessTest {
   private static final int PRESENCE_PORT = 11_000;
   private static final Duration PAUSE = Duration.ofSeconds(15);
   private static final Duration CUT = Duration.ofSeconds(30);
+  private static final Duration BETWEEN_LINES = Duration.ofMillis(250);
 
   /** The test fails after an election, so a busy machine must not cause one. */
   private static final List<String> SETTINGS =
       List.of(
           "dchat.raft.insecure=yes",
+          "dchat.raft.heartbeat-interval=250ms",
           "dchat.raft.election-timeout.min=4s",
           "dchat.raft.election-timeout.max=8s");
 
-  @TempDir Path folder;
   private final HttpClient http = NodeProcess.httpClient();
   private final List<NodeProcess> nodes = new ArrayList<>();
   private Hosts hosts;
@@ -49,12 +53,8 @@ class PresenceProcessTest {
   private int lines;
 
   @BeforeAll
-  static void needsNamespaces() {
+  void startAll(@TempDir Path folder) {
     Hosts.assumeSupported(PresenceProcessTest.class);
-  }
-
-  @BeforeEach
-  void startAll() {
     hosts = Hosts.connect(SIZE);
     String peers =
         "node0=%s:10000,node1=%s:10000,node2=%s:10000"
@@ -69,7 +69,15 @@ class PresenceProcessTest {
       nodes.add(node);
       node.start(peers);
     }
+  }
+
+  /** All tests use the same nodes, and one leaves a node dead. */
+  @BeforeEach
+  void awaitAll() {
+    nodes.stream().filter(node -> !node.isRunning()).forEach(NodeProcess::startAgain);
     awaitPresence("the start");
+    nodes.forEach(
+        node -> Await.until(node.id() + " is ready", ProcessCluster.TIMEOUT, node::isReady));
     leader =
         Await.value(
             "there is a leader",
@@ -82,7 +90,7 @@ class PresenceProcessTest {
     term = leader.term();
   }
 
-  @AfterEach
+  @AfterAll
   void stop() {
     nodes.forEach(NodeProcess::kill);
     if (hosts != null) {
@@ -186,7 +194,7 @@ class PresenceProcessTest {
     long end = System.nanoTime() + duration.toNanos();
     while (System.nanoTime() < end) {
       commitLine();
-      Await.pause();
+      LockSupport.parkNanos(BETWEEN_LINES.toNanos());
     }
   }
 

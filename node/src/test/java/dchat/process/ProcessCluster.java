@@ -30,19 +30,45 @@ final class ProcessCluster
   static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final int LOG_LINES = 40;
 
+  /**
+   * Keeps a busy machine from causing elections. A killed leader is still noticed at once, by its
+   * broken connections.
+   */
+  private static final List<String> NO_STRAY_ELECTIONS =
+      List.of(
+          "dchat.raft.heartbeat-interval=250ms",
+          "dchat.raft.election-timeout.min=2s",
+          "dchat.raft.election-timeout.max=3s");
+
   private final int size;
   private final List<String> settings;
   private final HttpClient http = NodeProcess.httpClient();
   private final List<NodeProcess> nodes = new ArrayList<>();
   private Path folder;
   private boolean shared;
+  private boolean inThisJvm;
 
   /**
    * @param settings settings of all nodes, each as {@code key=value}
    */
   ProcessCluster(int size, String... settings) {
+    this(size, Stream.concat(NO_STRAY_ELECTIONS.stream(), Stream.of(settings)).toList());
+  }
+
+  private ProcessCluster(int size, List<String> settings) {
     this.size = size;
-    this.settings = List.of(settings);
+    this.settings = settings;
+  }
+
+  /** Returns a cluster with the election timeouts that users get, for tests of failover itself. */
+  static ProcessCluster withDefaultTimeouts(int size, String... settings) {
+    return new ProcessCluster(size, List.of(settings));
+  }
+
+  /** Runs the nodes in the tests' JVM, which is much cheaper. For tests that kill no node. */
+  ProcessCluster inThisJvm() {
+    inThisJvm = true;
+    return this;
   }
 
   @Override
@@ -66,6 +92,9 @@ final class ProcessCluster
           new NodeProcess(
               "node" + i, ports.get(2 * i), ports.get(2 * i + 1), folder, settings, http));
     }
+    if (inThisJvm) {
+      nodes.forEach(NodeProcess::useThisJvm);
+    }
   }
 
   @Override
@@ -87,7 +116,7 @@ final class ProcessCluster
   }
 
   private void close() throws IOException {
-    nodes.forEach(NodeProcess::kill);
+    nodes.parallelStream().forEach(NodeProcess::kill);
     delete(folder);
   }
 

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ReplicasDifferTest {
 
   @RegisterExtension
-  static final ProcessCluster CLUSTER = new ProcessCluster(3, ApiClient.ADMIN_TOKEN_SETTING);
+  static final ProcessCluster CLUSTER =
+      new ProcessCluster(3, ApiClient.ADMIN_TOKEN_SETTING).inThisJvm();
 
   private static final ApiClient ADMIN = new ApiClient(CLUSTER.http(), ApiClient.ADMIN_TOKEN);
   private static final String BACKUP = "/v1/cluster/backup?consistency=linearizable";
