@@ -69,16 +69,26 @@
     <tests.selected>!thorough</tests.selected>
     <!-- Whether tests create a JVM cache first. It pays off after a dozen starts of a node. -->
     <tests.train>false</tests.train>
+    <!-- Whether a test's output is shown only if it fails. -->
+    <tests.quiet>true</tests.quiet>
+    <!-- The timeout of each test that has no @Timeout. It interrupts the test. -->
+    <tests.timeout>10 m</tests.timeout>
+    <!-- Ends the tests' JVM if a test ignores the interrupt. 0 means never. -->
+    <tests.jvm-timeout-seconds>2700</tests.jvm-timeout-seconds>
+    <!-- Whether tests that measure something run at full size. -->
+    <dchat.benchmark>false</dchat.benchmark>
     <!-- Only releases need a bill of materials. -->
     <cyclonedx.skip>true</cyclonedx.skip>
     <!-- Only releases and images empty node/target/lib. Copying it again makes the JVM's cache invalid. -->
     <former-libraries.phase>none</former-libraries.phase>
     <!-- What JDK 21+ wants to hear before the libraries may do what they do. -->
-    <jvm.flags>--enable-native-access=ALL-UNNAMED</jvm.flags>
+    <jvm.flags>--enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</jvm.flags>
     <!-- Verifying the same bytecode again takes a quarter of a start. The training run verifies it. -->
     <jvm.unverified>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</jvm.unverified>
+    <!-- Huge pages save a tenth of the time, but only Linux has them. -->
+    <jvm.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</jvm.huge-pages>
     <!-- For tests, most of which are over before code worth optimizing gets hot. -->
-    <jvm.short-lived>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${jvm.unverified}</jvm.short-lived>
+    <jvm.short-lived>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${jvm.unverified} ${jvm.huge-pages}</jvm.short-lived>
     <jvm.simulation>${jvm.short-lived}</jvm.simulation>
     <!-- With the defaults, the tests' JVM collects garbage again and again, and compiles code twice. -->
     <jvm.test-memory>-Xms1g -Xmx1g -XX:MetaspaceSize=256m -XX:ReservedCodeCacheSize=256m</jvm.test-memory>
@@ -99,10 +109,11 @@
       junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${tests.at-once}
     </junit.without-processes>
     <!-- Beside a third cluster, nodes would miss their timeouts. -->
+    <tests.clusters-at-once>2</tests.clusters-at-once>
     <junit.with-processes>
       ${junit.classes-in-parallel}
-      junit.jupiter.execution.parallel.config.fixed.parallelism = 2
-      junit.jupiter.execution.parallel.config.fixed.max-pool-size = 2
+      junit.jupiter.execution.parallel.config.fixed.parallelism = ${tests.clusters-at-once}
+      junit.jupiter.execution.parallel.config.fixed.max-pool-size = ${tests.clusters-at-once}
     </junit.with-processes>
   </properties>
 
@@ -315,6 +326,14 @@
   </dependencyManagement>
 
   <build>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+      </testResource>
+      <testResource>
+        <directory>${project.basedir}/../node/src/shared-test/resources</directory>
+      </testResource>
+    </testResources>
     <pluginManagement>
       <plugins>
         <plugin>
@@ -336,6 +355,9 @@
               <!-- A compiler lives too shortly to be worth compiling itself well. -->
               <arg>-J-XX:TieredStopAtLevel=1</arg>
               <arg>-J-XX:+UseSerialGC</arg>
+              <arg>-J-Xms1g</arg>
+              <arg>-J-XX:+IgnoreUnrecognizedVMOptions</arg>
+              <arg>-J-XX:+UseTransparentHugePages</arg>
               <arg>-Xlint:all,-processing,-serial,-classfile</arg>
               <arg>-Werror</arg>
               <arg>-parameters</arg>
@@ -352,6 +374,15 @@
                 </compileSourceRoots>
               </configuration>
             </execution>
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <compileSourceRoots>
+                  <compileSourceRoot>${project.build.testSourceDirectory}</compileSourceRoot>
+                  <compileSourceRoot>${project.basedir}/../node/src/shared-test/java</compileSourceRoot>
+                </compileSourceRoots>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
         <plugin>
@@ -360,6 +391,12 @@
           <configuration>
             <argLine>${jvm.flags} ${jvm.short-lived} ${jvm.test-memory}</argLine>
             <trimStackTrace>false</trimStackTrace>
+            <forkedProcessTimeoutInSeconds>${tests.jvm-timeout-seconds}</forkedProcessTimeoutInSeconds>
+            <systemPropertyVariables>
+              <tests.quiet>${tests.quiet}</tests.quiet>
+              <dchat.benchmark>${dchat.benchmark}</dchat.benchmark>
+              <junit.jupiter.execution.timeout.default>${tests.timeout}</junit.jupiter.execution.timeout.default>
+            </systemPropertyVariables>
             <!-- With -Dtest=Name, the executions without such a test have nothing to do. -->
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           </configuration>
@@ -539,6 +576,7 @@
                   <argument>--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</argument>
                   <argument>--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</argument>
                   <argument>-XX:TieredStopAtLevel=1</argument>
+                  <argument>-XX:+UseSerialGC</argument>
                   <argument>-jar</argument>
                   <argument>${project.build.directory}/formatter/formatter.jar</argument>
                   <argument>${formatter.mode}</argument>
@@ -654,11 +692,25 @@
         <!-- Several of these run a cluster in the tests' JVM. -->
         <tests.at-once>4</tests.at-once>
         <!-- The optimizing compiler pays off for thousands of simulated minutes. -->
-        <jvm.simulation>-XX:+UseParallelGC</jvm.simulation>
+        <jvm.simulation>-XX:+UseParallelGC ${jvm.huge-pages}</jvm.simulation>
       </properties>
     </profile>
     <profile>
-      <!-- -Dtest=Name runs that test, however long it takes. -->
+      <!-- mvn verify -Pbenchmark runs the tests that measure something, at full size and one at a time. -->
+      <id>benchmark</id>
+      <properties>
+        <dchat.benchmark>true</dchat.benchmark>
+        <tests.selected>benchmark</tests.selected>
+        <tests.at-once>1</tests.at-once>
+        <tests.clusters-at-once>1</tests.clusters-at-once>
+        <tests.quiet>false</tests.quiet>
+        <tests.timeout>24 h</tests.timeout>
+        <tests.jvm-timeout-seconds>0</tests.jvm-timeout-seconds>
+        <jvm.short-lived />
+      </properties>
+    </profile>
+    <profile>
+      <!-- -Dtest=Name runs that test and shows its output. It may be a soak test, so it has a day. -->
       <id>named-test</id>
       <activation>
         <property>
@@ -667,7 +719,10 @@
       </activation>
       <properties>
         <tests.selected>any() | none()</tests.selected>
-        <jvm.simulation>-XX:+UseParallelGC</jvm.simulation>
+        <tests.quiet>false</tests.quiet>
+        <tests.timeout>24 h</tests.timeout>
+        <tests.jvm-timeout-seconds>0</tests.jvm-timeout-seconds>
+        <jvm.simulation>-XX:+UseParallelGC ${jvm.huge-pages}</jvm.simulation>
       </properties>
     </profile>
   </profiles>

@@ -1,0 +1,80 @@
+package dchat.testing;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.support.descriptor.ClassSource;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+
+/**
+ * Appends what {@code .ci/run} summarizes to the file {@code -Dtests.record=FILE}. Surefire's
+ * reports lack the reason why a whole class was skipped.
+ *
+ * <p>A line has three fields, separated by tabs: {@code class} with its name and seconds, {@code
+ * skipped} with the test and the reason, or {@code successful} or {@code failed} with the test.
+ */
+public final class RunRecord implements TestExecutionListener {
+  private final Optional<Path> file =
+      Optional.ofNullable(System.getProperty("tests.record")).map(Path::of);
+  private final Map<TestIdentifier, Long> startNanos = new ConcurrentHashMap<>();
+
+  @Override
+  public void executionSkipped(TestIdentifier test, String reason) {
+    append("skipped", name(test), reason);
+  }
+
+  @Override
+  public void executionStarted(TestIdentifier test) {
+    if (test.getSource().orElse(null) instanceof ClassSource) {
+      startNanos.put(test, System.nanoTime());
+    }
+  }
+
+  @Override
+  public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+    Long start = startNanos.remove(test);
+    if (start != null) {
+      append("class", name(test), Duration.ofNanos(System.nanoTime() - start).toSeconds());
+    }
+    switch (result.getStatus()) {
+      case SUCCESSFUL -> {
+        if (test.isTest()) {
+          append("successful", name(test), "");
+        }
+      }
+      case ABORTED ->
+          append(
+              "skipped", name(test), result.getThrowable().map(Throwable::getMessage).orElse(""));
+      case FAILED -> append("failed", name(test), "");
+    }
+  }
+
+  private static String name(TestIdentifier test) {
+    return switch (test.getSource().orElse(null)) {
+      case ClassSource source -> source.getClassName();
+      case MethodSource source -> source.getClassName() + "#" + source.getMethodName();
+      case null, default -> test.getDisplayName();
+    };
+  }
+
+  private synchronized void append(String kind, String name, Object detail) {
+    if (file.isEmpty()) {
+      return;
+    }
+    String line = (kind + "\t" + name + "\t" + detail).replace('\n', ' ') + "\n";
+    try {
+      Files.writeString(file.get(), line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
