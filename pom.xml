@@ -432,8 +432,15 @@
                       <!-- They would pass for DChat's own. THIRD-PARTY-NOTICES.txt has their texts. -->
                       <exclude>META-INF/NOTICE*</exclude>
                       <exclude>META-INF/LICENSE.*</exclude>
+                      <exclude>META-INF/MANIFEST.MF</exclude>
                       <exclude>module-info.class</exclude>
                       <exclude>META-INF/versions/*/module-info.class</exclude>
+                    </excludes>
+                  </filter>
+                  <filter>
+                    <artifact>com.fasterxml.*:*</artifact>
+                    <excludes>
+                      <exclude>META-INF/LICENSE</exclude>
                     </excludes>
                   </filter>
                 </filters>

@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -80,12 +82,17 @@ class ManualTest {
 
   private static List<String> brokenLinks(List<Path> pages) throws IOException {
     List<String> broken = new ArrayList<>();
+    Map<Path, Set<String>> anchors = new HashMap<>();
+    for (Path page : pages) {
+      anchors.put(page, anchors(page));
+    }
     for (Path page : pages) {
       for (String link : links(page)) {
         Path target = target(page, link);
         int hash = link.indexOf('#');
         if (!Files.exists(target)
-            || hash >= 0 && !anchors(target).contains(link.substring(hash + 1))) {
+            || hash >= 0
+                && !anchors.getOrDefault(target, Set.of()).contains(link.substring(hash + 1))) {
           broken.add(page + ": " + link);
         }
       }

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -243,6 +244,7 @@ class RoutePermissionsTest extends HttpTest {
     node.nowMillis += 60_000;
   }
 
+  @Tag("thorough")
   @Test
   void access_depends_on_role_room_and_restrictions() {
     List<String> unexpected = new ArrayList<>();

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Acknowledged messages survive when nodes are killed. */
 @Tag("processes")
+@Tag("thorough")
 class LeaderKilledTest {
   /** Compacts so often that a node that missed a hundred messages needs a snapshot. */
   @RegisterExtension
@@ -61,7 +62,6 @@ class LeaderKilledTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void nothing_is_lost_if_all_nodes_are_killed_after_one_has_installed_a_snapshot()
       throws Exception {
@@ -76,7 +76,6 @@ class LeaderKilledTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void a_leader_that_was_paused_during_an_election_follows_and_a_clean_restart_loses_nothing()
       throws Exception {
@@ -98,7 +97,6 @@ class LeaderKilledTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void one_node_of_three_acknowledges_nothing_until_another_returns() {
     List<Message> before = ProcessCluster.awaitSameMessages(cluster.nodes());

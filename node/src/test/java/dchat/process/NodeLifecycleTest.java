@@ -15,10 +15,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Starts and stops of a node's process. */
 @Tag("processes")
+@Tag("thorough")
 class NodeLifecycleTest {
   @RegisterExtension final ProcessCluster cluster = new ProcessCluster(3);
 
-  @Tag("thorough")
   @Test
   void nodes_that_know_only_addresses_form_a_cluster_and_restart_with_a_majority() {
     cluster.nodes().forEach(cluster::startWithAddressesOnly);
@@ -30,7 +30,6 @@ class NodeLifecycleTest {
     majority.forEach(cluster::awaitReady);
   }
 
-  @Tag("thorough")
   @Test
   void a_node_stops_on_a_signal_with_exit_code_0() {
     NodeProcess node = cluster.node(0);
@@ -44,7 +43,6 @@ class NodeLifecycleTest {
     assertThat(lines).noneMatch(line -> line.contains("ERROR") || line.contains("WARN "));
   }
 
-  @Tag("thorough")
   @Test
   void a_data_folder_in_use_is_reported_with_exit_code_1() {
     NodeProcess node = cluster.node(0);
@@ -85,7 +83,6 @@ class NodeLifecycleTest {
     assertThat(Files.exists(node.data())).isFalse();
   }
 
-  @Tag("thorough")
   @Test
   void a_data_folder_of_another_node_is_reported_with_exit_code_1() {
     NodeProcess node = cluster.node(0);
@@ -98,7 +95,6 @@ class NodeLifecycleTest {
         .endsWith("journal.db belongs to node7 of cluster dchat, not to node0 of cluster dchat");
   }
 
-  @Tag("thorough")
   @Test
   void a_node_that_fails_to_start_exits_with_code_1_so_that_its_supervisor_restarts_it() {
     NodeProcess node = cluster.node(0);
@@ -108,7 +104,6 @@ class NodeLifecycleTest {
     assertThat(node.log(10)).contains("failed to start: ").contains("TimeoutException");
   }
 
-  @Tag("thorough")
   @Test
   void a_node_without_heap_space_exits_so_that_its_supervisor_restarts_it() {
     NodeProcess node = cluster.node(0);
