@@ -452,5 +452,78 @@
         </plugins>
       </build>
     </profile>
+    <!-- Line and branch coverage of the tests' JVM: see docs/develop/mutation-testing.md. -->
+    <profile>
+      <id>coverage</id>
+      <properties>
+        <!-- The flags of the parent, and the agent. Surefire replaces @{...} after JaCoCo has set the property. -->
+        <jvm.flags>--enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow @{jacoco.agent}</jvm.flags>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.16</version>
+            <executions>
+              <execution>
+                <id>coverage-agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>jacoco.agent</propertyName>
+                  <includes>
+                    <include>dchat.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Mutation testing with PIT: see docs/develop/mutation-testing.md. -->
+    <profile>
+      <id>mutation</id>
+      <properties>
+        <!-- PIT reads these properties, so -D narrows a run. -->
+        <targetClasses>dchat.chat.Permissions*,dchat.chat.*Rules,dchat.chat.*Rules$*,dchat.sso.*,dchat.verification.*</targetClasses>
+        <targetTests>dchat.chat.*Test,dchat.sso.*Test,dchat.http.Sso*Test,dchat.verification.*Test</targetTests>
+        <!-- The first test of a JVM loads Pekko and SQLite, and a timeout would count as a kill. -->
+        <timeoutConstant>15000</timeoutConstant>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.30.2</version>
+            <dependencies>
+              <dependency>
+                <groupId>org.pitest</groupId>
+                <artifactId>pitest-junit5-plugin</artifactId>
+                <version>1.2.3</version>
+              </dependency>
+            </dependencies>
+            <configuration>
+              <excludedGroups>
+                <group>processes</group>
+                <group>thorough</group>
+              </excludedGroups>
+              <!-- Surefire's argLine and groups are meant for its own executions. -->
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <parseSurefireArgLine>false</parseSurefireArgLine>
+              <argLine>${jvm.flags} ${jvm.short-lived} -Xmx1g</argLine>
+              <outputFormats>
+                <format>HTML</format>
+                <format>XML</format>
+                <format>CSV</format>
+              </outputFormats>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
