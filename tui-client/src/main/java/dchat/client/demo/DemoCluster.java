@@ -251,7 +251,12 @@ public final class DemoCluster implements AutoCloseable {
 
   /** Returns the command for joining from another terminal. */
   String howToJoin() {
-    return program() + " chat" + (hasUsualPorts() ? "" : " --node http://127.0.0.1:" + httpPort);
+    return program() + " chat" + (hasUsualPorts() ? "" : " --node " + aliveUrl());
+  }
+
+  /** Returns the URL of a node that hasn't been killed or paused, if there is one. */
+  URI aliveUrl() {
+    return nodes.stream().filter(DemoNode::isAlive).findFirst().orElse(nodes.getFirst()).url();
   }
 
   /** Returns how people start {@code dchat} here: from the sources, or as an installed program. */

@@ -96,7 +96,8 @@ public final class DemoCommands implements Host {
       Optional<DemoNode> node = cluster.node(target);
       boolean stops = List.of("kill", "pause").contains(command.name());
       if (command.name().equals("demo")) {
-        tell.accept(new Msg.Told("in a browser: " + page, false));
+        URI link = cluster.aliveUrl().resolve("/#" + page.getRawFragment());
+        tell.accept(new Msg.Told("in a browser: " + link, false));
         tell.accept(new Msg.Told("in another terminal: " + cluster.howToJoin(), false));
       } else if (stops && (node.isPresent() || target.equals(KillRule.LEADER))) {
         stopWhenSafe(command.name(), target);
@@ -139,8 +140,10 @@ public final class DemoCommands implements Host {
                 true);
             return;
           }
+          // Each time, because another command may have cleared the browser's notice.
+          cluster.notice(reason + "; waiting to " + action + " ...");
           if (!reason.equals(announced)) {
-            announce(reason + "; waiting to " + action + " ...", false);
+            tell.accept(new Msg.Told(reason + "; waiting to " + action + " ...", false));
             announced = reason;
           }
           Thread.sleep(WAIT_MILLIS);
@@ -157,13 +160,20 @@ public final class DemoCommands implements Host {
     long began;
     deciding.lockInterruptibly();
     try {
+      // A paused node can still be killed.
+      if (cluster
+          .node(target)
+          .filter(n -> !n.isAlive() && !(verb.equals("kill") && n.isPaused()))
+          .isPresent()) {
+        return new KillRule.Refuse("it isn't running");
+      }
       verdict = rule().judge(target, aliveBefore);
       if (!(verdict instanceof KillRule.Proceed proceed)) {
         return verdict;
       }
       node = cluster.node(proceed.node()).orElseThrow();
-      if (!node.isRunning() || verb.equals("pause") && node.isPaused()) {
-        return new KillRule.Refuse("it isn't running");
+      if (!node.isRunning()) {
+        return new KillRule.Wait(node.id() + " hasn't started yet");
       }
       before = cluster.ledStatus(client);
       began = System.nanoTime();

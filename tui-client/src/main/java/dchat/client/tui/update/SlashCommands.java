@@ -245,7 +245,10 @@ final class SlashCommands {
     if (name.matches("\\d{1,4}")) {
       return Optional.of(RoomCommands.go(model, name));
     }
+    // The demo's /pause takes a node, and the chat's own /pause a duration.
+    boolean isForANode = !model.extras().isEmpty() && argument.matches("leader|node\\d+");
     return Optional.ofNullable(handlers.get(parts[0]))
+        .filter(handler -> !(name.equals("pause") && isForANode))
         .map(handler -> handler.run(model, argument))
         .or(
             () ->
