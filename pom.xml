@@ -85,8 +85,8 @@
     <jvm.flags>--enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</jvm.flags>
     <!-- Verifying the same bytecode again takes a quarter of a start. The training run verifies it. -->
     <jvm.unverified>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</jvm.unverified>
-    <!-- Huge pages save a tenth of the time, but only Linux has them. -->
-    <jvm.huge-pages>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</jvm.huge-pages>
+    <!-- Set by the profile linux. -->
+    <jvm.huge-pages />
     <!-- For tests, most of which are over before code worth optimizing gets hot. -->
     <jvm.short-lived>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC ${jvm.unverified} ${jvm.huge-pages}</jvm.short-lived>
     <jvm.simulation>${jvm.short-lived}</jvm.simulation>
@@ -668,6 +668,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Huge pages save the tests a tenth of their time. -->
+      <id>linux</id>
+      <activation>
+        <os>
+          <name>linux</name>
+        </os>
+      </activation>
+      <properties>
+        <jvm.huge-pages>-XX:+UseTransparentHugePages</jvm.huge-pages>
+      </properties>
+    </profile>
     <profile>
       <!-- mvn -Prelease package makes the files of a release in target/release. -->
       <id>release</id>

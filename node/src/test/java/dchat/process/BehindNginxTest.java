@@ -54,9 +54,6 @@ class BehindNginxTest {
     boolean installed =
         Stream.of(System.getenv("PATH").split(":"))
             .anyMatch(bin -> Files.isExecutable(Path.of(bin, "nginx")));
-    if (!installed) {
-      System.err.println("skipped: BehindNginxTest, nginx isn't on the path");
-    }
     assumeTrue(installed, "nginx isn't on the path (apt-get install nginx-light)");
   }
 

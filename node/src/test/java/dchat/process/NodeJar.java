@@ -9,6 +9,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Starts the packaged node from {@code mvn package}. With {@code -Ddchat.test.train=true}, a
@@ -50,8 +51,9 @@ public final class NodeJar {
     command.add("--enable-native-access=ALL-UNNAMED");
     command.addAll(SHORT_LIVED);
     command.addAll(List.of("-XX:+UseSerialGC", "-Xmx192m"));
-    // Huge pages save a tenth of the time, but only Linux has them.
-    command.addAll(List.of("-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UseTransparentHugePages"));
+    if (OS.LINUX.isCurrentOs()) {
+      command.add("-XX:+UseTransparentHugePages");
+    }
     command.addAll(options);
     command.addAll(List.of("-jar", jar.toString()));
     return command;
