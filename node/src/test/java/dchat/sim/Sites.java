@@ -29,6 +29,10 @@ final class Sites implements AutoCloseable {
 
   /** Starts all nodes at once. */
   Sites(SimulatedSystem world, long seed, Line line) {
+    this(world, seed, line, RAFT);
+  }
+
+  Sites(SimulatedSystem world, long seed, Line line, Config raft) {
     this.simulation = Simulation.begin(world, seed, Trace.off());
     this.requests = new Requests(simulation);
     this.random = simulation.random("writers");
@@ -37,7 +41,7 @@ final class Sites implements AutoCloseable {
             simulation,
             3,
             0,
-            RAFT,
+            raft,
             this::count,
             (node, replyTo) ->
                 SimulatedJournal.create(

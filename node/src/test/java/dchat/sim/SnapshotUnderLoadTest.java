@@ -1,0 +1,65 @@
+package dchat.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import dchat.raft.RaftActor;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A follower without data catches up over a link of 32 Mbit/s, while clients write 2 MiB/s. All
+ * sizes and rates, including the log's default limits, are divided by {@code SCALE}.
+ */
+@Tag("simulation")
+@Tag("thorough")
+class SnapshotUnderLoadTest {
+  private static final int SCALE = Boolean.getBoolean("dchat.benchmark") ? 1 : 16;
+  private static final int MIB = (1 << 20) / SCALE;
+
+  /** The leader keeps 64 MiB for a peer, which is 32 seconds of this load. */
+  @ParameterizedTest
+  @CsvSource({"64, true", "192, false"})
+  void one_snapshot_is_enough_if_the_writes_during_its_transfer_fit_into_the_log(
+      int snapshotMib, boolean catchesUp) {
+    var defaults = ConfigFactory.load().getConfig("dchat.raft");
+    var settings =
+        ConfigFactory.parseString(
+                "compaction { after-bytes = %d, keep-for-peers-bytes = %d }"
+                    .formatted(
+                        defaults.getBytes("compaction.after-bytes") / SCALE,
+                        defaults.getBytes("compaction.keep-for-peers-bytes") / SCALE))
+            .withFallback(defaults);
+    try (SimulatedSystem world = SimulatedSystem.start();
+        Sites sites = new Sites(world, 1, Line.of(20, 32 / SCALE), settings)) {
+      sites.settle();
+      long term = sites.term();
+      SimulatedNode follower = sites.follower();
+      sites.cluster().padSnapshots(snapshotMib * MIB);
+      sites.leader().raft().orElseThrow().tell(new RaftActor.DiscardLogStart());
+      sites.runFor(Duration.ofSeconds(3));
+      follower.loseDisk();
+      follower.start();
+
+      int snapshots = 0;
+      long applied = 0;
+      boolean caughtUp = false;
+      for (int i = 0; i < 1_000 && snapshots < 3 && !caughtUp; i++) {
+        sites.write(sites.leader(), MIB / 2, () -> {});
+        sites.runFor(Duration.ofMillis(250));
+        long now = follower.state().lastAppliedIndex();
+        snapshots += now > applied && (applied == 0 || now > applied + 100) ? 1 : 0;
+        applied = now;
+        caughtUp = applied > 0 && applied >= sites.leader().state().lastAppliedIndex() - 1;
+      }
+
+      assertThat(sites.term()).isEqualTo(term);
+      assertThat(caughtUp).as("caught up after %d snapshots", snapshots).isEqualTo(catchesUp);
+      assertThat(snapshots).isEqualTo(catchesUp ? 1 : 3);
+      // Without load, the follower always catches up.
+      sites.settle();
+    }
+  }
+}
