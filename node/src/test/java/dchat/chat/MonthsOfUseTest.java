@@ -39,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * not grow any more. What grows on purpose is listed here with its limit.
  */
 @Tag("computing")
+@Tag("benchmark")
 @Tag("thorough")
 @Order(1)
 class MonthsOfUseTest {

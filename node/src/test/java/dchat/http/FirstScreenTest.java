@@ -31,13 +31,15 @@ import org.junit.jupiter.api.Timeout;
  * for later runs of the same size.
  */
 @Timeout(1_200)
+@Tag("benchmark")
 @Tag("thorough")
 class FirstScreenTest extends HttpTest {
   private static final Optional<Path> KEPT =
       Optional.ofNullable(System.getProperty("dchat.many.folder")).map(Path::of);
 
   /** As many rounds warm the node up first. */
-  private static final int ROUNDS = Integer.getInteger("dchat.many.rounds", 5);
+  private static final int ROUNDS =
+      Integer.getInteger("dchat.many.rounds", Boolean.getBoolean("dchat.benchmark") ? 5 : 1);
 
   private PopulatedChat chat;
 

@@ -12,15 +12,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * A room has 10,000 threads, and the last one has 10,000 replies. Ann follows them all. Prints how
+ * A room has many threads, and the last one has as many replies. Ann follows them all. Prints how
  * long each page takes over HTTP.
  */
+@Tag("benchmark")
 @Tag("thorough")
 @Timeout(300)
 class LargeThreadsTest extends HttpTest {
-  private static final int COUNT = 10_000;
+  private static final int COUNT = Boolean.getBoolean("dchat.benchmark") ? 10_000 : 400;
   private static final int BATCH = 200;
-  private static final int ROUNDS = 30;
+  private static final int ROUNDS = Boolean.getBoolean("dchat.benchmark") ? 30 : 1;
   private static final String ROOM = "/v1/rooms/general/messages";
   private static final String LONGEST = "t" + (COUNT - 1);
 

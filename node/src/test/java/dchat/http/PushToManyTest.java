@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Prints how long the notifications of one {@code @channel} take. */
+@Tag("benchmark")
 @Tag("thorough")
 class PushToManyTest extends HttpTest {
   private static final int PEOPLE = Integer.getInteger("dchat.many.people", 100);

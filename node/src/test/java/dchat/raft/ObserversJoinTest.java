@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -36,18 +38,22 @@ import org.junit.jupiter.api.io.TempDir;
  * takes to store a message, before and meanwhile. The leader's tables and its actors for this are
  * real; the observers confirm everything at once.
  */
+@Tag("benchmark")
 @Tag("thorough")
 class ObserversJoinTest {
+  private static final boolean BENCHMARK = Boolean.getBoolean("dchat.benchmark");
   private static final int OBSERVERS = 8;
-  private static final int MESSAGES = Integer.getInteger("dchat.observers.messages", 20_000);
-  private static final int MEASURED = 300;
-  private static final Duration PAUSE = Duration.ofMillis(20);
+  private static final int MESSAGES =
+      Integer.getInteger("dchat.observers.messages", BENCHMARK ? 20_000 : 2_000);
+  private static final int MEASURED = BENCHMARK ? 300 : 10;
+  private static final Duration PAUSE = Duration.ofMillis(BENCHMARK ? 20 : 0);
 
   private final ActorTestKit kit = ActorTestKit.create(ConfigFactory.load());
   private final RaftSettings settings =
       RaftSettings.from(ConfigFactory.load().getConfig("dchat.raft"));
   private final TestProbe<RaftActor.Command> reports = kit.createTestProbe();
   private final AtomicInteger parts = new AtomicInteger();
+  private final Set<NodeId> finished = ConcurrentHashMap.newKeySet();
 
   @TempDir Path folder;
 
@@ -79,6 +85,9 @@ class ObserversJoinTest {
       }
       reports.awaitAssert(() -> assertThat(parts).hasPositiveValue());
       long[] meanwhile = measure(applier, chat);
+      reports.awaitAssert(
+          Duration.ofMinutes(2),
+          () -> assertThat(finished).as("observers with a whole snapshot").hasSize(OBSERVERS));
 
       System.out.printf(
           "storing a message takes %d us (1 of 100: %d us), with %d observers joining %d us (%d"
@@ -122,7 +131,7 @@ class ObserversJoinTest {
                           context.getSelf(),
                           observer,
                           snapshots,
-                          message -> confirm(message, replicator.get()),
+                          message -> confirm(observer, message, replicator.get()),
                           System::nanoTime)),
                   "replicator"));
           context
@@ -149,9 +158,13 @@ class ObserversJoinTest {
         });
   }
 
-  private void confirm(PeerMessage message, ActorRef<Replicator.Command> replicator) {
+  private void confirm(
+      NodeId observer, PeerMessage message, ActorRef<Replicator.Command> replicator) {
     if (message instanceof PeerMessage.InstallSnapshot part) {
       parts.incrementAndGet();
+      if (part.last()) {
+        finished.add(observer);
+      }
       replicator.tell(
           part.last()
               ? new Replicator.StopSnapshot()

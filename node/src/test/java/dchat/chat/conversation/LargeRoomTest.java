@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.Executors;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,10 +31,11 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Ddchat.large.messages=100000} sets the number of messages.
  */
 @Timeout(600)
+@Tag("benchmark")
 class LargeRoomTest {
   private static final int MESSAGES = Integer.getInteger("dchat.large.messages", 3_000);
   private static final int BATCH = 500;
-  private static final int ROUNDS = 50;
+  private static final int ROUNDS = Boolean.getBoolean("dchat.benchmark") ? 50 : 1;
 
   @TempDir Path folder;
 

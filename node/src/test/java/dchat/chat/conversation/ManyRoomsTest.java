@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the size.
  */
 @Timeout(600)
+@Tag("benchmark")
 @Tag("thorough")
 class ManyRoomsTest {
   private static final int ROOMS = Integer.getInteger("dchat.many.rooms", 20);
@@ -42,7 +43,7 @@ class ManyRoomsTest {
   private static final int MEMBERS = 100;
   private static final int JOINED_ROOMS = 15;
   private static final int BATCH = 1_000;
-  private static final int ROUNDS = 50;
+  private static final int ROUNDS = Boolean.getBoolean("dchat.benchmark") ? 50 : 1;
 
   @TempDir Path folder;
 

@@ -32,6 +32,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -303,6 +304,7 @@ class SearchFiltersTest {
   }
 
   /** Prints how long it takes. {@code -Ddchat.many.messages=1000000} sets the size. */
+  @Tag("benchmark")
   @Test
   void filters_without_words_find_the_oldest_of_many_messages() {
     people.accepted(people.create("ann", "busy"));

@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -208,6 +209,7 @@ class SearchIndexTest {
   }
 
   /** Prints how long it takes. {@code -Ddchat.many.messages=1000000} sets the size. */
+  @Tag("benchmark")
   @Test
   void a_word_from_the_middle_of_a_sentence_is_found_in_nine_languages() {
     record Sample(String sentence, String word) {}
