@@ -15,7 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -32,14 +35,21 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Ten people chat while one client creates rooms and accounts, posts, guesses passwords and opens
  * connections as fast as it can. Prints how long the people wait.
  */
+@Tag("benchmark")
 @Tag("processes")
 @Tag("thorough")
 @Timeout(300)
 class HostileClientTest {
+  private static final boolean BENCHMARK = Boolean.getBoolean("dchat.benchmark");
+  private static final List<String> ATTACKS =
+      List.of("rooms", "lines", "accounts", "passwords", "streams");
   private static final int PEOPLE = 10;
-  private static final int MESSAGES_EACH = 40;
-  private static final int STREAMS = 5_000;
-  private static final Duration PAUSE = Duration.ofMillis(500);
+  private static final int MESSAGES_EACH = BENCHMARK ? 40 : 4;
+  private static final int STREAMS = BENCHMARK ? 5_000 : 300;
+  private static final Duration PAUSE = Duration.ofMillis(BENCHMARK ? 500 : 0);
+
+  /** The statuses that each kind of attack has received. */
+  private final Map<String, Set<Integer>> statuses = new ConcurrentHashMap<>();
 
   /** By default, requests from loopback are exempt from limits. */
   @RegisterExtension
@@ -54,13 +64,24 @@ class HostileClientTest {
     AtomicBoolean over = new AtomicBoolean();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       print("without a hostile client", chat(threads, leader, MESSAGES_EACH / 4));
-      for (String attack : List.of("rooms", "lines", "accounts", "passwords", "streams")) {
-        threads.submit(() -> attack(attack, leader, over));
+      List<Future<?>> attackers = new ArrayList<>();
+      for (String attack : ATTACKS) {
+        attackers.add(threads.submit(() -> attack(attack, leader, over)));
       }
       try {
+        for (String attack : ATTACKS) {
+          Await.until(
+              "the attack with " + attack + " reaches a limit",
+              Duration.ofSeconds(60),
+              () -> statuses.getOrDefault(attack, Set.of()).contains(429));
+        }
         print("beside a hostile client", chat(threads, leader, MESSAGES_EACH));
       } finally {
         over.set(true);
+        System.out.println("the hostile client received " + statuses);
+      }
+      for (Future<?> attacker : attackers) {
+        attacker.get(60, TimeUnit.SECONDS);
       }
     }
     HttpResponse<String> rooms =
@@ -126,7 +147,7 @@ class HostileClientTest {
     return System.nanoTime() - nanos >= 0;
   }
 
-  private static void attack(String kind, URI leader, AtomicBoolean over) {
+  private void attack(String kind, URI leader, AtomicBoolean over) {
     HttpClient client = from("127.0.0.66");
     for (int i = 0; !over.get(); i++) {
       try {
@@ -141,26 +162,41 @@ class HostileClientTest {
     client.shutdownNow();
   }
 
-  private static void attack(String kind, HttpClient client, URI leader, int i)
+  private void record(String kind, int status) {
+    statuses.computeIfAbsent(kind, unused -> ConcurrentHashMap.newKeySet()).add(status);
+  }
+
+  private void attack(String kind, HttpClient client, URI leader, int i)
       throws IOException, InterruptedException {
     String name = "mallory" + i;
     switch (kind) {
       case "rooms" ->
-          post(
-              client,
-              leader,
-              "/chat",
-              IntStream.range(0, 20)
-                  .mapToObj(n -> room(name, name + "-" + n))
-                  .collect(Collectors.joining(",", "[", "]")));
-      case "lines" -> post(client, leader, "/chat", line(name));
-      case "accounts" -> post(client, leader, "/v1/accounts", credentials(name));
-      case "passwords" -> post(client, leader, "/v1/session", credentials("mallory0"));
+          record(
+              kind,
+              post(
+                  client,
+                  leader,
+                  "/chat",
+                  IntStream.range(0, 20)
+                      .mapToObj(n -> room(name, name + "-" + n))
+                      .collect(Collectors.joining(",", "[", "]"))));
+      case "lines" -> record(kind, post(client, leader, "/chat", line(name)));
+      case "accounts" -> record(kind, post(client, leader, "/v1/accounts", credentials(name)));
+      case "passwords" ->
+          record(
+              kind,
+              post(
+                  client,
+                  leader,
+                  "/v1/session",
+                  credentials("mallory0").replace("correct", "wrong")));
       default -> {
         if (i < STREAMS) {
-          client.sendAsync(
-              HttpRequest.newBuilder(leader.resolve("/v1/events")).build(),
-              BodyHandlers.ofInputStream());
+          client
+              .sendAsync(
+                  HttpRequest.newBuilder(leader.resolve("/v1/events")).build(),
+                  BodyHandlers.ofInputStream())
+              .thenAccept(answer -> record(kind, answer.statusCode()));
         } else {
           Await.pause();
         }
