@@ -55,7 +55,10 @@ class HostileClientTest {
   @RegisterExtension
   final ProcessCluster cluster =
       new ProcessCluster(
-          3, "dchat.http.limits.exempt.0=10.0.0.0/8", "dchat.http.not-leader=forward");
+          3,
+          "dchat.http.limits.exempt.0=10.0.0.0/8",
+          "dchat.http.limits.connections-per-address=" + (BENCHMARK ? 1024 : STREAMS / 3),
+          "dchat.http.not-leader=forward");
 
   @Test
   void people_can_still_chat_and_the_tables_stay_small() throws Exception {
