@@ -18,6 +18,7 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.demo.DemoCluster;
 import dchat.client.demo.DemoNode;
+import dchat.client.fake.Cli;
 import dchat.client.fake.RealNodes;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -33,6 +34,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -96,19 +98,27 @@ class RealClusterIT {
         EventStream stream = client.events(OptionalLong.empty(), event -> collect(event, streamed));
         ConcurrentLinkedQueue<String> acknowledged = new ConcurrentLinkedQueue<>();
         ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        // Without turns, the authors could finish before the first fault.
+        Semaphore turns = new Semaphore(0);
         List<Future<?>> authors = new ArrayList<>();
         for (int i = 0; i < 3; i++) {
           String user = "user" + i;
-          authors.add(threads.submit(() -> postMessages(client, user, acknowledged)));
+          authors.add(threads.submit(() -> postMessages(client, user, turns, acknowledged)));
         }
         DemoNode killed = leader(cluster, client);
+        turns.release(30);
+        awaitAcknowledged(acknowledged, 5);
         killed.kill();
-        awaitMore(acknowledged);
+        turns.release(30);
+        awaitAcknowledged(acknowledged, 60);
         killed.start();
         eventually(TIMEOUT, () -> assertThat(client.isReady(killed.url())).isTrue());
         DemoNode hanging = leader(cluster, client);
+        turns.release(30);
+        awaitAcknowledged(acknowledged, 65);
         hanging.pause();
-        awaitMore(acknowledged);
+        turns.release(30);
+        awaitAcknowledged(acknowledged, 105);
         hanging.resume();
         for (Future<?> author : authors) {
           author.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
@@ -152,20 +162,24 @@ class RealClusterIT {
   }
 
   /** Posts forty messages. Each has to be committed, whichever node dies meanwhile. */
-  private static void postMessages(
-      ClusterClient client, String user, ConcurrentLinkedQueue<String> acknowledged) {
+  private static Void postMessages(
+      ClusterClient client,
+      String user,
+      Semaphore turns,
+      ConcurrentLinkedQueue<String> acknowledged)
+      throws InterruptedException {
     for (int i = 0; i < 40; i++) {
+      assertThat(turns.tryAcquire(3 * TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
       Command line =
           new Command.Say(UUID.randomUUID().toString(), user, ConversationId.GENERAL, "line " + i);
       Outcome<Reply> outcome = client.send(line, TIMEOUT, progress -> {});
       assertThat(outcome).isInstanceOf(Outcome.Done.class);
       acknowledged.add(line.id());
     }
+    return null;
   }
 
-  /** Waits for ten more messages, or for the last one. */
-  private static void awaitMore(ConcurrentLinkedQueue<String> acknowledged) {
-    int enough = Math.min(acknowledged.size() + 10, 120);
+  private static void awaitAcknowledged(ConcurrentLinkedQueue<String> acknowledged, int enough) {
     eventually(TIMEOUT, () -> assertThat(acknowledged).hasSizeGreaterThanOrEqualTo(enough));
   }
 
@@ -201,18 +215,9 @@ class RealClusterIT {
 
   @Test
   void a_demo_that_is_killed_leaves_no_node_behind() throws Exception {
-    Process demo =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Ddchat.home=" + System.getProperty("dchat.home"),
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName(),
-                "demo",
-                "--data",
-                folder.toString())
-            .redirectErrorStream(true)
-            .start();
+    List<String> command = Cli.command("demo", "--data", folder.toString());
+    command.add(1, "-Ddchat.home=" + System.getProperty("dchat.home"));
+    Process demo = new ProcessBuilder(command).redirectErrorStream(true).start();
     try {
       eventually(
           TIMEOUT,

@@ -76,7 +76,8 @@ class ImportIT {
   }
 
   private void register(ClusterClient client, String name) {
-    client.accounts(TIMEOUT).register(name, "correct horse", "register-" + name);
+    assertThat(client.accounts(TIMEOUT).register(name, "correct horse", "register-" + name))
+        .isInstanceOf(Outcome.Done.class);
     Outcome<Session> outcome = client.accounts(TIMEOUT).signIn(name, "correct horse", false, name);
     sessions.put(name, outcome.answer().orElseThrow());
   }
