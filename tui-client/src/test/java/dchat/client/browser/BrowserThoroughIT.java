@@ -16,7 +16,6 @@ import com.microsoft.playwright.Route;
 import dchat.client.demo.DemoNode;
 import dchat.client.fake.ChatInTmux;
 import dchat.client.fake.Tmux;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -29,8 +28,10 @@ import java.util.Locale;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
@@ -39,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Long conversations and large rooms in a browser. The measurements are written to {@code
- * target/browser}.
+ * target/browser}. The benchmarks have their full size only with {@code -Ddchat.benchmark=true}.
  */
 @Tag("thorough")
 @Order(1)
@@ -47,7 +48,16 @@ class BrowserThoroughIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path RECORDS = Path.of("target", "browser");
   private static final int TURNS = 30;
-  private static final int LARGE = 100_000;
+  private static final boolean FULL_SIZE = Boolean.getBoolean("dchat.benchmark");
+  private static final int VISITS = FULL_SIZE ? 10 : 1;
+  private static final int LARGE = FULL_SIZE ? 100_000 : 2_000;
+
+  /** More than a page may hold, so that it has to drop lines. */
+  private static final int SCROLLED = FULL_SIZE ? 5_000 : 1_100;
+
+  /** Twenty messages each, and likewise more than a page may hold. */
+  private static final int TICKS = FULL_SIZE ? 100 : 55;
+
   private static final int LIST = 400;
 
   private static DemoInBrowser demo;
@@ -67,6 +77,13 @@ class BrowserThoroughIT {
     if (demo != null) {
       demo.close();
     }
+  }
+
+  /** An open page would keep using CPU time during the other tests. */
+  @AfterEach
+  void closePages() {
+    demo.browser.closePages();
+    http.shutdownNow();
   }
 
   /** Each waits for the other's message before replying, so a lost message would stop them. */
@@ -112,20 +129,34 @@ class BrowserThoroughIT {
 
   /** Each visit begins with an empty browser cache. */
   @Test
+  @Tag("benchmark")
   void a_first_visit_loads_little_data() throws Exception {
     post(List.of("{\"type\":\"room_add\",\"room\":\"hall\",\"user\":\"ann\",\"id\":\"hall\"}"));
     post(commands("hall", 0, 1));
-    for (int i = 0; i < 10; i++) {
+    for (int i = 0; i < VISITS; i++) {
       Page page = demo.browser.visit(demo.page("hall"));
       Object message =
           page.evaluate(
               """
-              () => new Promise((shown) => {
+              (timeout) => new Promise((shown, failed) => {
+                setTimeout(() => failed(new Error('no message was shown')), timeout);
                 const look = () => document.querySelector('[data-id]')
                   ? shown(Math.round(performance.now())) : requestAnimationFrame(look);
                 look();
               })
-              """);
+              """,
+              (int) TIMEOUT.toMillis());
+      // On a busy machine, the browser records these some time after the message appears.
+      for (String entry : List.of("first-paint", "first-screen")) {
+        eventually(
+            TIMEOUT,
+            () ->
+                assertThat(
+                        page.evaluate(
+                            "(name) => performance.getEntriesByName(name).length > 0", entry))
+                    .as(entry)
+                    .isEqualTo(true));
+      }
       Object paint = page.evaluate("performance.getEntriesByName('first-paint')[0].startTime");
       int bytes =
           (int)
@@ -147,6 +178,7 @@ class BrowserThoroughIT {
   }
 
   @Test
+  @Tag("benchmark")
   void two_hundred_messages_a_second_are_all_shown() throws Exception {
     Page page = readerBeside("busy");
     page.navigate(demo.page("busy").toString());
@@ -164,10 +196,9 @@ class BrowserThoroughIT {
           }).observe(document.querySelector('.inner'), { childList: true });
         }
         """);
-    int ticks = 100;
     List<Future<String>> posts = new ArrayList<>();
     try (var clock = Executors.newSingleThreadScheduledExecutor()) {
-      for (int tick = 0; tick < ticks; tick++) {
+      for (int tick = 0; tick < TICKS; tick++) {
         List<String> messages = commands("busy", tick * 20, 20);
         posts.add(clock.schedule(() -> post(messages), tick * 100L, TimeUnit.MILLISECONDS));
       }
@@ -175,7 +206,7 @@ class BrowserThoroughIT {
     for (Future<String> post : posts) {
       post.get();
     }
-    assertThat(lines(page).last()).hasText("line " + (ticks * 20 - 1));
+    assertThat(lines(page).last()).hasText("line " + (TICKS * 20 - 1));
     requireNoGap(page);
     record.add(
         "from commit to screen, ms: "
@@ -219,7 +250,8 @@ class BrowserThoroughIT {
   }
 
   @Test
-  void a_reader_scrolls_through_a_room_with_100_000_messages() throws Exception {
+  @Tag("benchmark")
+  void a_reader_scrolls_through_a_large_room() throws Exception {
     post(List.of("{\"type\":\"room_add\",\"room\":\"large\",\"user\":\"ann\",\"id\":\"large\"}"));
     for (int first = 0; first < LARGE; first += LIST) {
       post(commands("large", first, LIST));
@@ -228,7 +260,11 @@ class BrowserThoroughIT {
     assertThat(lines(page).last()).hasText("line " + (LARGE - 1));
     int oldest = LARGE;
     List<?> frames = List.of();
-    while (oldest > LARGE - 5_000) {
+    long deadline = System.nanoTime() + TIMEOUT.multipliedBy(FULL_SIZE ? 5 : 1).toNanos();
+    while (oldest > LARGE - SCROLLED) {
+      if (System.nanoTime() > deadline) {
+        throw new AssertionError("scrolling got no further than line " + oldest);
+      }
       frames =
           (List<?>)
               page.evaluate(
@@ -290,27 +326,30 @@ class BrowserThoroughIT {
   private String post(List<String> commands) {
     HttpRequest request =
         HttpRequest.newBuilder(demo.cluster.nodes().getFirst().url().resolve("/chat"))
+            .timeout(TIMEOUT)
             .header("Prefer", "dchat-not-leader=forward")
             .POST(HttpRequest.BodyPublishers.ofString("[" + String.join(",", commands) + "]"))
             .build();
-    try {
-      HttpResponse<String> response;
-      do {
-        response = http.send(request, HttpResponse.BodyHandlers.ofString());
-        // On a busy machine, the leader may change. Each command takes effect at most once.
-      } while (response.statusCode() == 503 || response.statusCode() == 504);
-      assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-      return response.body();
-    } catch (IOException | InterruptedException e) {
-      throw new AssertionError(e);
-    }
+    var last = new AtomicReference<HttpResponse<String>>();
+    // On a busy machine, the leader may change. Each command takes effect at most once.
+    eventually(
+        TIMEOUT,
+        () -> {
+          last.set(http.send(request, HttpResponse.BodyHandlers.ofString()));
+          assertThat(last.get().statusCode()).as(last.get().body()).isNotIn(503, 504);
+        });
+    HttpResponse<String> response = last.get();
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return response.body();
   }
 
   private List<String> textsIn(String room) throws Exception {
     URI all = demo.cluster.nodes().getFirst().url().resolve("/messages?room=" + room);
     JsonNode events =
         JSON.readTree(
-            http.send(HttpRequest.newBuilder(all).build(), HttpResponse.BodyHandlers.ofString())
+            http.send(
+                    HttpRequest.newBuilder(all).timeout(TIMEOUT).build(),
+                    HttpResponse.BodyHandlers.ofString())
                 .body());
     List<String> texts = new ArrayList<>();
     events.forEach(
