@@ -22,7 +22,6 @@ import dchat.client.fake.Cli;
 import dchat.client.fake.WebBrowser;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -102,9 +101,9 @@ class BrowserBadDayIT {
       assertThat(lines(bob)).hasText(new String[] {"step 1", "step 2", "step 3", "back again"});
       note("all messages are there, and everybody can write");
     } catch (AssertionError | PlaywrightException e) {
-      picture("failed-olga", olga);
-      picture("failed-ann", ann);
-      picture("failed-bob", bob);
+      Screenshots.take(olga, RECORDS.resolve("failed-olga.png"));
+      Screenshots.take(ann, RECORDS.resolve("failed-ann.png"));
+      Screenshots.take(bob, RECORDS.resolve("failed-bob.png"));
       throw e;
     }
   }
@@ -263,11 +262,12 @@ class BrowserBadDayIT {
   private String run(List<String> command) throws Exception {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("DCHAT_NODES", address.toString());
-    Process process = builder.start();
+    Path log = Files.createTempFile(folder, "command", ".log");
+    Process process = builder.redirectOutput(log.toFile()).start();
     process.getOutputStream().close();
-    String output =
-        new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
-    assertThat(process.waitFor()).as(output).isZero();
+    int code = NamedChat.exitCode(process);
+    String output = Files.readString(log).strip();
+    assertThat(code).as(output).isZero();
     return output;
   }
 
@@ -276,6 +276,6 @@ class BrowserBadDayIT {
   }
 
   private void picture(String name, Page page) {
-    page.screenshot(new Page.ScreenshotOptions().setPath(RECORDS.resolve(name + ".png")));
+    Screenshots.takeIfWanted(page, RECORDS.resolve(name + ".png"));
   }
 }

@@ -156,6 +156,6 @@ record BrowserDevice(String user, Page page) implements Device {
 
   @Override
   public void picture(Path file) {
-    page.screenshot(new Page.ScreenshotOptions().setPath(Path.of(file + ".png")));
+    Screenshots.takeIfWanted(page, Path.of(file + ".png"));
   }
 }

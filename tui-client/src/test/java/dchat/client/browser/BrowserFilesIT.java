@@ -71,7 +71,7 @@ class BrowserFilesIT {
   @Test
   void a_pasted_picture_and_a_chosen_file_appear_on_another_node(@TempDir Path data)
       throws Exception {
-    try (DemoInBrowser demo = DemoInBrowser.start(data)) {
+    try (DemoInBrowser demo = DemoInBrowser.start(2, data)) {
       Page ann = demo.member("ann");
       Page bob = demo.guest("bob", demo.cluster.nodes().getLast().url().resolve("/#/general"));
 
@@ -89,8 +89,13 @@ class BrowserFilesIT {
       assertThat(message).containsText("look at this");
       Locator picture = message.locator(".picture-box img");
       assertThat(picture).isVisible();
-      Assertions.assertThat(picture.evaluate("img => [img.naturalWidth, img.naturalHeight].join()"))
-          .isEqualTo("640,480");
+      // The picture has its place on the page before it has loaded.
+      eventually(
+          TIMEOUT,
+          () ->
+              Assertions.assertThat(
+                      picture.evaluate("img => [img.naturalWidth, img.naturalHeight].join()"))
+                  .isEqualTo("640,480"));
       Download saved = bob.waitForDownload(message.locator(".file")::click);
       Assertions.assertThat(saved.suggestedFilename()).isEqualTo("a _log_.txt");
       Assertions.assertThat(Files.readAllBytes(saved.path())).isEqualTo(log);
@@ -139,7 +144,7 @@ class BrowserFilesIT {
   @Test
   void a_photo_waits_through_a_reload_and_is_sent_upright_without_its_place(@TempDir Path data)
       throws Exception {
-    try (DemoInBrowser demo = DemoInBrowser.start(data)) {
+    try (DemoInBrowser demo = DemoInBrowser.start(1, data)) {
       Page ann = demo.member("ann");
       ann.locator(".composer input[type=file]")
           .setInputFiles(new FilePayload("me.jpg", "image/jpeg", photo()));
@@ -187,7 +192,7 @@ class BrowserFilesIT {
 
   private static <T> T body(URI address, HttpResponse.BodyHandler<T> handler) {
     try (HttpClient client = HttpClient.newHttpClient()) {
-      return client.send(HttpRequest.newBuilder(address).build(), handler).body();
+      return client.send(HttpRequest.newBuilder(address).timeout(TIMEOUT).build(), handler).body();
     } catch (IOException | InterruptedException e) {
       throw new AssertionError(e);
     }

@@ -115,10 +115,10 @@ class BrowserHourIT {
         // The page may not use the nodes' own addresses, and the browser reports each try.
         assertThat(browser.errors()).allMatch(error -> error.contains("Content Security Policy"));
       } catch (AssertionError e) {
-        picture("failed-ann", ann);
-        picture("failed-ben", ben);
-        picture("failed-cleo", cleo);
-        picture("failed-eva", eva);
+        Screenshots.take(ann, RECORDS.resolve("failed-ann.png"));
+        Screenshots.take(ben, RECORDS.resolve("failed-ben.png"));
+        Screenshots.take(cleo, RECORDS.resolve("failed-cleo.png"));
+        Screenshots.take(eva, RECORDS.resolve("failed-eva.png"));
         throw e;
       } finally {
         Files.write(RECORDS.resolve("record.txt"), record);
@@ -379,6 +379,6 @@ class BrowserHourIT {
   }
 
   private static void picture(String name, Page page) {
-    page.screenshot(new Page.ScreenshotOptions().setPath(RECORDS.resolve(name + ".png")));
+    Screenshots.takeIfWanted(page, RECORDS.resolve(name + ".png"));
   }
 }

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,11 +43,15 @@ class BrowserIT {
     }
   }
 
-  /** Each test may stop nodes. They run again before the next one. */
-  @AfterEach
+  /** The previous test may have stopped nodes. */
+  @BeforeEach
   void repair() throws Exception {
-    demo.browser.closePages();
     demo.repair();
+  }
+
+  @AfterEach
+  void closePages() {
+    demo.browser.closePages();
     assertThat(demo.browser.errors()).isEmpty();
   }
 

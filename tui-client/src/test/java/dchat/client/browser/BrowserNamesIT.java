@@ -18,7 +18,7 @@ class BrowserNamesIT {
   @Test
   void a_real_name_replaces_the_account_wherever_people_read_it(@TempDir Path data)
       throws Exception {
-    try (DemoInBrowser demo = DemoInBrowser.start(data)) {
+    try (DemoInBrowser demo = DemoInBrowser.start(1, data)) {
       Page ann = demo.member("ann");
       Page carl = demo.browser.visit(demo.page("general"));
       press(carl, "sign in");

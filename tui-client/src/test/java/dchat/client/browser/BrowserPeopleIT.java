@@ -26,7 +26,7 @@ class BrowserPeopleIT {
 
   @Test
   void a_one_time_code_replaces_a_lost_password(@TempDir Path data) throws Exception {
-    try (DemoInBrowser demo = DemoInBrowser.start(data)) {
+    try (DemoInBrowser demo = DemoInBrowser.start(1, data)) {
       Page bob = demo.browser.visit(demo.page("general"));
       signIn(bob);
       DemoInBrowser.chooseNewAccount(bob);
@@ -78,7 +78,7 @@ class BrowserPeopleIT {
 
   @Test
   void moderators_reach_people_who_have_left(@TempDir Path data) throws Exception {
-    try (DemoInBrowser demo = DemoInBrowser.start(data)) {
+    try (DemoInBrowser demo = DemoInBrowser.start(1, data)) {
       Page ann = demo.member("ann");
       Page gus = demo.guest("gus", demo.page("general"));
       DemoInBrowser.say(gus, "cheap watches");

@@ -79,16 +79,17 @@ class BrowserPicturesIT {
       say(laptop, "in ten minutes. Did the leader just die?");
       assertThat(laptop.locator(".story .lead").first()).containsText("leads in term");
       assertThat(lines(laptop).last()).hasText("in ten minutes. Did the leader just die?");
-      picture(laptop, "laptop");
+      // This picture and the one of the phone are uploaded later.
+      Screenshots.take(laptop, FOLDER.resolve("laptop.png"));
       demo.repair();
       picture(
           signedIn(demo.page("general/people"), size(1280, 760).setColorScheme(ColorScheme.DARK)),
           "dark");
-      picture(
+      Screenshots.take(
           signedIn(
               demo.page("general"),
               size(390, 760).setDeviceScaleFactor(2).setIsMobile(true).setHasTouch(true)),
-          "phone");
+          FOLDER.resolve("phone.png"));
       takePictureWithPictures();
     }
   }
@@ -183,6 +184,6 @@ class BrowserPicturesIT {
   }
 
   private static void picture(Page page, String name) {
-    page.screenshot(new Page.ScreenshotOptions().setPath(FOLDER.resolve(name + ".png")));
+    Screenshots.takeIfWanted(page, FOLDER.resolve(name + ".png"));
   }
 }

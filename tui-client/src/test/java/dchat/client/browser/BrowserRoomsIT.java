@@ -23,7 +23,7 @@ class BrowserRoomsIT {
   @Test
   void a_room_that_was_made_private_or_left_by_mistake_comes_back(@TempDir Path data)
       throws Exception {
-    try (DemoInBrowser demo = DemoInBrowser.start(data)) {
+    try (DemoInBrowser demo = DemoInBrowser.start(1, data)) {
       Page olga = demo.member("olga");
       Page ann = demo.member("ann");
       press(ann, "New room");
@@ -63,7 +63,7 @@ class BrowserRoomsIT {
   @Test
   void a_room_is_renamed_and_archived_and_three_people_go_on_in_private(@TempDir Path data)
       throws Exception {
-    try (DemoInBrowser demo = DemoInBrowser.start(data)) {
+    try (DemoInBrowser demo = DemoInBrowser.start(1, data)) {
       Page ann = demo.member("ann");
       Page bob = demo.member("bob");
       Page carl = demo.member("carl");

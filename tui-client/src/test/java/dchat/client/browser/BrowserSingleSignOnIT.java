@@ -231,6 +231,6 @@ class BrowserSingleSignOnIT {
   }
 
   private static void picture(Page page, String name) {
-    page.screenshot(new Page.ScreenshotOptions().setPath(RECORDS.resolve(name + ".png")));
+    Screenshots.takeIfWanted(page, RECORDS.resolve(name + ".png"));
   }
 }

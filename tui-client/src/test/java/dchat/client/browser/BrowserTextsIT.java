@@ -31,7 +31,7 @@ class BrowserTextsIT {
 
   @BeforeAll
   static void start(@TempDir Path data) throws Exception {
-    demo = DemoInBrowser.start(data);
+    demo = DemoInBrowser.start(1, data);
   }
 
   @AfterAll

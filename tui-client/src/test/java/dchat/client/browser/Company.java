@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.demo.DemoNode;
+import dchat.client.fake.RealNodes;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -64,12 +65,9 @@ final class Company implements AutoCloseable {
           "Who takes my on-call shift on Friday?",
           "I can do it.");
 
-  /** Sixty people register at once, and hashing their passwords would take most of the test. */
+  /** Sixty people register at once. */
   private static final String[] OPTIONS = {
-    "-Xmx256m",
-    "-Ddchat.accounts.limits.registrations.at-once=100",
-    "-Ddchat.accounts.argon2id.memory-kib=64",
-    "-Ddchat.accounts.argon2id.iterations=1"
+    "-Xmx256m", "-Ddchat.accounts.limits.registrations.at-once=100"
   };
 
   private static final int SIZE = 3;
@@ -88,6 +86,7 @@ final class Company implements AutoCloseable {
     for (int i = 0; i < SIZE; i++) {
       String id = "node" + i;
       List<String> command = NamedChat.java(OPTIONS);
+      command.addAll(1, RealNodes.NO_STRAY_ELECTIONS);
       command.add(1, "-Ddchat.presence.port=" + (port + 2 * SIZE + i));
       command.addAll(List.of("--id", id, "--peers", peers));
       command.addAll(List.of("--http-port", "" + (port + i)));

@@ -14,6 +14,7 @@ import dchat.client.api.Trust;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.demo.DemoCluster;
 import dchat.client.demo.DemoNode;
+import dchat.client.fake.RealNodes;
 import dchat.client.fake.SharedName;
 import dchat.client.fake.WebBrowser;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
@@ -96,7 +98,8 @@ final class NamedChat implements AutoCloseable {
     command.addAll(options);
     Process setup =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    assertThat(setup.waitFor()).as(Files.readString(log)).isZero();
+    int code = exitCode(setup);
+    assertThat(code).as(Files.readString(log)).isZero();
   }
 
   private void start(int i) throws IOException {
@@ -105,6 +108,7 @@ final class NamedChat implements AutoCloseable {
             "-Xmx256m",
             "-Ddchat.http.public-host=" + address().getAuthority(),
             "-Ddchat.presence.port=" + (firstPort + 2 * SIZE + i));
+    command.addAll(1, RealNodes.NO_STRAY_ELECTIONS);
     command.addAll(List.of("--config", configuration(i).resolve("dchat.conf").toString()));
     String id = "server" + (i + 1);
     Path log = folder.resolve(id + ".log");
@@ -119,6 +123,7 @@ final class NamedChat implements AutoCloseable {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.add("--enable-native-access=ALL-UNNAMED");
+    command.addAll(RealNodes.CHEAP_PASSWORDS);
     command.addAll(List.of(options));
     command.addAll(DemoCluster.cacheOptions(jar));
     command.addAll(List.of("-jar", jar.toString()));
@@ -184,7 +189,19 @@ final class NamedChat implements AutoCloseable {
   private static void certutil(String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of("certutil"));
     command.addAll(List.of(arguments));
-    assertThat(new ProcessBuilder(command).inheritIO().start().waitFor()).isZero();
+    assertThat(exitCode(new ProcessBuilder(command).inheritIO().start())).isZero();
+  }
+
+  /** Waits for the process to end, and kills it at the deadline. */
+  static int exitCode(Process process) throws InterruptedException {
+    try {
+      assertThat(process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+          .as("%s has ended", process.info())
+          .isTrue();
+      return process.exitValue();
+    } finally {
+      process.destroyForcibly();
+    }
   }
 
   /** Sends a request as administrator. */

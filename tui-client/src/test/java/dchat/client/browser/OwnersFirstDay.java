@@ -204,6 +204,6 @@ record OwnersFirstDay(DemoInBrowser demo, Page owner) {
 
   private void picture(String name) {
     Assertions.assertThat(WebBrowser.accessibilityProblems(owner)).isEmpty();
-    owner.screenshot(new Page.ScreenshotOptions().setPath(PICTURES.resolve(name + ".png")));
+    Screenshots.takeIfWanted(owner, PICTURES.resolve(name + ".png"));
   }
 }

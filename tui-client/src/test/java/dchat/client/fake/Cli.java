@@ -1,13 +1,46 @@
 package dchat.client.fake;
 
 import dchat.client.cli.Main;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Builds commands that run the client in a separate process. */
 public final class Cli {
+  private static final Path TARGET = Path.of("target").toAbsolutePath();
+  private static final Path JAR = TARGET.resolve("dchat.jar");
+  private static final Path CACHE = TARGET.resolve("dchat.aot");
+
+  /** The first release that makes a start-up cache in one step (JEP 514). */
+  private static final int CACHES_FROM = 25;
+
+  private static final List<String> CODE =
+      isCacheCurrent()
+          ? List.of("-XX:AOTCache=" + CACHE, "-Xlog:aot*=off,cds*=off", "-cp", JAR.toString())
+          : List.of("-cp", System.getProperty("java.class.path"));
+
   private Cli() {}
+
+  /** The cache needs the jar, which may be from an earlier build and lack the code under test. */
+  private static boolean isCacheCurrent() {
+    long packaged = JAR.toFile().lastModified();
+    if (Runtime.version().feature() < CACHES_FROM
+        || packaged == 0
+        || CACHE.toFile().lastModified() < packaged) {
+      return false;
+    }
+    try (Stream<Path> files = Files.walk(TARGET.resolve("classes"))) {
+      return files
+          .filter(file -> file.toString().endsWith(".class"))
+          .allMatch(file -> file.toFile().lastModified() <= packaged);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
 
   public static List<String> command(String... arguments) {
     List<String> command =
@@ -16,10 +49,11 @@ public final class Cli {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
-                "--enable-native-access=ALL-UNNAMED",
-                "-cp",
-                System.getProperty("java.class.path"),
-                Main.class.getName()));
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
+                "--enable-native-access=ALL-UNNAMED"));
+    command.addAll(CODE);
+    command.add(Main.class.getName());
     command.addAll(List.of(arguments));
     return command;
   }

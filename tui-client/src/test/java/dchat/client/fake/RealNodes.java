@@ -4,6 +4,7 @@ import dchat.client.demo.DemoCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,6 +15,17 @@ public final class RealNodes {
   private static final int FIRST_BLOCK = 20;
 
   private static final int BLOCKS = 60;
+
+  /**
+   * On a busy machine, a node can stall for longer than the default election timeout. Followers
+   * still notice a killed leader by its broken connection.
+   */
+  public static final List<String> NO_STRAY_ELECTIONS =
+      List.of("-Ddchat.raft.election-timeout.min=2s", "-Ddchat.raft.election-timeout.max=3s");
+
+  /** No client test is about the strength of a hash, and many of them sign in repeatedly. */
+  public static final List<String> CHEAP_PASSWORDS =
+      List.of("-Ddchat.accounts.argon2id.memory-kib=64", "-Ddchat.accounts.argon2id.iterations=1");
 
   // checkstyle-ignore StaticMutableState: all tests of a process share the machine's ports
   private static final AtomicInteger PREPARED = new AtomicInteger();
@@ -27,11 +39,16 @@ public final class RealNodes {
     return prepare(size, data, control, List.of());
   }
 
-  /** Does the same with further options for the nodes' JVMs. */
+  /** Does the same with further options for the nodes' JVMs, which override the usual ones. */
   public static DemoCluster prepare(
       int size, Path data, Optional<URI> control, List<String> options) throws IOException {
     System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
     int block = FIRST_BLOCK + PREPARED.getAndIncrement() % BLOCKS;
-    return DemoCluster.prepare(block, size, Optional.of(data), control, options, words -> {});
+    List<String> all = new ArrayList<>(CHEAP_PASSWORDS);
+    if (size > 1) {
+      all.addAll(NO_STRAY_ELECTIONS);
+    }
+    all.addAll(options);
+    return DemoCluster.prepare(block, size, Optional.of(data), control, all, words -> {});
   }
 }

@@ -5,6 +5,7 @@ import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.BrowserType;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.PlaywrightException;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,10 +18,19 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Runs the installed Chromium without a window. Nothing is downloaded. */
+/**
+ * Runs the installed Chromium without a window. Nothing is downloaded.
+ *
+ * <p>Tests reuse running browsers, because a start takes seconds of CPU time. Playwright isn't
+ * thread-safe, so a test has its browser to itself until it closes this object. Each visit has a
+ * new profile, so no state passes from one test to the next.
+ */
 public final class WebBrowser implements AutoCloseable {
   private static final List<String> QUIET =
       List.of(
@@ -59,21 +69,41 @@ public final class WebBrowser implements AutoCloseable {
   /** For a machine that is busy with other tests. */
   private static final double LONGEST_MILLIS = 120_000;
 
-  private final Playwright playwright;
-  private final Browser browser;
-  private final List<String> errors = new CopyOnWriteArrayList<>();
+  private record Chromium(Playwright playwright, Browser browser) {}
 
+  // checkstyle-ignore StaticMutableState: all tests of a process share the running browsers
+  private static final Queue<Chromium> IDLE = new ConcurrentLinkedQueue<>();
+
+  static {
+    Runtime.getRuntime()
+        .addShutdownHook(new Thread(() -> IDLE.forEach(idle -> idle.playwright().close())));
+  }
+
+  private final Chromium chromium;
+  private final boolean reusable;
+  private final List<String> errors = new CopyOnWriteArrayList<>();
+  private boolean closed;
+
+  /** Takes an idle browser, or starts one if there is none. */
   public WebBrowser() {
-    this(List.of(), Map.of());
+    chromium = Objects.requireNonNullElseGet(IDLE.poll(), () -> launch(List.of(), Map.of()));
+    reusable = true;
   }
 
   /**
+   * Starts a browser that no other test uses.
+   *
    * @param options more options for Chromium
    * @param environment more variables for it
    */
   public WebBrowser(List<String> options, Map<String, String> environment) {
+    chromium = launch(options, environment);
+    reusable = false;
+  }
+
+  private static Chromium launch(List<String> options, Map<String, String> environment) {
     System.setProperty("playwright.nodejs.path", program("node").orElseThrow().toString());
-    playwright =
+    Playwright playwright =
         Playwright.create(
             new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));
     // Chromium's sandbox doesn't work for root, which is what tests in containers run as.
@@ -86,7 +116,7 @@ public final class WebBrowser implements AutoCloseable {
     }
     Map<String, String> variables = new HashMap<>(System.getenv());
     variables.putAll(environment);
-    browser =
+    Browser browser =
         playwright
             .chromium()
             .launch(
@@ -94,6 +124,7 @@ public final class WebBrowser implements AutoCloseable {
                     .setExecutablePath(chromium().orElseThrow())
                     .setEnv(variables)
                     .setArgs(all));
+    return new Chromium(playwright, browser);
   }
 
   /** Returns what is missing for tests in a browser, if anything is. */
@@ -121,7 +152,7 @@ public final class WebBrowser implements AutoCloseable {
 
   /** Opens a page in a new browser profile. */
   public Page visit(URI address, Browser.NewContextOptions options) {
-    Page page = browser.newContext(options.setLocale("en-GB")).newPage();
+    Page page = chromium.browser().newContext(options.setLocale("en-GB")).newPage();
     watch(page);
     page.navigate(address.toString());
     return page;
@@ -156,7 +187,7 @@ public final class WebBrowser implements AutoCloseable {
 
   /** Closes all pages, which would otherwise keep running. */
   public void closePages() {
-    browser.contexts().forEach(BrowserContext::close);
+    chromium.browser().contexts().forEach(BrowserContext::close);
   }
 
   /** Returns the errors of all pages, such as scripts that failed or were forbidden. */
@@ -188,6 +219,24 @@ public final class WebBrowser implements AutoCloseable {
 
   @Override
   public void close() {
-    playwright.close();
+    if (closed) {
+      return;
+    }
+    closed = true;
+    if (reusable && closedAllPages()) {
+      IDLE.add(chromium);
+    } else {
+      chromium.playwright().close();
+    }
+  }
+
+  /** Returns false if the browser has crashed, so that the next test starts a new one. */
+  private boolean closedAllPages() {
+    try {
+      closePages();
+      return chromium.browser().isConnected();
+    } catch (PlaywrightException e) {
+      return false;
+    }
   }
 }
