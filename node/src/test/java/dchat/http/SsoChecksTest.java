@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import java.util.Map;
+import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 
 /** A provider that says no ends access. A provider that doesn't answer ends nothing. */
@@ -162,5 +164,29 @@ class SsoChecksTest extends SsoTest {
     chat.apply(new SsoCommand.SsoRefuse(first, first + 1));
 
     assertThat(isIn(ann)).isTrue();
+  }
+
+  @Test
+  void the_groups_in_a_token_about_another_person_give_no_role() {
+    policy("sso.moderators", "leads");
+    Person ann = signIn("ann");
+    provider.editTokens(claims -> claims.putAll(Map.of("sub", "id-bob", "groups", List.of("leads"))));
+
+    after(CHECK);
+
+    assertThat(role(ann)).isEqualTo("member");
+  }
+
+  @Test
+  void the_token_of_a_former_provider_is_not_sent_to_the_new_one() throws Exception {
+    Person ann = signIn("ann");
+    try (var next = new FakeProvider(InstantSource.system())) {
+      restart("accounts.oidc.issuer = \"" + next.issuer() + "\"");
+
+      after(CHECK);
+    }
+
+    assertThat(isIn(ann)).isTrue();
+    assertThat(trouble()).contains("no usable refresh token");
   }
 }

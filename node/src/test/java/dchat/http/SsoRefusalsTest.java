@@ -10,6 +10,8 @@ import dchat.sso.FakeProvider;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import com.nimbusds.jose.jwk.ECKey;
+import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -156,5 +158,41 @@ class SsoRefusalsTest extends SsoTest {
         assertThat(reply.status()).as(field + ": " + reply.body()).isLessThan(500);
       }
     }
+  }
+
+  @Test
+  void a_withdrawn_key_after_ten_minutes() {
+    ECKey withdrawn = provider.key();
+    signedIn(finish(visit()));
+    node.proposed.clear();
+    provider.rotateKey();
+    provider.signWith(claims -> FakeProvider.signed(claims, withdrawn));
+
+    node.nowMillis += Duration.ofMinutes(10).toMillis();
+
+    assertRefused(visit(), "has no valid signature");
+  }
+
+  @Test
+  void a_return_address_with_another_scheme_or_port() throws Exception {
+    restart("public-host = lb.example.org");
+
+    for (String origin :
+        List.of("https://127.0.0.1:9000", "https://lb.example.org:8443", "https://lb.example.org:0")) {
+      assertProblem(begin(newFlow().put("origin", origin)), 403, "foreign-origin");
+    }
+    assertThat(begin(newFlow().put("origin", "https://lb.example.org:443")).status()).isEqualTo(200);
+  }
+
+  @Test
+  void userinfo_about_another_person() {
+    provider.editTokens(
+        claims -> {
+          claims.keySet().removeAll(List.of("email", "email_verified"));
+          claims.put("sub", "id-eve");
+        });
+
+    assertProblem(finish(visit()), 403, "sso-not-admitted");
+    assertLogged("the claims of another subject");
   }
 }

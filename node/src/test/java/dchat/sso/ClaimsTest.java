@@ -83,4 +83,13 @@ class ClaimsTest {
     return OpenIdProvider.authorizationUrl(provider, "dchat", flow, "state", Policy.DEFAULT.sso())
         .getQuery();
   }
+
+  @Test
+  void a_domain_needs_a_well_formed_address_and_the_claim_of_its_own_provider() {
+    for (String address : List.of("example.org", "@example.org", "eve@wor\u212A.example")) {
+      var claims = new Claims(ANY, Map.of("email", address, "email_verified", true));
+      assertThat(claims.domain()).as(address).isEmpty();
+    }
+    assertThat(new Claims(ANY, Map.of("email", "eve@example.org", "xms_edov", true)).domain()).isEmpty();
+  }
 }

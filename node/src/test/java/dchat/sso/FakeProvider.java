@@ -108,6 +108,11 @@ public final class FakeProvider implements AutoCloseable {
     outage = status;
   }
 
+  /** Returns the key that it signs with. */
+  public synchronized ECKey key() {
+    return key;
+  }
+
   /** Signs with a new key, and withdraws the old one. */
   public synchronized void rotateKey() {
     key = newKey();
