@@ -7,11 +7,11 @@ import dchat.raft.RaftActor;
 import dchat.service.SingleSignOn;
 import dchat.sso.FakeProvider;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import java.util.Map;
-import java.time.InstantSource;
 import org.junit.jupiter.api.Test;
 
 /** A provider that says no ends access. A provider that doesn't answer ends nothing. */
@@ -170,7 +170,8 @@ class SsoChecksTest extends SsoTest {
   void the_groups_in_a_token_about_another_person_give_no_role() {
     policy("sso.moderators", "leads");
     Person ann = signIn("ann");
-    provider.editTokens(claims -> claims.putAll(Map.of("sub", "id-bob", "groups", List.of("leads"))));
+    provider.editTokens(
+        claims -> claims.putAll(Map.of("sub", "id-bob", "groups", List.of("leads"))));
 
     after(CHECK);
 

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.crypto.MACSigner;
+import com.nimbusds.jose.jwk.ECKey;
 import dchat.sso.FakeProvider;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import com.nimbusds.jose.jwk.ECKey;
-import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -178,10 +178,12 @@ class SsoRefusalsTest extends SsoTest {
     restart("public-host = lb.example.org");
 
     for (String origin :
-        List.of("https://127.0.0.1:9000", "https://lb.example.org:8443", "https://lb.example.org:0")) {
+        List.of(
+            "https://127.0.0.1:9000", "https://lb.example.org:8443", "https://lb.example.org:0")) {
       assertProblem(begin(newFlow().put("origin", origin)), 403, "foreign-origin");
     }
-    assertThat(begin(newFlow().put("origin", "https://lb.example.org:443")).status()).isEqualTo(200);
+    assertThat(begin(newFlow().put("origin", "https://lb.example.org:443")).status())
+        .isEqualTo(200);
   }
 
   @Test

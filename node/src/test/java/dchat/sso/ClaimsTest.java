@@ -90,6 +90,7 @@ class ClaimsTest {
       var claims = new Claims(ANY, Map.of("email", address, "email_verified", true));
       assertThat(claims.domain()).as(address).isEmpty();
     }
-    assertThat(new Claims(ANY, Map.of("email", "eve@example.org", "xms_edov", true)).domain()).isEmpty();
+    assertThat(new Claims(ANY, Map.of("email", "eve@example.org", "xms_edov", true)).domain())
+        .isEmpty();
   }
 }

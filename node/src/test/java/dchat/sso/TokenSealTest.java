@@ -13,7 +13,9 @@ class TokenSealTest {
   private static final Identity ANN = new Identity(ISSUER, "id-ann", "ann");
 
   private final TokenSeal seal =
-      new TokenSeal(new OidcSettings(ISSUER, "dchat", "secret", Optional.empty(), Optional.empty(), Duration.ofHours(1)));
+      new TokenSeal(
+          new OidcSettings(
+              ISSUER, "dchat", "secret", Optional.empty(), Optional.empty(), Duration.ofHours(1)));
 
   @Test
   void a_token_opens_only_for_its_person() {

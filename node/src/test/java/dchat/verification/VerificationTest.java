@@ -47,7 +47,18 @@ class VerificationTest implements VerificationLog {
           SELF, Member.voter(new NodeId("b"), "b:1"), Member.voter(new NodeId("c"), "c:1"));
   private static final RaftStatus LEADING =
       new RaftStatus(
-          SELF.id(), RaftStatus.Role.LEADER, 1, Optional.of(SELF), 1, 1, 1, 1, MEMBERS, true, false, Optional.empty());
+          SELF.id(),
+          RaftStatus.Role.LEADER,
+          1,
+          Optional.of(SELF),
+          1,
+          1,
+          1,
+          1,
+          MEMBERS,
+          true,
+          false,
+          Optional.empty());
 
   @TempDir Path folder;
   private final ActorTestKit kit = ActorTestKit.create(ManualTime.config());
@@ -65,7 +76,13 @@ class VerificationTest implements VerificationLog {
     node = new ChatFixture(folder.resolve("a"));
     var setup =
         new Verification.Setup(
-            () -> LEADING, this, node.data().chat(), Duration.ofHours(1), InstantSource.system(), fileChecks::incrementAndGet, stops::add);
+            () -> LEADING,
+            this,
+            node.data().chat(),
+            Duration.ofHours(1),
+            InstantSource.system(),
+            fileChecks::incrementAndGet,
+            stops::add);
     var created = new CompletableFuture<Verification>();
     kit.spawn(
         Behaviors.setup(
@@ -108,7 +125,9 @@ class VerificationTest implements VerificationLog {
     assertThat(stops).containsExactly("it differs from the majority in chat_event at index 1");
     assertThat(requiresSnapshots).isTrue();
     assertThat(verification.verifiedIndex()).isZero();
-    assertThat(verification.status().differences()).extracting(Difference::node).containsExactly(SELF.id());
+    assertThat(verification.status().differences())
+        .extracting(Difference::node)
+        .containsExactly(SELF.id());
   }
 
   @Test
@@ -170,7 +189,8 @@ class VerificationTest implements VerificationLog {
     assertThat(machine.lastAppliedIndex()).isEqualTo(3);
     assertThat(machine.makeDurable()).isEqualTo(3);
     assertThat(machine.installedLabel()).hasValue(LABEL);
-    assertThat(machine.formatOf(new Verify(false).encoded())).isEqualTo(LogCommand.VERIFIED_REPLICAS);
+    assertThat(machine.formatOf(new Verify(false).encoded()))
+        .isEqualTo(LogCommand.VERIFIED_REPLICAS);
     assertThat(machine.readableFormat()).isEqualTo(node.chat.readableFormat());
     assertThat(machine.formatInUse()).isEqualTo(node.chat.formatInUse());
     try (var snapshot = machine.openSnapshot()) {

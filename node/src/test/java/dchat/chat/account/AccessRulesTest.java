@@ -1,0 +1,354 @@
+package dchat.chat.account;
+
+import static dchat.chat.People.ADMINISTRATOR;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.chat.ChatFixture;
+import dchat.chat.People;
+import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.AddBot;
+import dchat.chat.command.AccountCommand.AllowReset;
+import dchat.chat.command.AccountCommand.ChangePassword;
+import dchat.chat.command.AccountCommand.DeleteAccount;
+import dchat.chat.command.AccountCommand.EndSession;
+import dchat.chat.command.AccountCommand.Invite;
+import dchat.chat.command.AccountCommand.KeepAlive;
+import dchat.chat.command.AccountCommand.LogIn;
+import dchat.chat.command.AccountCommand.LogOut;
+import dchat.chat.command.AccountCommand.RegisterFrom;
+import dchat.chat.command.AccountCommand.ResetPassword;
+import dchat.chat.command.AccountCommand.SignIn;
+import dchat.chat.command.AccountCommand.SignInFailed;
+import dchat.chat.command.LogCommand;
+import dchat.chat.command.ModerationCommand.ChangePolicy;
+import dchat.chat.command.ModerationCommand.Lift;
+import dchat.chat.command.ModerationCommand.Restrict;
+import dchat.chat.command.ModerationCommand.SetRole;
+import dchat.chat.command.Origin;
+import dchat.chat.command.Restriction.Kind;
+import dchat.chat.command.Restriction.Subject;
+import dchat.chat.command.Role;
+import dchat.chat.command.RoomCommand.AddToRoom;
+import dchat.chat.command.RoomCommand.ChangeRoom;
+import dchat.chat.command.RoomCommand.RemoveFromRoom;
+import dchat.chat.command.RoomCommand.SetTopic;
+import dchat.chat.command.SessionRef;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The rules that end or limit someone's access, before and after a restart. Olga owns the chat, and
+ * Rita the room "plans".
+ */
+class AccessRulesTest {
+  private static final long HOUR = 3_600_000;
+
+  private ChatFixture node;
+  private People people;
+  private long bob;
+
+  @BeforeEach
+  void open(@TempDir Path folder) {
+    node = new ChatFixture(folder);
+    people = new People(node);
+    people.join("olga");
+    people.join("rita");
+    bob = people.join("bob").account();
+    people.accepted(people.create("rita", "plans"));
+  }
+
+  @AfterEach
+  void close() {
+    node.close();
+  }
+
+  // --- passwords and codes
+
+  @Test
+  void a_password_is_stored_at_registration_and_when_its_hash_is_renewed() {
+    assertThat(node.queries.password(bob)).contains("phc");
+    people.accepted(signIn(bob, Optional.of("stronger")));
+    assertThat(node.queries.password(bob)).contains("stronger");
+  }
+
+  @Test
+  void an_invitation_is_used_up() {
+    policy("registration", "invite");
+    people.accepted(new Invite(people.by("olga"), "code", 1, HOUR));
+    people.accepted(register("carl", "code"));
+    assertAnswer("invitation-invalid", () -> register("dora", "code"));
+  }
+
+  @Test
+  void a_reset_code_works_once_and_ends_all_sessions() {
+    people.accepted(new AllowReset(people.by("olga"), bob, "code", HOUR));
+    people.accepted(reset("code"));
+
+    assertThat(node.queries.password(bob)).contains("reset");
+    assertAnswer("session-ended", () -> new KeepAlive(people.session("bob")));
+    assertAnswer("bad-credentials", () -> reset("code"));
+  }
+
+  @Test
+  void a_new_password_revokes_a_reset_code() {
+    people.accepted(new AllowReset(people.by("olga"), bob, "code", HOUR));
+    people.accepted(changePassword(passwordIndex(bob)));
+    assertAnswer("bad-credentials", () -> reset("code"));
+  }
+
+  @Test
+  void a_password_that_has_been_replaced_cannot_authorize_another_change() {
+    long former = passwordIndex(bob);
+    people.accepted(changePassword(former));
+    assertAnswer("bad-credentials", () -> changePassword(former));
+  }
+
+  @Test
+  void only_a_new_code_of_an_owner_brings_a_deleted_account_back() {
+    people.accepted(new SetRole(people.by("olga"), people.account("rita"), Role.MODERATOR));
+    people.accepted(new AllowReset(people.by("olga"), bob, "old", HOUR));
+    people.accepted(new DeleteAccount(people.session("bob"), passwordIndex(bob)));
+    assertAnswer("bad-credentials", () -> reset("old"));
+    assertAnswer("not-allowed", () -> new AllowReset(people.by("rita"), bob, "new", HOUR));
+
+    people.accepted(new AllowReset(people.by("olga"), bob, "new", HOUR));
+    people.accepted(reset("new"));
+    node.reopen();
+    assertThat(node.chat.accounts().named("bob")).isPresent();
+    assertThat(node.chat.accounts().isReserved("bob", people.now)).isFalse();
+  }
+
+  @Test
+  void wrong_passwords_are_counted_until_there_has_been_none_for_a_while() {
+    people.accepted(new SignInFailed(bob, "10.0.0.3"));
+    people.accepted(new SignInFailed(bob, "10.0.0.3"));
+    node.reopen();
+    assertThat(node.chat.accounts().withId(bob).orElseThrow().failures()).isEqualTo(2);
+
+    people.now += HOUR;
+    people.accepted(new SignInFailed(bob, "10.0.0.3"));
+    assertThat(node.chat.accounts().withId(bob).orElseThrow().failures()).isEqualTo(1);
+  }
+
+  // --- sessions and bots
+
+  @Test
+  void ending_a_session_or_signing_out_leaves_the_other_sessions() {
+    policy("sessions", "many");
+    SessionRef phone = people.session("bob");
+    SessionRef tablet = people.signIn("bob", bob);
+    SessionRef laptop = people.signIn("bob", bob);
+
+    people.accepted(new EndSession(people.by("bob"), phone.session()));
+    assertAnswer("session-ended", () -> new KeepAlive(phone));
+    people.accepted(new LogOut(tablet));
+    assertAnswer("session-ended", () -> new KeepAlive(tablet));
+    assertAnswer("ok", () -> new KeepAlive(laptop));
+  }
+
+  @Test
+  void a_bot_is_stored_with_its_role_and_cannot_take_a_name_or_token_that_is_in_use() {
+    long bot = people.accepted(addBot("pinger", "token"));
+    assertAnswer("token-taken", () -> addBot("other", "token"));
+    assertAnswer("name-taken", () -> addBot("pinger", "another token"));
+    assertAnswer("name-taken", () -> addBot("bob", "another token"));
+    assertAnswer("reserved-name", () -> addBot("me", "another token"));
+    assertThat(node.chat.view().moderation().role(bot)).isEqualTo(Role.BOT);
+    assertThat(node.queries.password(bot)).contains("phc");
+  }
+
+  @Test
+  void the_last_owner_cannot_delete_the_account() {
+    Supplier<LogCommand> leave =
+        () -> new DeleteAccount(people.session("olga"), passwordIndex(people.account("olga")));
+    assertAnswer("last-owner", leave);
+    people.accepted(new SetRole(people.by("olga"), bob, Role.OWNER));
+    people.accepted(leave.get());
+  }
+
+  // --- bans and mutes
+
+  @Test
+  void a_ban_prevents_signing_in_until_it_is_lifted_but_a_mute_does_not() {
+    people.accepted(restrict(ADMINISTRATOR, "ban", Kind.BAN, Subject.account(bob, "bob")));
+    assertAnswer("banned", () -> signIn(bob, Optional.empty()));
+    people.accepted(new Lift(ADMINISTRATOR, "ban"));
+    people.accepted(restrict(ADMINISTRATOR, "mute", Kind.MUTE, Subject.account(bob, "bob")));
+    assertAnswer("ok", () -> signIn(bob, Optional.empty()));
+  }
+
+  @Test
+  void a_mute_of_a_guest_applies_to_that_guest_only() {
+    people.accepted(restrict(ADMINISTRATOR, "mute", Kind.MUTE, Subject.guest("troll")));
+    assertAnswer("muted", () -> people.post("Troll", "plans", "hi"));
+    assertAnswer("ok", () -> people.post("visitor", "plans", "hi"));
+  }
+
+  @Test
+  void nobody_lifts_their_own_mute() {
+    people.accepted(new SetRole(people.by("olga"), bob, Role.MODERATOR));
+    people.accepted(restrict(ADMINISTRATOR, "mute", Kind.MUTE, Subject.account(bob, "bob")));
+    assertAnswer("not-allowed", () -> new Lift(people.by("bob"), "mute"));
+  }
+
+  @Test
+  void the_owner_of_a_room_cannot_ban_an_address() {
+    assertAnswer("not-allowed", () -> banFromPlans("rita", Subject.address("10.9.0.0/16")));
+  }
+
+  @Test
+  void a_moderator_cannot_ban_in_a_private_room_of_others() {
+    people.accepted(new SetRole(people.by("olga"), bob, Role.MODERATOR));
+    people.accepted(people.makePrivate("rita", "plans"));
+    assertAnswer("unknown-room", () -> banFromPlans("bob", Subject.guest("troll")));
+  }
+
+  // --- rooms
+
+  @Test
+  void a_banned_writer_is_left_out_when_the_room_becomes_private() {
+    people.accepted(people.post("bob", "plans", "hi"));
+    people.accepted(banFromPlans("rita", Subject.account(bob, "bob")));
+    people.accepted(people.makePrivate("rita", "plans"));
+
+    assertAnswer("unknown-room", () -> people.post("bob", "plans", "hi"));
+    assertAnswer("banned", () -> new AddToRoom(people.by("rita"), "plans", bob));
+  }
+
+  @Test
+  void a_member_of_a_private_room_cannot_remove_another() {
+    people.accepted(people.post("bob", "plans", "hi"));
+    people.accepted(people.makePrivate("rita", "plans"));
+    long rita = people.account("rita");
+    assertAnswer("not-allowed", () -> new RemoveFromRoom(people.by("bob"), "plans", rita));
+  }
+
+  @Test
+  void a_new_account_gets_only_the_rooms_of_the_guest_with_its_name() {
+    people.accepted(people.create("carl", "carls"));
+    people.accepted(people.create("dora", "doras"));
+    people.join("carl");
+
+    assertThat(people.answer(people.delete("carl", "doras"))).isEqualTo("not-allowed");
+    assertThat(people.answer(people.delete("carl", "plans"))).isEqualTo("not-allowed");
+    people.accepted(people.delete("carl", "carls"));
+  }
+
+  @Test
+  void a_guest_cannot_delete_the_room_of_another_guest() {
+    people.accepted(people.create("carl", "carls"));
+    assertAnswer("not-allowed", () -> people.delete("dora", "carls"));
+    people.accepted(people.delete("carl", "carls"));
+  }
+
+  @Test
+  void guests_cannot_write_if_the_policy_forbids_it() {
+    policy("guests", "deny");
+    assertAnswer("sign-in-required", () -> people.post("visitor", "plans", "hi"));
+  }
+
+  @Test
+  void an_archived_room_takes_no_message_topic_or_member() {
+    people.accepted(people.makePrivate("rita", "plans"));
+    people.accepted(changePlans(OptionalInt.empty(), Optional.empty(), Optional.of(true)));
+
+    assertAnswer("room-archived", () -> people.post("rita", "plans", "hi"));
+    assertAnswer(
+        "room-archived", () -> new SetTopic(people.id(), people.session("rita"), "plans", "news"));
+    assertAnswer("room-archived", () -> new AddToRoom(people.by("rita"), "plans", bob));
+    people.accepted(changePlans(OptionalInt.empty(), Optional.empty(), Optional.of(false)));
+  }
+
+  @Test
+  void slow_mode_holds_back_everyone_but_those_who_moderate_the_room() {
+    people.accepted(changePlans(OptionalInt.of(60), Optional.empty(), Optional.empty()));
+    people.accepted(people.post("bob", "plans", "one"));
+    assertAnswer("slow-mode", () -> people.post("bob", "plans", "two"));
+    assertAnswer("ok", () -> people.post("rita", "plans", "again"));
+  }
+
+  @Test
+  void a_mute_applies_under_the_former_name_of_its_room() {
+    people.accepted(changePlans(OptionalInt.empty(), Optional.of("ideas"), Optional.empty()));
+    Subject subject = Subject.account(bob, "bob");
+    people.accepted(
+        new Restrict(people.by("rita"), "mute", Kind.MUTE, subject, Optional.of("ideas"), "", 0));
+    assertAnswer("muted", () -> people.post("bob", "plans", "hi"));
+  }
+
+  @Test
+  void the_limit_of_rooms_counts_each_persons_own_and_spares_moderators() {
+    policy("rooms.max-per-person", "1");
+    assertAnswer("room-limit", () -> people.create("rita", "second"));
+    people.accepted(people.create("bob", "first"));
+    people.accepted(people.create("olga", "one"));
+    people.accepted(people.create("olga", "two"));
+  }
+
+  /** Checks the state in memory, and then what a restart reads from the tables. */
+  private void assertAnswer(String expected, Supplier<LogCommand> command) {
+    assertThat(people.answer(command.get())).isEqualTo(expected);
+    node.reopen();
+    assertThat(people.answer(command.get())).as("after a restart").isEqualTo(expected);
+  }
+
+  private void policy(String key, String value) {
+    people.accepted(new ChangePolicy(ADMINISTRATOR, Map.of(key, value)));
+  }
+
+  private long passwordIndex(long account) {
+    return node.chat.accounts().withId(account).orElseThrow().passwordIndex();
+  }
+
+  private LogCommand register(String name, String invitation) {
+    var account = new AccountCommand.Register(people.id(), name, "phc");
+    return new RegisterFrom(account, Optional.of(invitation), "10.0.0.3", Optional.empty());
+  }
+
+  private LogCommand signIn(long account, Optional<String> newHash) {
+    String id = people.id();
+    var logIn = new LogIn(id, account, passwordIndex(account), id, true, HOUR, HOUR, newHash);
+    return new SignIn(logIn, "test", "10.0.0.3");
+  }
+
+  private LogCommand reset(String code) {
+    return new ResetPassword(people.id(), bob, code, "reset", "10.0.0.3");
+  }
+
+  private LogCommand changePassword(long passwordIndex) {
+    return new ChangePassword(
+        people.id(), people.session("bob"), passwordIndex, "changed", Optional.empty());
+  }
+
+  private LogCommand addBot(String name, String token) {
+    return new AddBot(people.by("olga"), people.id(), name, "phc", token, HOUR);
+  }
+
+  private static LogCommand restrict(Origin by, String id, Kind kind, Subject subject) {
+    return new Restrict(by, id, kind, subject, Optional.empty(), "", 0);
+  }
+
+  private LogCommand banFromPlans(String by, Subject subject) {
+    return new Restrict(people.by(by), people.id(), Kind.BAN, subject, Optional.of("plans"), "", 0);
+  }
+
+  private LogCommand changePlans(
+      OptionalInt slowMode, Optional<String> name, Optional<Boolean> archived) {
+    return new ChangeRoom(
+        people.by("rita"),
+        "plans",
+        Optional.empty(),
+        slowMode,
+        Optional.empty(),
+        Optional.empty(),
+        name,
+        archived);
+  }
+}
