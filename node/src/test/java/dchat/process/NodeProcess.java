@@ -218,7 +218,8 @@ final class NodeProcess {
   int awaitExit() {
     try {
       Process ending = process.orElseThrow();
-      if (!ending.waitFor(30, TimeUnit.SECONDS)) {
+      // This may include a whole start, on a busy machine.
+      if (!ending.waitFor(ProcessCluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
         throw new AssertionError(id + " doesn't exit");
       }
       return ending.exitValue();
