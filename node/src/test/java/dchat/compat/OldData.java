@@ -17,12 +17,18 @@ import java.util.zip.ZipInputStream;
 
 /**
  * The data folders of a small cluster that an older version has written, and what its readers saw.
- * The cluster's name is {@code dchat}. {@code node0} was killed, so its last changes are still in
- * SQLite's write-ahead log.
+ * The cluster's name is {@code dchat}. Up to 0.3.0, {@code node0} was killed, so its last changes
+ * are still in SQLite's write-ahead log.
  */
 public final class OldData {
   /** The commits whose folders every later version can open. */
-  public static final List<String> VERSIONS = List.of("592d0f0", "4f279f9", "3020de5");
+  public static final List<String> VERSIONS = List.of("592d0f0", "4f279f9", "3020de5", "224c263");
+
+  /** The commits whose data also has a webhook and refused requests. */
+  public static final List<String> SINCE_0_3_0 = VERSIONS.subList(2, VERSIONS.size());
+
+  /** A single node of 0.4.0, {@code node0}, with a single sign-on link and two alert threads. */
+  public static final String SSO_AND_ALERTS = "224c263-sso-alerts";
 
   public static final List<String> NODES = List.of("node0", "node1", "node2");
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -56,7 +62,13 @@ public final class OldData {
   /** Returns a time shortly after the version has written its folders. */
   public static Instant writtenAt(String version) {
     return Instant.parse(
-        version.equals("3020de5") ? "2026-12-26T02:42:00Z" : "2026-12-22T08:35:00Z");
+        switch (version) {
+          case "592d0f0", "4f279f9" -> "2026-12-22T08:35:00Z";
+          case "3020de5" -> "2026-12-26T02:42:00Z";
+          case "224c263" -> "2026-12-27T14:31:00Z";
+          case SSO_AND_ALERTS -> "2026-12-27T19:12:00Z";
+          default -> throw new IllegalArgumentException("no data of " + version);
+        });
   }
 
   /** Writes the folders of all nodes into {@code folder}, and returns what readers saw. */
@@ -99,7 +111,8 @@ public final class OldData {
     return notes(folder).required("hook").asText();
   }
 
-  private static JsonNode notes(Path folder) throws IOException {
+  /** Returns all that was recorded with the data that was unpacked into {@code folder}. */
+  public static JsonNode notes(Path folder) throws IOException {
     return JSON.readTree(folder.resolve("seen.json").toFile());
   }
 

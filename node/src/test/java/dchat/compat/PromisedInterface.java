@@ -12,11 +12,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What programs, scripts and configurations of versions 0.2.0 and 0.3.0 rely on: names of commands,
+ * What programs, scripts and configurations of versions 0.2.0 to 0.4.0 rely on: names of commands,
  * settings, routes, fields, events and metrics. Later versions may add to them but not remove any.
  */
 public final class PromisedInterface {
-  private static final List<JsonNode> RELEASES = List.of(read("4f279f9"), read("3020de5"));
+  private static final List<JsonNode> RELEASES =
+      List.of(read("4f279f9"), read("3020de5"), read("224c263"));
 
   private PromisedInterface() {}
 
@@ -33,8 +34,17 @@ public final class PromisedInterface {
    * @param kind commands, with their options, or fields, by the names of their schemas
    */
   public static Map<String, Set<String>> groups(String kind) {
+    return groups(kind, RELEASES);
+  }
+
+  /** Returns the fields of a schema that clients without threads know: those up to 0.3.0. */
+  public static Set<String> fieldsBeforeThreads(String schema) {
+    return groups("fields", RELEASES.subList(0, 2)).get(schema);
+  }
+
+  private static Map<String, Set<String>> groups(String kind, List<JsonNode> releases) {
     Map<String, Set<String>> groups = new TreeMap<>();
-    for (JsonNode release : RELEASES) {
+    for (JsonNode release : releases) {
       for (Map.Entry<String, JsonNode> group : release.required(kind).properties()) {
         groups
             .computeIfAbsent(group.getKey(), name -> new TreeSet<>())

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Data folders of older versions open whole: readers see what they saw then, and no more. */
@@ -23,7 +22,16 @@ class OldDataTest {
   @TempDir Path folder;
 
   static Stream<Arguments> folders() {
-    return OldData.VERSIONS.stream()
+    return Stream.concat(
+        foldersOf(OldData.VERSIONS), Stream.of(Arguments.of(OldData.SSO_AND_ALERTS, "node0")));
+  }
+
+  static Stream<Arguments> foldersWithRefusals() {
+    return foldersOf(OldData.SINCE_0_3_0);
+  }
+
+  private static Stream<Arguments> foldersOf(List<String> versions) {
+    return versions.stream()
         .flatMap(version -> OldData.NODES.stream().map(node -> Arguments.of(version, node)));
   }
 
@@ -45,10 +53,11 @@ class OldDataTest {
   }
 
   @ParameterizedTest
-  @FieldSource("dchat.compat.OldData#NODES")
-  void what_was_refused_before_the_upgrade_stays_refused(String id) throws Exception {
-    OldData.unpack("3020de5", folder);
-    try (HttpFixture node = open("3020de5", id)) {
+  @MethodSource("foldersWithRefusals")
+  void what_was_refused_before_the_upgrade_stays_refused(String version, String id)
+      throws Exception {
+    OldData.unpack(version, folder);
+    try (HttpFixture node = open(version, id)) {
       assertThat(OldData.refused(folder))
           .isNotEmpty()
           .allSatisfy(

@@ -16,7 +16,7 @@ import org.yaml.snakeyaml.Yaml;
  * Programs made for earlier releases still find every route, field, error code and event. {@link
  * OpenApiTest} checks that the description is true.
  */
-class PromisedApiTest {
+class PromisedApiTest extends HttpTest {
   private final Map<String, Object> api = new Yaml().load(OpenApiEndpoint.text());
 
   @Test
@@ -54,9 +54,25 @@ class PromisedApiTest {
 
   /** {@link ExamplesTest} compares the examples with what a node sends. */
   @Test
-  void every_event_is_still_sent() {
-    assertThat(PromisedInterface.names("events"))
-        .allSatisfy(type -> assertThat(ExamplesTest.event(type)).exists());
+  void every_event_is_still_sent() throws Exception {
+    Set<String> types = PromisedInterface.names("events");
+    types.removeAll(sendEventsWithoutExamples());
+    assertThat(types).allSatisfy(type -> assertThat(ExamplesTest.event(type)).exists());
+  }
+
+  /** Causes the events {@code session}, {@code preferences}, {@code access} and {@code end}. */
+  private Set<String> sendEventsWithoutExamples() throws Exception {
+    Person owner = new PopulatedChat(start()).person("olga");
+    assertThat(owner.put("/v1/rooms/general/star", "").status()).isBetween(200, 201);
+    assertThat(owner.patch("/v1/policy", "{\"retention\":\"90d\"}").status()).isEqualTo(200);
+    return owner
+        .get("/v1/events?follow=false&after=0")
+        .body()
+        .lines()
+        .filter(line -> line.startsWith("event: "))
+        .map(line -> line.substring("event: ".length()))
+        .filter(Set.of("session", "preferences", "access", "end")::contains)
+        .collect(Collectors.toSet());
   }
 
   private static Map<String, Object> at(Map<String, Object> parent, String key) {

@@ -14,12 +14,11 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /**
- * Clients of earlier releases show every reply as an ordinary message. The same conversation is
- * held twice, with and without a thread, and both must look alike in the fields that those clients
- * know.
+ * Clients before 0.4.0 show every reply as an ordinary message. The same conversation is held
+ * twice, with and without a thread, and both must look alike in the fields that those clients know.
  */
 class PromisedRepliesTest extends HttpTest {
-  private static final Set<String> KNOWN = PromisedInterface.groups("fields").get("Event");
+  private static final Set<String> KNOWN = PromisedInterface.fieldsBeforeThreads("Event");
   private static final List<String> CONVERSATIONS = List.of("/v1/rooms/general", "/v1/dms/bob");
   private static final String PLAIN = "plain-";
   private static final String THREADED = "threaded-";

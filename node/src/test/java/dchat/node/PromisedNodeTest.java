@@ -16,7 +16,9 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Timing;
 import dchat.verification.VerificationStatus;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -78,13 +80,15 @@ class PromisedNodeTest {
             false,
             Optional.empty());
     var progress = List.of(new PeerProgress(peer.id(), 1, Optional.of(1L)));
+    Duration time = Duration.ofSeconds(1);
+    var timing = new Timing(time, time, Map.of(peer.id(), time));
     try (var metrics = new NodeMetrics("chat", status)) {
       metrics.route("GET", "/ready").answered(200, 1);
       Set<String> names =
           metrics
               .page(
                   new HttpMeter.Moment(
-                      new ClusterView(status, progress),
+                      new ClusterView(status, progress, List.of(), Optional.of(timing)),
                       true,
                       0,
                       VerificationStatus.NONE,

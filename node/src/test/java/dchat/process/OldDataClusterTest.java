@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 class OldDataClusterTest {
   private static final List<String> VERSIONS = OldData.VERSIONS;
 
-  @RegisterExtension final ProcessCluster cluster = new ProcessCluster(3);
+  @RegisterExtension final ProcessCluster cluster = new ProcessCluster(3).inThisJvm();
 
   @ParameterizedTest
   @FieldSource("VERSIONS")
@@ -43,7 +43,7 @@ class OldDataClusterTest {
     List<Message> after = ProcessCluster.awaitSameMessages(cluster.nodes());
     assertThat(after.subList(0, before.size())).isEqualTo(before);
     assertThat(after).extracting(Message::id).endsWith("today");
-    if (version.equals("3020de5")) {
+    if (OldData.SINCE_0_3_0.contains(version)) {
       String webhook = OldData.webhook(first.data().getParent());
       assertThat(cluster.awaitLeader().send("POST", webhook, "{\"text\":\"x\"}")).contains(200);
     }

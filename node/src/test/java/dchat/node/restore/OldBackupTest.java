@@ -16,12 +16,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Restores the backups that versions 0.2.0 and 0.3.0 have made of their {@link OldData}. */
+/** Restores the backups that versions 0.2.0 to 0.4.0 have made of their {@link OldData}. */
 @Tag("thorough")
 class OldBackupTest {
   /** A restore empties or changes these. */
@@ -32,7 +32,7 @@ class OldBackupTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"4f279f9", "3020de5"})
+  @ValueSource(strings = {"4f279f9", "3020de5", "224c263"})
   void an_old_backup_becomes_the_same_chat_as_an_upgraded_folder(String version) throws Exception {
     List<OldData.Seen> seen = OldData.unpack(version, folder);
     Path upgraded = folder.resolve("node1");
@@ -81,13 +81,14 @@ class OldBackupTest {
     }
   }
 
-  @Test
-  void the_webhooks_of_an_old_backup_stop_too() {
+  @ParameterizedTest
+  @FieldSource("dchat.compat.OldData#SINCE_0_3_0")
+  void the_webhooks_of_an_old_backup_stop_too(String version) {
     Path restored = folder.resolve("restored");
     var output = new ByteArrayOutputStream();
     var out = new PrintStream(output, true, UTF_8);
     String[] arguments = {
-      "src/test/resources/compat/3020de5.backup", "--data", restored.toString()
+      "src/test/resources/compat/" + version + ".backup", "--data", restored.toString()
     };
 
     assertThat(CommandRunner.run("restore", new RestoreCommand(out), arguments, out)).isZero();
