@@ -136,7 +136,16 @@ final class Leader extends Role {
       waiter.accept(new RaftActor.UpgradeUnderWay("waiting for " + outdated.get()));
       return;
     }
+    for (Peer peer : peers.all()) {
+      if (peer.delays(command.length)) {
+        replica.meter().rejected(RaftMeter.Rejection.OVERLOADED);
+        waiter.accept(
+            new RaftActor.Overloaded("writes are slowed until " + peer.id() + " has caught up"));
+        return;
+      }
+    }
     LogEntry entry = append(LogEntry.Kind.COMMAND, command);
+    peers.all().forEach(peer -> peer.onAppended(entry.sizeBytes()));
     waiters.add(new Applier.Waiter(entry.index(), entry.term(), waiter));
   }
 

@@ -33,6 +33,7 @@ final class Peer {
   private final ReadRounds reads;
   private final Member member;
   private final Inflights inflights;
+  private final SnapshotPace pace;
   private ActorRef<Replicator.Command> replicator;
 
   private Mode mode = Mode.PROBE;
@@ -68,6 +69,7 @@ final class Peer {
     this.reads = reads;
     this.member = member;
     this.inflights = new Inflights(replica.settings(), replica::nanos, replica.meter());
+    this.pace = new SnapshotPace(replica.settings().keepForPeersBytes(), replica::nanos);
     this.nextIndex = replica.log().lastIndex() + 1;
     this.lastContactNanos = replica.nanos();
     this.suppliedNanos = lastContactNanos;
@@ -140,6 +142,18 @@ final class Peer {
     return snapshotIndex.orElse(matchIndex);
   }
 
+  /**
+   * Returns whether a command of this size must wait, so that this peer can catch up. Nobody waits
+   * for an observer, because it adds no safety.
+   */
+  boolean delays(int commandBytes) {
+    return needsSnapshot() && !member.isObserver() && isInContact() && !pace.allows(commandBytes);
+  }
+
+  void onAppended(int commandBytes) {
+    pace.written(commandBytes);
+  }
+
   private void heard() {
     lastContactNanos = replica.nanos();
     hasAnswered = true;
@@ -170,6 +184,7 @@ final class Peer {
     boolean installed = mode == Mode.SNAPSHOT && reply.verifiedIndex() >= nextIndex;
     if (installed) {
       replicator.tell(new Replicator.StopSnapshot());
+      pace.transferEnded();
     }
     if (found || installed) {
       mode = Mode.REPLICATE;
@@ -330,6 +345,7 @@ final class Peer {
    */
   SnapshotSender.Described describeSnapshot(long index, long snapshotId) {
     snapshotIndex = OptionalLong.of(index);
+    pace.transferBegan();
     return new SnapshotSender.Described(
         replica.header(), replica.log().describe(index), snapshotId);
   }

@@ -168,8 +168,8 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   public record NotLeader(Optional<Member> leader) implements ProposeReply, AdminReply {}
 
   /**
-   * Not proposed, because too many commands are in flight or this one exceeds {@link
-   * #MAX_COMMAND_BYTES}. Safe to send again.
+   * Not proposed, because too many commands are in flight, a member is catching up, or this one
+   * exceeds {@link #MAX_COMMAND_BYTES}. Safe to send again.
    */
   public record Overloaded(String reason) implements ProposeReply {}
 

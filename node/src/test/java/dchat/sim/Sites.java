@@ -10,7 +10,9 @@ import dchat.raft.cluster.RaftStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
@@ -104,17 +106,25 @@ final class Sites implements AutoCloseable {
   /** Sends one command, and records how long its commit took. */
   void write(SimulatedNode node, int bytes, Runnable whenAnswered) {
     long began = simulation.nowNanos();
-    byte[] command = Command.encode("w-" + ++commands, bytes);
-    requests.<RaftActor.Command, RaftActor.ProposeReply>ask(
-        node.raft().orElseThrow(),
-        replyTo -> new RaftActor.Propose(command, true, replyTo),
-        TIMEOUT,
+    propose(
+        node,
+        bytes,
         reply -> {
           if (reply.orElse(null) instanceof RaftActor.Committed) {
             latencies.add(Duration.ofNanos(simulation.nowNanos() - began));
           }
           simulation.after(1_000, whenAnswered);
         });
+  }
+
+  /** Proposes one command. The answer is empty after a timeout. */
+  void propose(SimulatedNode node, int bytes, Consumer<Optional<RaftActor.ProposeReply>> answer) {
+    byte[] command = Command.encode("w-" + ++commands, bytes);
+    requests.<RaftActor.Command, RaftActor.ProposeReply>ask(
+        node.raft().orElseThrow(),
+        replyTo -> new RaftActor.Propose(command, true, replyTo),
+        TIMEOUT,
+        answer);
   }
 
   /** Starts clients that each send a message, wait for the answer, pause, and send the next. */

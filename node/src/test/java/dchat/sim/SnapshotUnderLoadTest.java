@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import dchat.raft.RaftActor;
 import java.time.Duration;
+import java.util.ArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,9 +22,9 @@ class SnapshotUnderLoadTest {
 
   /** The leader keeps 64 MiB for a peer, which is 32 seconds of this load. */
   @ParameterizedTest
-  @CsvSource({"64, true", "192, false"})
-  void one_snapshot_is_enough_if_the_writes_during_its_transfer_fit_into_the_log(
-      int snapshotMib, boolean catchesUp) {
+  @CsvSource({"64, 1", "192, 2", "400, 2"})
+  void a_follower_needs_at_most_two_snapshots_and_small_writes_continue(
+      int snapshotMib, int expectedSnapshots) {
     var defaults = ConfigFactory.load().getConfig("dchat.raft");
     var settings =
         ConfigFactory.parseString(
@@ -46,8 +47,11 @@ class SnapshotUnderLoadTest {
       int snapshots = 0;
       long applied = 0;
       boolean caughtUp = false;
-      for (int i = 0; i < 1_000 && snapshots < 3 && !caughtUp; i++) {
-        sites.write(sites.leader(), MIB / 2, () -> {});
+      var small = new ArrayList<RaftActor.ProposeReply>();
+      var large = new ArrayList<RaftActor.ProposeReply>();
+      for (int i = 0; i < 4_000 && snapshots < 3 && !caughtUp; i++) {
+        sites.propose(sites.leader(), MIB / 2, reply -> large.add(reply.orElseThrow()));
+        sites.propose(sites.leader(), MIB / 500, reply -> small.add(reply.orElseThrow()));
         sites.runFor(Duration.ofMillis(250));
         long now = follower.state().lastAppliedIndex();
         snapshots += now > applied && (applied == 0 || now > applied + 100) ? 1 : 0;
@@ -56,9 +60,12 @@ class SnapshotUnderLoadTest {
       }
 
       assertThat(sites.term()).isEqualTo(term);
-      assertThat(caughtUp).as("caught up after %d snapshots", snapshots).isEqualTo(catchesUp);
-      assertThat(snapshots).isEqualTo(catchesUp ? 1 : 3);
-      // Without load, the follower always catches up.
+      assertThat(caughtUp).as("caught up after %d snapshots", snapshots).isTrue();
+      assertThat(snapshots).isEqualTo(expectedSnapshots);
+      assertThat(small).isNotEmpty().hasOnlyElementsOfType(RaftActor.Committed.class);
+      assertThat(large.stream().anyMatch(RaftActor.Overloaded.class::isInstance))
+          .as("large writes were slowed")
+          .isEqualTo(expectedSnapshots > 1);
       sites.settle();
     }
   }
