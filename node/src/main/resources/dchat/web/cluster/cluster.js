@@ -31,7 +31,7 @@ export function ClusterPage({ model, actions }) {
     playable && h('p', { class: 'dare' },
       h('button', { class: 'main', disabled: !leader, onClick: () => actions.demo('kill/leader') },
         'Kill the leader'),
-      h('span', { 'aria-live': 'polite' }, demo.notice || 'and keep typing. No message gets lost.')),
+      h('span', { 'aria-live': 'polite' }, demo?.notice || 'and keep typing. No message gets lost.')),
     h('table', { class: 'log' },
       h('caption', null, 'The newest entries on each node'),
       h('tbody', null, watch.nodes.map((node) =>
