@@ -5,9 +5,13 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The packaged node of version 0.3.0, from {@code -Ddchat.old.jar=FILE}. */
+/** The packaged nodes of earlier releases. */
 public final class OldJar {
+  /** Version 0.3.0, whose tables need migrations. */
   public static final Path PATH = Path.of(System.getProperty("dchat.old.jar", ""));
+
+  /** The last release, 0.4.0. */
+  public static final Path PREVIOUS = Path.of(System.getProperty("dchat.previous.jar", ""));
 
   private OldJar() {}
 

@@ -1,10 +1,12 @@
 package dchat.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dchat.compat.OldJar;
 import dchat.process.NodeProcess.Message;
 import java.io.File;
+import java.nio.file.Files;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -14,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Upgrades a cluster from the last release, 0.3.0, to this version under load, node by node. Needs
- * the packaged node of that release: {@code mvn -pl node verify -Dtest=RollingUpgradeTest
+ * Upgrades a cluster to this version under load, node by node: from the last release, {@code
+ * -Ddchat.previous.jar=FILE}, and from 0.3.0, whose tables need migrations, {@code
  * -Ddchat.old.jar=FILE}.
  */
 @Tag("processes")
@@ -50,21 +51,17 @@ class RollingUpgradeTest {
   @RegisterExtension
   final ProcessCluster large = new ProcessCluster(3, ApiClient.ADMIN_TOKEN_SETTING);
 
-  @BeforeAll
-  static void needsAnOlderVersion() {
-    OldJar.assumePresent(RollingUpgradeTest.class);
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void a_rolling_upgrade_loses_no_message_and_disturbs_no_client(boolean leaderFirst)
       throws Exception {
+    assumeTrue(Files.isRegularFile(OldJar.PREVIOUS), "no last release: -Ddchat.previous.jar=FILE");
     List<NodeProcess> members = cluster.nodes().subList(0, 3);
     String peers =
         String.join(
             ",", members.stream().map(node -> node.id() + "=" + node.raftAddress()).toList());
     for (NodeProcess node : members) {
-      node.useJar(OldJar.PATH);
+      node.useJar(OldJar.PREVIOUS);
       node.start(peers);
     }
     members.forEach(cluster::awaitReady);
@@ -95,6 +92,7 @@ class RollingUpgradeTest {
 
   @Test
   void a_node_that_is_killed_while_it_migrates_ends_with_the_same_tables() throws Exception {
+    OldJar.assumePresent(RollingUpgradeTest.class);
     large.nodes().forEach(node -> node.useJar(OldJar.PATH));
     large.startAll();
     var admin = new ApiClient(large.http(), ApiClient.ADMIN_TOKEN);
