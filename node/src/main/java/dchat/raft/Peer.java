@@ -291,6 +291,7 @@ final class Peer {
       probeFrom(matchIndex + 1);
     }
     if (mode == Mode.SNAPSHOT) {
+      pace.onTick();
       sendSnapshot();
     }
     // Entries prove as well as a heartbeat that the leader is alive.

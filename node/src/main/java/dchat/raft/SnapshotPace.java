@@ -1,5 +1,6 @@
 package dchat.raft;
 
+import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
@@ -7,13 +8,21 @@ import java.util.function.LongSupplier;
  * written during a transfer than the leader keeps in its log for peers.
  *
  * <p>A first snapshot never limits writes. During one that follows directly, a budget grows at a
- * rate that fits into the log if this transfer takes up to 1.5 times as long as the last. Writes
- * therefore never stop, and after twice that time the limit ends. Used only on the RaftActor's
- * thread.
+ * rate that fits into the log if this transfer takes up to 1.5 times as long as the last. After
+ * twice that time the limit ends. Used only on the RaftActor's thread.
  */
 final class SnapshotPace {
-  /** A command needs a budget of this many times its size, so small ones pass before large ones. */
+  /**
+   * Smaller commands are all treated alike, and the budget grows only at a tick. So in a batch of
+   * messages, none overtakes one that was refused.
+   */
+  private static final int LARGE_BYTES = 64 * 1024;
+
+  /** A large command needs this many times its size, which leaves room for small ones. */
   private static final int HEADROOM = 4;
+
+  /** With the default log size, this leaves writes at least 36 KiB/s. */
+  private static final long LONGEST_NANOS = Duration.ofMinutes(10).toNanos();
 
   private final long keptBytes;
   private final LongSupplier nanos;
@@ -21,7 +30,8 @@ final class SnapshotPace {
   private long beganNanos;
   private long endedNanos;
   private long lastDurationNanos;
-  private boolean repeated;
+  private boolean limited;
+  private double progress;
   private long writtenBytes;
 
   SnapshotPace(long keptBytes, LongSupplier nanos) {
@@ -29,18 +39,30 @@ final class SnapshotPace {
     this.nanos = nanos;
   }
 
+  /**
+   * A transfer that starts over late isn't limited, so a failing peer can't slow writes for long.
+   */
   void transferBegan() {
     transferring = true;
     beganNanos = nanos.getAsLong();
-    repeated = lastDurationNanos > 0 && beganNanos - endedNanos < lastDurationNanos;
+    limited = lastDurationNanos > 0 && beganNanos - endedNanos < lastDurationNanos;
+    progress = 0;
     writtenBytes = 0;
   }
 
   void transferEnded() {
     if (transferring) {
       transferring = false;
+      limited = false;
       endedNanos = nanos.getAsLong();
-      lastDurationNanos = endedNanos - beganNanos;
+      lastDurationNanos = Math.min(endedNanos - beganNanos, LONGEST_NANOS);
+    }
+  }
+
+  void onTick() {
+    if (limited) {
+      progress = (double) (nanos.getAsLong() - beganNanos) / lastDurationNanos;
+      limited = progress <= 2;
     }
   }
 
@@ -50,12 +72,8 @@ final class SnapshotPace {
 
   /** Returns whether a command of this size may be appended now. */
   boolean allows(int bytes) {
-    if (!transferring || !repeated) {
-      return true;
-    }
-    double progress = (double) (nanos.getAsLong() - beganNanos) / lastDurationNanos;
+    long needed = bytes < LARGE_BYTES ? 0 : (long) HEADROOM * bytes;
     // The last quarter is left for the entries that the log keeps anyway.
-    double budget = keptBytes * (0.25 + progress / 3);
-    return progress > 2 || writtenBytes + (long) HEADROOM * bytes <= budget;
+    return !limited || writtenBytes + needed <= keptBytes * (0.25 + progress / 3);
   }
 }

@@ -50,7 +50,9 @@ class SnapshotUnderLoadTest {
       var small = new ArrayList<RaftActor.ProposeReply>();
       var large = new ArrayList<RaftActor.ProposeReply>();
       for (int i = 0; i < 4_000 && snapshots < 3 && !caughtUp; i++) {
-        sites.propose(sites.leader(), MIB / 2, reply -> large.add(reply.orElseThrow()));
+        if (i % 2 == 0) {
+          sites.propose(sites.leader(), MIB, reply -> large.add(reply.orElseThrow()));
+        }
         sites.propose(sites.leader(), MIB / 500, reply -> small.add(reply.orElseThrow()));
         sites.runFor(Duration.ofMillis(250));
         long now = follower.state().lastAppliedIndex();

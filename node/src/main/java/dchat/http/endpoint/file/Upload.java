@@ -245,15 +245,17 @@ final class Upload {
                       throw Proposals.upgradeUnderWay(reason).asException();
                   default -> {
                     if (deadlineNanos - System.nanoTime() <= 0) {
-                      throw Problem.of(
-                              ProblemType.NO_QUORUM,
-                              "No majority could store the file. Continue it later.")
-                          .with("Retry-After", "1")
-                          .asException();
+                      throw gaveUp(outcome).with("Retry-After", "1").asException();
                     }
                     yield after(AGAIN_AFTER_NANOS, command)
                         .thenCompose(again -> propose(again, deadlineNanos));
                   }
                 });
+  }
+
+  private static Problem gaveUp(Outcome last) {
+    return last instanceof Outcome.Overloaded(String reason)
+        ? Problem.of(ProblemType.OVERLOADED, reason + " Continue the file later.")
+        : Problem.of(ProblemType.NO_QUORUM, "No majority could store the file. Continue it later.");
   }
 }
