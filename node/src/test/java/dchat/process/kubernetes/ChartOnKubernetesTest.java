@@ -1,6 +1,5 @@
 package dchat.process.kubernetes;
 
-import static dchat.process.kubernetes.Installation.IN_TIME;
 import static dchat.process.kubernetes.Installation.awaitEqual;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -101,7 +100,7 @@ class ChartOnKubernetesTest {
     chat.awaitMembers(chat.pods(2));
 
     // One of the first pods joins if it isn't a member.
-    cluster.run("kubectl delete pvc/data-chat-2 pod/chat-2" + IN_TIME);
+    chat.replaceWithItsVolume("chat-2");
     chat.awaitVoters(3);
   }
 
@@ -277,7 +276,7 @@ class ChartOnKubernetesTest {
 
   private void loseVolume() {
     String volume = chat.get("pvc/data-chat-1", ".spec.volumeName");
-    cluster.run("kubectl delete pvc/data-chat-1 pod/chat-1" + IN_TIME);
+    chat.replaceWithItsVolume("chat-1");
     chat.awaitVoters(3);
     assertThat(chat.get("pvc/data-chat-1", ".spec.volumeName")).isNotEqualTo(volume);
   }

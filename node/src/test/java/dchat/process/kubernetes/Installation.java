@@ -20,7 +20,11 @@ import java.util.stream.IntStream;
 record Installation(Kubernetes cluster, String namespace, String name) {
   static final String IN_TIME = " --timeout=" + Kubernetes.TIMEOUT.toSeconds() + "s";
 
-  static final String JVM_OPTIONS = String.join(" ", NodeJar.SHORT_LIVED) + " -XX:+UseSerialGC";
+  /** Starting pods stall the others for longer than the default election timeout. */
+  static final String JVM_OPTIONS =
+      String.join(" ", NodeJar.SHORT_LIVED)
+          + " -XX:+UseSerialGC -Ddchat.raft.heartbeat-interval=250ms"
+          + " -Ddchat.raft.election-timeout.min=2s -Ddchat.raft.election-timeout.max=3s";
 
   /** All pods must fit on one machine with two cores. */
   private static final String VALUES =
@@ -150,6 +154,25 @@ record Installation(Kubernetes cluster, String namespace, String name) {
       assertThat(actual.get()).as(late.getMessage()).isEqualTo(expected);
       throw late;
     }
+  }
+
+  /**
+   * Deletes a pod and its claim, and waits for their successors. kubectl's own wait can miss the
+   * deletion, because the StatefulSet creates them again at once with the same names.
+   */
+  void replaceWithItsVolume(String pod) {
+    String both = "pvc/data-%s pod/%1$s".formatted(pod);
+    String ids = "kubectl get " + both + " --ignore-not-found -o 'jsonpath={..metadata.uid}'";
+    List<String> before = List.of(cluster.run(ids).strip().split(" "));
+    assertThat(before).hasSize(2);
+    cluster.run("kubectl delete --wait=false " + both);
+    Await.until(
+        both + " are replaced",
+        Kubernetes.TIMEOUT,
+        () -> {
+          List<String> now = List.of(cluster.run(ids).strip().split(" "));
+          return now.size() == 2 && now.stream().noneMatch(before::contains);
+        });
   }
 
   /** Asks to evict a pod, as draining its machine does. */
