@@ -48,6 +48,10 @@ final class Prompts {
     if (typed.equals("/quit")) {
       return Step.of(model, new Cmd.Quit());
     }
+    Optional<Step> ofTheDemo = Slash.command(typed).flatMap(t -> SlashCommands.extra(cleared, t));
+    if (ofTheDemo.isPresent()) {
+      return ofTheDemo.get();
+    }
     if (!Names.isValid(typed)) {
       String problem = typed.isEmpty() ? "" : "letters, digits, . _ - only, at most 32";
       return Step.of(model.mode(new Mode.Naming(problem)));

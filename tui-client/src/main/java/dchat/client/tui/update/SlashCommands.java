@@ -250,12 +250,16 @@ final class SlashCommands {
     return Optional.ofNullable(handlers.get(parts[0]))
         .filter(handler -> !(name.equals("pause") && isForANode))
         .map(handler -> handler.run(model, argument))
-        .or(
-            () ->
-                model.extras().stream()
-                    .filter(extra -> extra.name().equals(name))
-                    .findFirst()
-                    .map(extra -> Step.of(model, new Cmd.Extra(name, argument))));
+        .or(() -> extra(model, text));
+  }
+
+  /** Runs a command of the surrounding program, such as the demo. These need no name. */
+  static Optional<Step> extra(Model model, String text) {
+    String[] parts = (text.strip() + " ").split("\\s+", 2);
+    return model.extras().stream()
+        .filter(extra -> parts[0].equals("/" + extra.name()))
+        .findFirst()
+        .map(extra -> Step.of(model, new Cmd.Extra(extra.name(), parts[1].strip())));
   }
 
   private static Handler local(BiFunction<Model, String, Model> change) {

@@ -13,10 +13,29 @@ import org.junit.jupiter.api.Test;
 class DemoSlashCommandsTest {
   @Test
   void pause_freezes_a_node_if_it_names_one_and_otherwise_pauses_notifications() {
-    var client = new TestClient(Optional.of("ann"), 80, 24);
+    TestClient client = demo(Optional.of("ann"));
+
+    client.connect().enter("/pause leader").enter("/pause node2").enter("/pause 1h");
+
+    assertThat(client.requested(Cmd.Extra.class))
+        .containsExactly(new Cmd.Extra("pause", "leader"), new Cmd.Extra("pause", "node2"));
+  }
+
+  @Test
+  void a_command_works_while_the_first_screen_still_asks_for_a_name() {
+    TestClient client = demo(Optional.empty());
+
+    client.enter("/pause leader").enter("ann");
+
+    assertThat(client.requested(Cmd.Extra.class)).containsExactly(new Cmd.Extra("pause", "leader"));
+    assertThat(client.model.me()).contains("ann");
+  }
+
+  private static TestClient demo(Optional<String> name) {
+    var client = new TestClient(name, 80, 24);
     client.model =
         Model.start(
-            Optional.of("ann"),
+            name,
             Optional.empty(),
             Optional.empty(),
             client.model.ui().settings(),
@@ -24,10 +43,6 @@ class DemoSlashCommandsTest {
             80,
             24,
             TestClient.START);
-
-    client.connect().enter("/pause leader").enter("/pause node2").enter("/pause 1h");
-
-    assertThat(client.requested(Cmd.Extra.class))
-        .containsExactly(new Cmd.Extra("pause", "leader"), new Cmd.Extra("pause", "node2"));
+    return client;
   }
 }
