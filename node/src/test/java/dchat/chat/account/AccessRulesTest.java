@@ -25,8 +25,10 @@ import dchat.chat.command.ModerationCommand.Lift;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Origin;
+import dchat.chat.command.PeopleCommand.SetDeactivated;
 import dchat.chat.command.Restriction.Kind;
 import dchat.chat.command.Restriction.Subject;
+import dchat.chat.command.RetentionCommand.CleanUp;
 import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand.AddToRoom;
 import dchat.chat.command.RoomCommand.ChangeRoom;
@@ -34,6 +36,8 @@ import dchat.chat.command.RoomCommand.RemoveFromRoom;
 import dchat.chat.command.RoomCommand.SetTopic;
 import dchat.chat.command.SessionRef;
 import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -137,7 +141,74 @@ class AccessRulesTest {
     assertThat(node.chat.accounts().withId(bob).orElseThrow().failures()).isEqualTo(1);
   }
 
+  @Test
+  void if_only_owners_may_use_passwords_nobody_else_gets_in_with_one() {
+    people.accepted(new AllowReset(people.by("olga"), bob, "earlier", HOUR));
+    policy("passwords", "owners");
+
+    assertAnswer("passwords-off", () -> signIn(bob, Optional.empty()));
+    assertAnswer("passwords-off", () -> register("carl", "code"));
+    assertAnswer("passwords-off", () -> changePassword(passwordIndex(bob)));
+    assertAnswer("passwords-off", () -> reset("earlier"));
+    assertAnswer("passwords-off", () -> new AllowReset(people.by("olga"), bob, "code", HOUR));
+    assertAnswer("ok", () -> signIn(people.account("olga"), Optional.empty()));
+  }
+
+  @Test
+  void nobody_invites_while_registration_is_closed() {
+    policy("registration", "closed");
+
+    assertAnswer("registration-closed", () -> new Invite(people.by("olga"), "code", 1, HOUR));
+  }
+
+  // --- deactivation
+
+  @Test
+  void a_deactivated_account_has_no_way_in() {
+    people.accepted(people.makePrivate("rita", "plans"));
+    people.accepted(new AllowReset(people.by("olga"), bob, "earlier", HOUR));
+    people.accepted(new SetDeactivated(people.by("olga"), bob, true));
+
+    assertAnswer("session-ended", () -> new KeepAlive(people.session("bob")));
+    assertAnswer("deactivated", () -> signIn(bob, Optional.empty()));
+    assertAnswer("bad-credentials", () -> reset("earlier"));
+    assertAnswer("account-deactivated", () -> new AllowReset(people.by("olga"), bob, "new", HOUR));
+    assertAnswer("account-deactivated", () -> new AddToRoom(people.by("rita"), "plans", bob));
+  }
+
+  @Test
+  void the_invitations_of_a_deactivated_moderator_end() {
+    policy("registration", "invite");
+    people.accepted(new SetRole(people.by("olga"), bob, Role.MODERATOR));
+    people.accepted(new Invite(people.by("bob"), "code", 1, HOUR));
+    people.accepted(new SetDeactivated(people.by("olga"), bob, true));
+
+    assertAnswer("invitation-invalid", () -> register("carl", "code"));
+  }
+
+  @Test
+  void a_deactivated_owner_does_not_count_as_another_owner() {
+    people.accepted(new SetRole(people.by("olga"), bob, Role.OWNER));
+    people.accepted(new SetDeactivated(people.by("olga"), bob, true));
+    long olga = people.account("olga");
+
+    assertAnswer("last-owner", () -> new SetRole(ADMINISTRATOR, olga, Role.MEMBER));
+    assertAnswer("last-owner", () -> new SetDeactivated(ADMINISTRATOR, olga, true));
+  }
+
   // --- sessions and bots
+
+  @Test
+  void the_audit_log_names_a_bot_whose_maker_was_deactivated() throws SQLException {
+    people.accepted(new SetRole(people.by("olga"), bob, Role.OWNER));
+    long bot = people.accepted(addBot("pinger", "token"));
+    people.accepted(new SetDeactivated(people.by("bob"), people.account("olga"), true));
+    node.reopen();
+    people.apply(new CleanUp());
+
+    assertThat(node.rows("chat_audit")).anyMatch(row -> row.matches(".*bot-exposed.*pinger.*"));
+    assertThat(node.chat.view().moderation().role(bot)).isEqualTo(Role.BOT);
+  }
 
   @Test
   void ending_a_session_or_signing_out_leaves_the_other_sessions() {
@@ -210,7 +281,44 @@ class AccessRulesTest {
     assertAnswer("unknown-room", () -> banFromPlans("bob", Subject.guest("troll")));
   }
 
+  @Test
+  void a_ban_in_a_renamed_room_outlasts_one_with_the_same_id_in_its_successor() {
+    Subject banned = Subject.account(bob, "bob");
+    Supplier<LogCommand> ban =
+        () -> new Restrict(ADMINISTRATOR, "ban", Kind.BAN, banned, Optional.of("plans"), "", 0);
+    people.accepted(ban.get());
+    people.accepted(changePlans(OptionalInt.empty(), Optional.of("ideas"), Optional.empty()));
+    people.accepted(people.create("rita", "plans"));
+    people.accepted(ban.get());
+
+    assertAnswer("banned", () -> people.post("bob", "ideas", "hi"));
+    assertAnswer("banned", () -> people.post("bob", "plans", "hi"));
+  }
+
+  @Test
+  void lifting_a_ban_readmits_only_whom_it_had_removed_from_the_private_room() {
+    long carl = people.join("carl").account();
+    people.accepted(people.makePrivate("rita", "plans"));
+    people.accepted(new AddToRoom(people.by("rita"), "plans", bob));
+    for (Subject subject : List.of(Subject.account(bob, "bob"), Subject.account(carl, "carl"))) {
+      Origin rita = people.by("rita");
+      people.accepted(new Restrict(rita, "ban", Kind.BAN, subject, Optional.of("plans"), "", 0));
+      people.accepted(new Lift(rita, "ban"));
+    }
+
+    assertAnswer("ok", () -> people.post("bob", "plans", "hi"));
+    assertAnswer("unknown-room", () -> people.post("carl", "plans", "hi"));
+  }
+
   // --- rooms
+
+  @Test
+  void a_stranger_cannot_take_the_former_name_of_a_private_room() {
+    people.accepted(people.makePrivate("rita", "plans"));
+    people.accepted(changePlans(OptionalInt.empty(), Optional.of("ideas"), Optional.empty()));
+
+    assertAnswer("name-taken", () -> people.create("bob", "plans"));
+  }
 
   @Test
   void a_banned_writer_is_left_out_when_the_room_becomes_private() {
