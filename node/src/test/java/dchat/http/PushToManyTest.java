@@ -49,6 +49,7 @@ class PushToManyTest extends HttpTest {
           Duration.ofNanos(System.nanoTime() - begun).toMillis(),
           cpuTime().minus(cpuBefore).toMillis());
 
+      Await.until("one hangs", Duration.ofMinutes(1), () -> !hanging.received.isEmpty());
       assertThat(hanging.received).as("most still wait").hasSizeBetween(1, AT_HANGING_SERVICE - 1);
       assertThat(working.received.stream().map(FakePushService.Received::device).distinct())
           .hasSize(PEOPLE);

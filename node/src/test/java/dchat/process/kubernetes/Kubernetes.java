@@ -122,7 +122,8 @@ final class Kubernetes implements AutoCloseable {
       step.run();
     } catch (Exception | AssertionError e) {
       System.out.printf("kubernetes: %s failed: %s%n%s%n", name, e, diagnosis());
-      throw e;
+      // Summaries of a run show only the message.
+      throw new AssertionError("%s failed: %s%n%s".formatted(name, e, unreadyPods()), e);
     }
     System.out.printf(
         "kubernetes: %s, %d s%n", name, Duration.ofNanos(System.nanoTime() - start).toSeconds());
@@ -130,6 +131,20 @@ final class Kubernetes implements AutoCloseable {
 
   interface Step {
     void run() throws Exception;
+  }
+
+  private String unreadyPods() {
+    String commands =
+        """
+        set +e
+        exec 2>&1
+        kubectl get pods
+        for pod in $(kubectl get pods --no-headers | awk '$2 ~ /^0/ && $3 != "Completed" { print $1 }'); do
+          kubectl get events --field-selector involvedObject.name="$pod" | tail -n 4
+          kubectl logs "$pod" --tail=12 | sed 's/.*"formattedMessage"://'
+        done | cut -c -300
+        """;
+    return attempt(commands).output();
   }
 
   private String diagnosis() {
