@@ -8,6 +8,7 @@ import dchat.chat.People;
 import dchat.chat.command.AccountCommand;
 import dchat.chat.command.AccountCommand.AddBot;
 import dchat.chat.command.AccountCommand.AllowReset;
+import dchat.chat.command.AccountCommand.ApproveDevice;
 import dchat.chat.command.AccountCommand.ChangePassword;
 import dchat.chat.command.AccountCommand.DeleteAccount;
 import dchat.chat.command.AccountCommand.EndSession;
@@ -25,7 +26,11 @@ import dchat.chat.command.ModerationCommand.Lift;
 import dchat.chat.command.ModerationCommand.Restrict;
 import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Origin;
+import dchat.chat.command.PeopleCommand.DeleteGroup;
 import dchat.chat.command.PeopleCommand.SetDeactivated;
+import dchat.chat.command.PeopleCommand.SetGroup;
+import dchat.chat.command.PeopleCommand.SetStatus;
+import dchat.chat.command.Posters;
 import dchat.chat.command.Restriction.Kind;
 import dchat.chat.command.Restriction.Subject;
 import dchat.chat.command.RetentionCommand.CleanUp;
@@ -33,19 +38,26 @@ import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand.AddToRoom;
 import dchat.chat.command.RoomCommand.ChangeRoom;
 import dchat.chat.command.RoomCommand.RemoveFromRoom;
+import dchat.chat.command.RoomCommand.SetPosting;
 import dchat.chat.command.RoomCommand.SetTopic;
 import dchat.chat.command.SessionRef;
+import dchat.chat.command.WebhookCommand.AddHook;
+import dchat.chat.conversation.Room;
+import dchat.chat.event.PersonalEvent;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The rules that end or limit someone's access, before and after a restart. Olga owns the chat, and
@@ -196,7 +208,84 @@ class AccessRulesTest {
     assertAnswer("last-owner", () -> new SetDeactivated(ADMINISTRATOR, olga, true));
   }
 
+  @Test
+  void deactivation_tells_open_streams_to_check_their_sessions() {
+    long index = people.accepted(new SetDeactivated(people.by("olga"), bob, true));
+
+    assertThat(node.events).contains(new PersonalEvent.SessionsChanged(index, bob));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void reactivation_gives_back_no_room_about_which_the_members_have_decided(boolean removed) {
+    long rita = people.account("rita");
+    long carl = people.join("carl").account();
+    people.accepted(people.makePrivate("rita", "plans"));
+    people.accepted(new AddToRoom(people.by("rita"), "plans", bob));
+    people.accepted(new AddToRoom(people.by("rita"), "plans", carl));
+    people.accepted(new SetDeactivated(people.by("olga"), rita, true));
+    people.accepted(
+        removed ? new RemoveFromRoom(people.by("bob"), "plans", rita) : givePlans("bob", carl));
+
+    people.accepted(new SetDeactivated(people.by("olga"), rita, false));
+
+    assertThat(plans().isOwnedBy(removed ? bob : carl)).isTrue();
+  }
+
+  @Test
+  void a_private_room_goes_only_to_an_active_member() {
+    people.accepted(people.makePrivate("rita", "plans"));
+    assertAnswer("unknown-account", () -> givePlans("rita", bob));
+
+    people.accepted(new AddToRoom(people.by("rita"), "plans", bob));
+    people.accepted(new SetDeactivated(people.by("olga"), bob, true));
+    assertAnswer("account-deactivated", () -> givePlans("rita", bob));
+  }
+
+  // --- statuses, groups and webhooks
+
+  @Test
+  void only_moderators_remove_the_status_of_another_person() {
+    people.accepted(new SetStatus(people.by("bob"), bob, "away", OptionalLong.empty()));
+
+    assertAnswer(
+        "not-allowed", () -> new SetStatus(people.by("rita"), bob, "", OptionalLong.empty()));
+    assertAnswer("ok", () -> new SetStatus(people.by("olga"), bob, "", OptionalLong.empty()));
+  }
+
+  @Test
+  void a_new_group_does_not_inherit_the_right_to_post_from_a_deleted_one() {
+    people.accepted(new SetGroup(people.by("olga"), "editors", List.of(people.account("rita"))));
+    var posters = Optional.of(new Posters(List.of(), List.of("editors")));
+    people.accepted(new SetPosting(people.by("rita"), "plans", true, posters));
+    people.accepted(new DeleteGroup(people.by("olga"), "editors"));
+    people.accepted(new SetGroup(people.by("olga"), "editors", List.of(bob)));
+
+    assertAnswer("posting-restricted", () -> people.post("bob", "plans", "hi"));
+  }
+
+  @Test
+  void a_webhook_stops_with_the_access_of_whoever_got_its_token_last() {
+    people.accepted(new SetRole(people.by("olga"), bob, Role.MODERATOR));
+    people.accepted(new AddHook(people.by("olga"), "id", "ci", "plans", "one", Optional.empty()));
+    people.accepted(new AddHook(people.by("bob"), "id", "ci", "plans", "two", Optional.empty()));
+
+    people.accepted(new SetDeactivated(people.by("olga"), bob, true));
+
+    assertThat(node.chat.view().moderation().hook("ci").orElseThrow().isStopped()).isTrue();
+  }
+
   // --- sessions and bots
+
+  @Test
+  void a_late_copy_of_an_approval_does_not_bring_back_the_device() {
+    policy("sessions", "many");
+    var approval = new ApproveDevice(people.by("bob"), "code", "tablet", "10.0.0.3", false);
+    long session = people.accepted(approval);
+    people.accepted(new EndSession(people.by("bob"), session));
+
+    assertAnswer("unknown-code", () -> approval);
+  }
 
   @Test
   void the_audit_log_names_a_bot_whose_maker_was_deactivated() throws SQLException {
@@ -311,6 +400,19 @@ class AccessRulesTest {
   }
 
   // --- rooms
+
+  @Test
+  void a_muted_owner_cannot_rename_the_room_and_nobody_can_take_the_name_of_another() {
+    people.accepted(people.create("bob", "ideas"));
+    assertAnswer(
+        "room-exists",
+        () -> changePlans(OptionalInt.empty(), Optional.of("ideas"), Optional.empty()));
+
+    Subject rita = Subject.account(people.account("rita"), "rita");
+    people.accepted(restrict(ADMINISTRATOR, "mute", Kind.MUTE, rita));
+    assertAnswer(
+        "muted", () -> changePlans(OptionalInt.empty(), Optional.of("rude"), Optional.empty()));
+  }
 
   @Test
   void a_stranger_cannot_take_the_former_name_of_a_private_room() {
@@ -445,6 +547,20 @@ class AccessRulesTest {
 
   private LogCommand banFromPlans(String by, Subject subject) {
     return new Restrict(people.by(by), people.id(), Kind.BAN, subject, Optional.of("plans"), "", 0);
+  }
+
+  private Room plans() {
+    return node.chat.view().room("plans").orElseThrow();
+  }
+
+  private LogCommand givePlans(String by, long to) {
+    return new ChangeRoom(
+        people.by(by),
+        "plans",
+        Optional.empty(),
+        OptionalInt.empty(),
+        Optional.empty(),
+        Optional.of(to));
   }
 
   private LogCommand changePlans(
