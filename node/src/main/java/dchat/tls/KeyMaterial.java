@@ -208,7 +208,8 @@ record KeyMaterial(
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
     store.setKeyEntry("own", key, password, chain.toArray(X509Certificate[]::new));
-    KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
+    // "PKIX" would decrypt the key again for each handshake, which costs far more than the rest.
+    KeyManagerFactory factory = KeyManagerFactory.getInstance("SunX509");
     factory.init(store, password);
     for (KeyManager manager : factory.getKeyManagers()) {
       if (manager instanceof X509ExtendedKeyManager keys) {
