@@ -41,6 +41,7 @@
     <jdbi.version>3.55.0</jdbi.version>
     <jackson.version>2.21.9</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
+    <acme4j.version>4.0.0</acme4j.version>
     <nimbus.version>11.39</nimbus.version>
     <logback.version>1.5.38</logback.version>
     <kubernetes-client.version>27.0.0</kubernetes-client.version>
@@ -214,6 +215,16 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.shredzone.acme4j</groupId>
+        <artifactId>acme4j-client</artifactId>
+        <version>${acme4j.version}</version>
       </dependency>
       <dependency>
         <groupId>com.nimbusds</groupId>

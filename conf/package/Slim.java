@@ -22,14 +22,15 @@ final class Slim {
   private static final Pattern UNUSED_JAR = Pattern.compile("(scala-reflect|jspecify).*");
 
   /**
-   * Native code for other systems; Bouncy Castle's providers, because only its password hash and
-   * its certificates are used; signatures, which no longer fit; classes for other Java versions.
+   * Native code for other systems; Bouncy Castle's providers, because only its password hash, its
+   * certificates and its certificate requests are used; signatures, which no longer fit; classes
+   * for other Java versions.
    */
   private static final Pattern UNUSED_ENTRY =
       Pattern.compile(
           "org/sqlite/native/(?!Linux/x86_64/).*"
               + "|net/jpountz/util/(?!linux/amd64/)[^/]+/.*"
-              + "|org/bouncycastle/(pqc|jce|jcajce|x509|i18n|ldap)/.*"
+              + "|org/bouncycastle/(pqc|jce/provider|jcajce/provider|x509|i18n|ldap)/.*"
               + "|META-INF/(versions|proguard|native-image)/.*"
               // The browser client finds its library's version there, and SQLite's licences stay.
               + "|META-INF/maven/(?!org\\.webjars|.*/LICENSE).*"

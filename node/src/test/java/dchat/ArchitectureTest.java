@@ -51,6 +51,7 @@ class ArchitectureTest {
           "dchat.http.endpoint",
           "dchat.http.api",
           "dchat.http.message",
+          "dchat.acme",
           "dchat.health",
           "dchat.service",
           "dchat.presence",

@@ -30,7 +30,7 @@ final class Findings {
 
   private final Map<String, Long> foundSince = new HashMap<>();
 
-  Findings(Periods periods, SingleSignOn sso) {
+  Findings(Periods periods, SingleSignOn sso, NameChecks.Reports names) {
     this.periods = periods;
     checks =
         List.of(
@@ -40,6 +40,9 @@ final class Findings {
             new NodeChecks.Differs(),
             new NodeChecks.Disk(),
             new NodeChecks.Certificates(),
+            new NameChecks.Renewal(names),
+            new NameChecks.Unnamed(names),
+            new NameChecks.Records(names),
             new SsoCheck(sso),
             new NodeChecks.Repaired(),
             new ClusterChecks.Backup());

@@ -65,7 +65,7 @@ public final class HealthWatch {
     this.machine = machine;
     periods = new Periods(absence);
     seen = new Observations(periods, services.consensus().status());
-    findings = new Findings(periods, services.sso());
+    findings = new Findings(periods, services.sso(), services.names()::of);
   }
 
   /** Returns the pause between two calls of {@link #look}. */
@@ -103,18 +103,12 @@ public final class HealthWatch {
       lastMachine = machine.get();
       RaftStatus status = services.consensus().status();
       record(status);
-      status.membership().othersThan(status.self()).stream()
-          .filter(member -> isUpgraded() && (!member.isObserver() || !isObserver(status)))
-          .forEach(this::ask);
+      services.peers().reachable().stream().filter(member -> isUpgraded()).forEach(this::ask);
       decide(status, HealthRecord.read(services.history()));
     } catch (RuntimeException e) {
       // The database may be away for a moment. Other parts of the node report that.
       LOG.debug("can't check the cluster's health", e);
     }
-  }
-
-  private static boolean isObserver(RaftStatus status) {
-    return status.membership().find(status.self()).filter(Member::isObserver).isPresent();
   }
 
   /** Time is counted in rounds, so a node that was frozen doesn't take the others for absent. */

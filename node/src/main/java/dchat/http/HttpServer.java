@@ -41,29 +41,33 @@ import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import scala.concurrent.duration.FiniteDuration;
 
 /** The node's HTTP interface: listens for clients, and stops without cutting off responses. */
 public final class HttpServer {
+  private static final Logger LOG = LoggerFactory.getLogger(HttpServer.class);
+
   /**
    * Added to the longest time a command may take, so that the command's own response comes first.
    */
   private static final Duration REQUEST_TIMEOUT_MARGIN = Duration.ofSeconds(5);
 
   private final HttpListener listener;
-  private final Tcp.ServerBinding binding;
+  private final List<Tcp.ServerBinding> bindings;
   private final ClusterEvents clusterEvents;
   private final List<Cancellable> tasks;
   private final AtomicBoolean stopping;
 
   private HttpServer(
       HttpListener listener,
-      Tcp.ServerBinding binding,
+      List<Tcp.ServerBinding> bindings,
       ClusterEvents clusterEvents,
       List<Cancellable> tasks,
       AtomicBoolean stopping) {
     this.listener = listener;
-    this.binding = binding;
+    this.bindings = bindings;
     this.clusterEvents = clusterEvents;
     this.tasks = tasks;
     this.stopping = stopping;
@@ -113,7 +117,8 @@ public final class HttpServer {
     HttpSettings settings = setup.settings();
     Services services = setup.services();
     Executor blocking = blocking(system);
-    var sites = new Sites(settings, services.consensus()::status, blocking);
+    var sites =
+        new Sites(settings, services.consensus()::status, services.names()::origins, blocking);
     var hangs = new HangGuard(System::nanoTime);
     var bans = new AddressBans(settings, services, setup.adminToken(), blocking);
     var api =
@@ -132,6 +137,7 @@ public final class HttpServer {
             services.consensus()::status,
             services.chat(),
             setup.watch()::isAtRisk,
+            services.names()::urls,
             settings.events().heartbeatInterval());
     var stopping = new AtomicBoolean();
     var web = new WebEndpoint(context, sites, setup.tls().isPresent());
@@ -150,8 +156,9 @@ public final class HttpServer {
     return sites
         .ready()
         .thenCompose(ready -> listener.bind(settings.host(), settings.port()))
+        .thenCompose(binding -> bindFormerPort(listener, settings, binding))
         .handle(
-            (binding, failure) -> {
+            (bindings, failure) -> {
               if (failure != null) {
                 ticks.cancel();
                 clusterEvents.close();
@@ -162,10 +169,26 @@ public final class HttpServer {
               Cancellable checks = AccessChecks.start(system, services, blocking);
               return new HttpServer(
                   listener,
-                  binding,
+                  bindings,
                   clusterEvents,
                   List.of(ticks, hooks, pushes, checks),
                   stopping);
+            });
+  }
+
+  /** Returns the bindings, the main one first. The node works without its former port. */
+  private static CompletionStage<List<Tcp.ServerBinding>> bindFormerPort(
+      HttpListener listener, HttpSettings settings, Tcp.ServerBinding main) {
+    if (settings.formerPort() == 0 || settings.formerPort() == settings.port()) {
+      return CompletableFuture.completedFuture(List.of(main));
+    }
+    return listener
+        .bind(settings.host(), settings.formerPort())
+        .thenApply(former -> List.of(main, former))
+        .exceptionally(
+            failure -> {
+              LOG.warn("can't listen on dchat.http.former-port: {}", failure.toString());
+              return List.of(main);
             });
   }
 
@@ -247,7 +270,7 @@ public final class HttpServer {
 
   /** Returns the address, with the actual port if none was configured. */
   public InetSocketAddress address() {
-    return binding.localAddress();
+    return bindings.getFirst().localAddress();
   }
 
   /** Makes {@code /ready} report that the node is stopping. Other requests are still answered. */
@@ -263,8 +286,10 @@ public final class HttpServer {
   public CompletionStage<Done> stop(Duration deadline) {
     tasks.forEach(Cancellable::cancel);
     long endNanos = System.nanoTime() + deadline.toNanos();
+    bindings.stream().skip(1).forEach(Tcp.ServerBinding::unbind);
     // Event streams never end by themselves.
-    return binding
+    return bindings
+        .getFirst()
         .unbind()
         .thenCompose(
             unbound ->

@@ -1,13 +1,16 @@
 package dchat.node;
 
+import dchat.acme.AcmeSettings;
 import dchat.health.HealthWatch;
 import dchat.health.NodeReport.Certificate;
 import dchat.health.NodeReport.Machine;
 import dchat.node.config.NodeSettings;
 import dchat.service.Services;
 import dchat.storage.NodeData;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -29,9 +32,12 @@ final class HealthStart {
   }
 
   private static Machine machine(NodeData data, NodeTls tls) {
+    Optional<Path> ordered = tls.acme().map(AcmeSettings::certificate);
     List<Certificate> certificates =
         Stream.concat(tls.peers().stream(), tls.clients().stream())
             .flatMap(credentials -> credentials.expiries().entrySet().stream())
+            // A node that orders its certificate reports the failures, which come earlier.
+            .filter(one -> !ordered.equals(Optional.of(one.getKey())))
             .map(one -> new Certificate(one.getKey().toString(), one.getValue().toEpochMilli()))
             .distinct()
             .toList();

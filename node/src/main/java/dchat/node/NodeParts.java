@@ -322,6 +322,7 @@ final class NodeParts {
             settings.accounts(),
             clock,
             blocking());
+    PeerCalls peers = PeerCalls.start(context, settings.clusterName(), status, connections);
     return new Services(
         settings.clusterName(),
         consensus,
@@ -340,7 +341,8 @@ final class NodeParts {
         () -> backup(stateMachine),
         verification::status,
         verification::verify,
-        PeerCalls.start(context, settings.clusterName(), status, connections),
+        peers,
+        NamesStart.start(system, settings, tls, status, peers),
         clock);
   }
 

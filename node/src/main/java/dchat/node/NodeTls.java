@@ -1,5 +1,6 @@
 package dchat.node;
 
+import dchat.acme.AcmeSettings;
 import dchat.node.config.NodeSettings;
 import dchat.node.config.StartException.BadSettings;
 import dchat.node.setup.SetupRenewal;
@@ -18,9 +19,13 @@ import javax.net.ssl.SSLContext;
  * @param peers for connections between nodes; empty for plain TCP
  * @param clients for HTTPS; empty for plain HTTP
  * @param renewal of the certificates for peers
+ * @param acme where the certificate for the public names comes from, if the node orders it
  */
 public record NodeTls(
-    Optional<Credentials> peers, Optional<Credentials> clients, Optional<SetupRenewal> renewal) {
+    Optional<Credentials> peers,
+    Optional<Credentials> clients,
+    Optional<SetupRenewal> renewal,
+    Optional<AcmeSettings> acme) {
 
   /**
    * @throws BadSettings if files can't be used; the message is one line that names the file
@@ -50,9 +55,23 @@ public record NodeTls(
                           URI.create(settings.clientUrl()).getHost(),
                           clock,
                           named)),
-          renewal);
+          renewal,
+          acme(settings));
     } catch (TlsException | IllegalArgumentException e) {
       throw new BadSettings(e.getMessage(), e);
+    }
+  }
+
+  private static Optional<AcmeSettings> acme(NodeSettings settings) {
+    Optional<AcmeSettings> acme = AcmeSettings.from(settings.config());
+    acme.ifPresent(any -> requirePublicHost(settings, "dchat.http.acme"));
+    return acme;
+  }
+
+  private static void requirePublicHost(NodeSettings settings, String key) {
+    if (settings.clientTls().isEmpty() || settings.clients().publicHost().isEmpty()) {
+      throw new BadSettings(
+          key + " needs dchat.http.public-host, and dchat.http.tls for the node's own address");
     }
   }
 
@@ -60,11 +79,7 @@ public record NodeTls(
   private static Optional<Credentials> publicName(NodeSettings settings, InstantSource clock) {
     String key = "dchat.http.public-tls";
     Optional<TlsFiles> files = TlsFiles.pair(settings.config().getConfig(key), key);
-    if (files.isPresent()
-        && (settings.clientTls().isEmpty() || settings.clients().publicHost().isEmpty())) {
-      throw new BadSettings(
-          key + " needs dchat.http.public-host, and dchat.http.tls for the node's own address");
-    }
+    files.ifPresent(any -> requirePublicHost(settings, key));
     return files.map(
         pair ->
             Credentials.load(

@@ -8,6 +8,7 @@ import dchat.raft.PeerConnections;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.RaftStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -75,6 +76,15 @@ public final class PeerCalls {
   /** Answers the calls of one topic from now on. The handler must not block. */
   public void serve(String topic, Function<JsonNode, CompletionStage<ObjectNode>> handler) {
     handlers.put(topic, handler);
+  }
+
+  /** Returns the members that this node can call. Observers have no connection to each other. */
+  public List<Member> reachable() {
+    RaftStatus now = status.get();
+    boolean observes = now.membership().find(now.self()).filter(Member::isObserver).isPresent();
+    return now.membership().othersThan(now.self()).stream()
+        .filter(member -> !observes || !member.isObserver())
+        .toList();
   }
 
   /** Returns the member's answer, or empty if none comes in time. The call is sent once. */

@@ -45,6 +45,7 @@ import java.util.stream.Stream;
  * @param verification what comparing the replicas has shown; cheap
  * @param verify compares this node's tables with those of the others now
  * @param peers asks the other members
+ * @param names the members' public names
  * @param clock the chat's time
  */
 public record Services(
@@ -66,6 +67,7 @@ public record Services(
     Supplier<VerificationStatus> verification,
     Supplier<CompletionStage<Verdict>> verify,
     PeerCalls peers,
+    PublicNames names,
     InstantSource clock) {
 
   /** Returns whether guests can't write, to save the space that is left. */

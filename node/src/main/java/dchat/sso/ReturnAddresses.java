@@ -1,5 +1,6 @@
 package dchat.sso;
 
+import dchat.http.api.Context;
 import dchat.http.api.HttpSettings;
 import dchat.raft.cluster.RaftStatus;
 import dchat.service.OidcSettings;
@@ -19,12 +20,14 @@ final class ReturnAddresses {
   private static final Pattern ORIGIN =
       Pattern.compile("https?://([a-z0-9.-]{1,253}|\\[[0-9a-f:.]{2,45}])(:[0-9]{1,5})?");
 
+  private final Context context;
   private final HttpSettings settings;
   private final Supplier<RaftStatus> status;
 
-  ReturnAddresses(HttpSettings settings, Supplier<RaftStatus> status) {
-    this.settings = settings;
-    this.status = status;
+  ReturnAddresses(Context context) {
+    this.context = context;
+    settings = context.settings();
+    status = context.services().consensus()::status;
   }
 
   /** Returns the redirect URI for a page of this origin, or empty if it isn't the chat's. */
@@ -34,10 +37,7 @@ final class ReturnAddresses {
 
   /** Returns the members' URLs that the page's Content-Security-Policy shows to anybody. */
   List<String> reachableNodes() {
-    return status.get().membership().members().stream()
-        .filter(member -> settings.publicHost().isEmpty())
-        .flatMap(member -> member.clientUrl().stream())
-        .toList();
+    return context.urlsForPages();
   }
 
   private boolean isOwn(URI origin) {
@@ -46,6 +46,7 @@ final class ReturnAddresses {
             .flatMap(member -> member.clientUrl().flatMap(ReturnAddresses::parsed).stream())
             .toList();
     return settings.allowedHosts().contains(origin.getHost())
+        || context.services().names().origins().contains(origin.toString())
         || members.stream().anyMatch(member -> isSame(member, origin))
         || settings
             .publicHost()

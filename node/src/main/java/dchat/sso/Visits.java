@@ -55,7 +55,7 @@ final class Visits {
   Visits(Context context, OidcSettings settings) {
     services = context.services();
     this.settings = settings;
-    returnAddresses = new ReturnAddresses(context.settings(), services.consensus()::status);
+    returnAddresses = new ReturnAddresses(context);
     seal = new TokenSeal(settings);
   }
 

@@ -48,7 +48,7 @@ public final class Credentials {
   private final InstantSource clock;
 
   /** For clients that ask for another name. */
-  private final Optional<Credentials> named;
+  private volatile Optional<Credentials> named;
 
   private final RepeatedWarnings warnings = new RepeatedWarnings();
 
@@ -128,6 +128,30 @@ public final class Credentials {
       unusable = found;
     }
     warnOfExpiry();
+  }
+
+  /** Presents another certificate to clients that ask for one of its names, from now on. */
+  public synchronized void present(Credentials other) {
+    named = Optional.of(other);
+    current = make(contents);
+  }
+
+  /** Returns whether a client that trusts the certificate for one name can use the other, too. */
+  public boolean presentsOneCertificateFor(String name, String other) {
+    X509Certificate shown =
+        named
+            .map(keys -> keys.current.material().own())
+            .filter(certificate -> CertificateNames.include(certificate, name))
+            .orElse(current.material().own());
+    return CertificateNames.include(shown, name) && CertificateNames.include(shown, other);
+  }
+
+  /** Returns whether less than a third of the certificate's lifetime is left. */
+  public boolean isInLastThird() {
+    X509Certificate own = current.material().own();
+    Instant end = own.getNotAfter().toInstant();
+    Duration lifetime = Duration.between(own.getNotBefore().toInstant(), end);
+    return clock.instant().isAfter(end.minus(lifetime.dividedBy(3)));
   }
 
   /** Returns when the certificates in use expire, and the CA that has issued them, by file. */

@@ -4146,6 +4146,7 @@ components:
         suffrage: {type: string, enum: [voter, learner, observer]}
         raft: {type: string, description: "host:port for the other nodes"}
         http: {type: [string, "null"], description: URL for clients}
+        publicUrl: {type: string, description: only in `/v1/cluster` and if the member has a public name}
         leader: {type: boolean}
         matchIndex: {type: [integer, "null"], format: int64}
         lag: {type: [integer, "null"], format: int64, description: log entries that it lacks}
@@ -4294,6 +4295,10 @@ components:
         behind: {type: integer, format: int64, description: "only while the node is catching up: the committed entries that it hasn't applied"}
         atRisk: {const: true, description: only while one more failure would stop a cluster of several voters}
         nodes: {type: array, description: URLs of the members for clients, items: {type: string}}
+        publicNodes:
+          type: array
+          description: only if members have public names. Use these instead of `nodes` if you came by the chat's public name
+          items: {type: string}
     ClusterHealth:
       type: object
       required: [state, summary, matters, nodes, lastBackup]

@@ -16,6 +16,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.service.NodeName;
 import dchat.service.SingleSignOn;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,7 @@ class FindingsTest {
 
   private final Map<String, Watcher> running = new TreeMap<>();
   private final Map<String, Machine> machines = new HashMap<>();
+  private final Map<String, NodeName> names = new HashMap<>();
   private final List<StoredMatter> open = new ArrayList<>();
 
   /** One line per command, with + for an opened matter, - for an ended one, ~ for a silent end. */
@@ -65,7 +68,11 @@ class FindingsTest {
     running.put(
         id,
         new Watcher(
-            new Observations(PERIODS, status(id)), new Findings(PERIODS, new SingleSignOn(false))));
+            new Observations(PERIODS, status(id)),
+            new Findings(
+                PERIODS,
+                new SingleSignOn(false),
+                node -> Optional.ofNullable(names.get(node.value())))));
   }
 
   private void elect(String id) {
@@ -279,5 +286,84 @@ class FindingsTest {
     backup = Optional.of(new LastBackup(true, now));
     pass(8);
     assertThat(commands).containsExactly("+backup", "-backup");
+  }
+
+  // --- names
+
+  /** Node a has the address 1, and so on. */
+  private void named(String id, String problem, List<String> records, int failedOrders) {
+    List<String> own = List.of("192.0.2." + (id.charAt(0) - 'a' + 1));
+    String url = problem.isEmpty() ? "https://" + id + ".chat.example.org" : "";
+    String trouble = failedOrders > 0 ? "the CA is away" : "";
+    names.put(
+        id,
+        new NodeName(url, List.of(), problem, false, own, own, records, trouble, failedOrders > 2));
+  }
+
+  private void allNamed(String problem, int... records) {
+    List<String> addresses = IntStream.of(records).mapToObj(last -> "192.0.2." + last).toList();
+    Stream.of("a", "b", "c").forEach(id -> named(id, problem, addresses, 0));
+  }
+
+  @Test
+  void a_node_without_a_name_is_a_matter_unless_the_common_name_leads_to_a_load_balancer() {
+    allNamed("it has no DNS record", 99);
+    pass(200);
+    assertThat(commands).isEmpty();
+
+    allNamed("", 1, 2, 3);
+    named("b", "it has no DNS record", names.get("a").commonAddresses(), 0);
+    pass(80);
+    allNamed("", 1, 2, 3);
+    pass(8);
+    assertThat(commands).containsExactly("+unnamed:b", "-unnamed:b");
+  }
+
+  @Test
+  void the_records_of_the_common_name_must_be_those_of_the_members() {
+    allNamed("", 1, 2, 4);
+    pass(80);
+    assertThat(health().matters())
+        .singleElement()
+        .extracting(Matter::text)
+        .asString()
+        .contains("c has none", "192.0.2.4 isn't a member");
+
+    // A leader that has restarted knows nothing about a silent member.
+    running.remove("c");
+    names.remove("c");
+    pass(80);
+    start("c");
+    allNamed("", 1, 2, 3);
+    pass(8);
+    assertThat(commands).containsExactly("+records", "-records");
+  }
+
+  @Test
+  void the_name_of_a_replaced_node_must_lead_to_the_new_machine() {
+    allNamed("", 1, 2, 3);
+    NodeName lost = names.get("c");
+    List<String> moved = List.of("192.0.2.9");
+    names.put(
+        "c",
+        new NodeName(
+            lost.url(), List.of(), "", false, lost.nameAddresses(), moved, List.of(), "", false));
+    pass(80);
+
+    assertThat(commands).containsExactly("+unnamed:c +records");
+  }
+
+  @Test
+  void a_failed_order_shows_at_once_but_only_repeated_ones_cause_a_message() {
+    named("b", "", List.of(), 1);
+    pass(200);
+    assertThat(health().matters()).extracting(Matter::name).containsExactly("renewal:b");
+    assertThat(commands).isEmpty();
+
+    named("b", "", List.of(), 3);
+    pass(8);
+    named("b", "", List.of(), 0);
+    pass(8);
+    assertThat(commands).containsExactly("+renewal:b", "-renewal:b");
   }
 }

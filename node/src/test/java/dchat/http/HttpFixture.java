@@ -33,7 +33,9 @@ import dchat.service.AuditLines;
 import dchat.service.Authenticator;
 import dchat.service.Consensus;
 import dchat.service.MentionResolver;
+import dchat.service.NodeName;
 import dchat.service.PeerCalls;
+import dchat.service.PublicNames;
 import dchat.service.Services;
 import dchat.storage.DataFolder;
 import dchat.storage.NewData;
@@ -95,6 +97,7 @@ final class HttpFixture implements AutoCloseable {
   volatile List<RaftActor.PeerProgress> progress = List.of();
   volatile Timing timing = new Timing(Duration.ofMillis(300), Duration.ofMillis(500), Map.of());
 
+  final AtomicReference<NodeName> ownName = new AtomicReference<>(NodeName.unknown(List.of()));
   final AtomicReference<Optional<String>> exclusion = new AtomicReference<>(Optional.empty());
   final AtomicReference<VerificationStatus> verification =
       new AtomicReference<>(VerificationStatus.NONE);
@@ -204,6 +207,7 @@ final class HttpFixture implements AutoCloseable {
             verification::get,
             verdict::get,
             peers,
+            new PublicNames(consensus::status, peers, ownName::get),
             clock);
     watch = new HealthWatch(services, () -> Machine.UNKNOWN, Duration.ofMinutes(5));
     server = start(settings).toCompletableFuture().get(60, TimeUnit.SECONDS);

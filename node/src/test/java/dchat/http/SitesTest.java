@@ -98,7 +98,8 @@ class SitesTest extends HttpTest {
   @Test
   void a_node_is_ready_only_when_it_knows_the_name_of_the_machine() throws IOException {
     List<Runnable> lookUps = new ArrayList<>();
-    var sites = new Sites(HttpFixture.settings(), () -> HttpFixture.leading(1, 0), lookUps::add);
+    var sites =
+        new Sites(HttpFixture.settings(), () -> HttpFixture.leading(1, 0), List::of, lookUps::add);
     var ready = sites.ready().toCompletableFuture();
     assertThat(ready).isNotDone();
     lookUps.forEach(Runnable::run);

@@ -2,7 +2,9 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.service.NodeName;
 import java.net.http.HttpRequest;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -41,6 +43,19 @@ class WebEndpointTest extends HttpTest {
         .contains(" http://127.0.0.1:9123;")
         .doesNotContain("unsafe", "*");
     assertThat(page.body()).doesNotContain("{{");
+  }
+
+  @Test
+  void a_public_name_of_a_member_may_be_used_and_its_pages_may_write() {
+    String url = "https://n0.chat.example.org";
+    List<String> none = List.of();
+    assertThat(preflight(url).status()).isEqualTo(403);
+
+    node.ownName.set(new NodeName(url, List.of(url), "", false, none, none, none, "", false));
+
+    assertThat(preflight(url).header("Access-Control-Allow-Origin")).hasValue(url);
+    assertThat(preflight(url + ":3000").status()).as("another service").isEqualTo(403);
+    assertThat(node.get("/v1/cluster").body()).contains("\"publicUrl\":\"" + url);
   }
 
   @Test

@@ -2,6 +2,7 @@ package dchat.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.testing.Hosts;
 import dchat.tls.Authority;
 import java.io.IOException;
 import java.net.http.HttpClient;

@@ -2,6 +2,7 @@ package dchat.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.testing.Hosts;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
 import java.time.Duration;

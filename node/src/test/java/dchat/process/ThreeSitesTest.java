@@ -3,6 +3,7 @@ package dchat.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dchat.testing.Hosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

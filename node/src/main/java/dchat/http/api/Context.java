@@ -1,6 +1,7 @@
 package dchat.http.api;
 
 import dchat.service.Services;
+import java.util.List;
 import java.util.concurrent.Executor;
 
 /**
@@ -27,5 +28,17 @@ public record Context(
         services,
         bans,
         blocking);
+  }
+
+  /**
+   * Returns the members' URLs that a page may use. With a public host, browsers may be unable to
+   * reach their own addresses, and trying would make them ask the user for permission.
+   */
+  public List<String> urlsForPages() {
+    return settings.publicHost().isPresent()
+        ? services.names().urls()
+        : services.consensus().status().membership().members().stream()
+            .flatMap(member -> member.clientUrl().stream())
+            .toList();
   }
 }

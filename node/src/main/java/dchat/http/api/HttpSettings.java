@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  * @param port 0 for any free port
  * @param publicHost {@code host} or {@code host:port} that redirects lead to instead of the
  *     leader's own address
+ * @param nodeHost as configured; see {@link #nodeAuthority}
+ * @param formerPort a second port to listen on; 0 for none
  * @param adminToken the configured token, if any
  * @param allowedHosts names in lower case; {@code .example.org} for all its subdomains, {@code *}
  *     for all names
@@ -36,6 +38,8 @@ public record HttpSettings(
     int redirectStatus,
     Optional<String> publicHost,
     String publicScheme,
+    String nodeHost,
+    int formerPort,
     int maxTextLength,
     int maxRequestBytes,
     Duration bodyTimeout,
@@ -99,8 +103,10 @@ public record HttpSettings(
         range(config, "port", 0, 65_535),
         oneOf(config, "not-leader", Set.of("redirect", "forward")).equals("forward"),
         Integer.parseInt(oneOf(config, "redirect-status", Set.of("302", "307"))),
-        publicHost(config),
+        host(config, "public-host"),
         oneOf(config, "public-scheme", Set.of("http", "https")),
+        nodeHost(config),
+        range(config, "former-port", 0, 65_535),
         range(config, "max-text-length", 1, MAX_TEXT_LENGTH),
         Math.toIntExact(config.getMemorySize("max-request-size").toBytes()),
         config.getDuration("body-timeout"),
@@ -194,16 +200,53 @@ public record HttpSettings(
     return value;
   }
 
-  private static Optional<String> publicHost(Config config) {
-    String host = config.getString("public-host");
+  /** Returns whether the administrator has given this node a public name. */
+  public boolean hasChosenNodeHost() {
+    return !nodeHost.isEmpty() && !hasNoNodeHost();
+  }
+
+  /** Returns whether the administrator wants clients to use only the public host. */
+  public boolean hasNoNodeHost() {
+    return nodeHost.equals("off");
+  }
+
+  /** Returns the host, perhaps with a port, at which people may reach the node with this id. */
+  public Optional<String> nodeAuthority(String id) {
+    if (!nodeHost.isEmpty()) {
+      return Optional.of(nodeHost).filter(chosen -> hasChosenNodeHost());
+    }
+    return publicHost.flatMap(common -> defaultNodeHost(id, common));
+  }
+
+  /** Returns {@code ID.COMMON}, or empty if that isn't a host name. */
+  public static Optional<String> defaultNodeHost(String id, String common) {
+    return id.matches("(?i)[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?") && !common.matches("\\[.*|[0-9.:]+")
+        ? Optional.of((id + "." + common).toLowerCase(Locale.ROOT))
+        : Optional.empty();
+  }
+
+  /** Removes the port from a public host. */
+  public static String hostOf(String hostAndPort) {
+    return hostAndPort.replaceFirst(":[0-9]+$", "");
+  }
+
+  private static String nodeHost(Config config) {
+    String host = host(config, "node-host").orElse("").toLowerCase(Locale.ROOT);
+    if (!Set.of("", "off").contains(host) && config.getString("public-host").isEmpty()) {
+      throw new IllegalArgumentException("dchat.http.node-host needs dchat.http.public-host");
+    }
+    return host;
+  }
+
+  private static Optional<String> host(Config config, String key) {
+    String host = config.getString(key);
     if (host.isEmpty()) {
       return Optional.empty();
     }
     if (!host.matches("[A-Za-z0-9._-]+(:[0-9]{1,5})?|\\[[0-9a-fA-F:.]+](:[0-9]{1,5})?")) {
       throw new IllegalArgumentException(
-          "dchat.http.public-host must be a host or host:port without scheme and path, not '"
-              + host
-              + "'");
+          "dchat.http.%s must be a host or host:port without scheme and path, not '%s'"
+              .formatted(key, host));
     }
     return Optional.of(host);
   }

@@ -45,6 +45,7 @@ public final class Sites {
   private final List<String> allowedOrigins;
   private final Optional<String> publicHost;
   private final Supplier<RaftStatus> status;
+  private final Supplier<List<String>> publicOrigins;
   private final CompletableFuture<String> machine;
   private final AtomicBoolean hostWarned = new AtomicBoolean();
   private final AtomicBoolean originWarned = new AtomicBoolean();
@@ -52,7 +53,12 @@ public final class Sites {
   /** Saves parsing it again, because nearly all requests name the same host. */
   private volatile String lastNumericHost = "127.0.0.1";
 
-  public Sites(HttpSettings settings, Supplier<RaftStatus> status, Executor blocking) {
+  public Sites(
+      HttpSettings settings,
+      Supplier<RaftStatus> status,
+      Supplier<List<String>> publicOrigins,
+      Executor blocking) {
+    this.publicOrigins = publicOrigins;
     allowed = settings.allowedHosts();
     allowedOrigins = settings.allowedOrigins();
     publicHost = settings.publicHost().map(Sites::authority);
@@ -119,6 +125,7 @@ public final class Sites {
         || host.endsWith(".localhost")
         || isAllowed(host)
         || publicHost.filter(known -> hostOf(known).equals(host)).isPresent()
+        || publicOrigins.get().stream().anyMatch(url -> hostOf(site(url)).equals(host))
         || isMember(host)
         || isMachine(host);
   }
@@ -173,6 +180,7 @@ public final class Sites {
         && (site.equals(host)
             || allowedOrigins.contains(origin)
             || publicHost.filter(site::equals).isPresent()
+            || publicOrigins.get().contains(origin)
             || !allowed.contains("*") && isAllowed(hostOf(site))
             || status.get().membership().members().stream()
                 .anyMatch(

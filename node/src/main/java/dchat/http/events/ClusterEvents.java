@@ -5,6 +5,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.RaftStatus;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ public final class ClusterEvents {
   private final Supplier<RaftStatus> status;
   private final Supplier<ChatView> chat;
   private final BooleanSupplier atRisk;
+  private final Supplier<List<String>> publicUrls;
   private final long heartbeatNanos;
   private final Set<Listener> listeners = ConcurrentHashMap.newKeySet();
   private final ActorSystem<?> system;
@@ -62,17 +64,20 @@ public final class ClusterEvents {
       Supplier<RaftStatus> status,
       Supplier<ChatView> chat,
       BooleanSupplier atRisk,
+      Supplier<List<String>> publicUrls,
       Duration heartbeatInterval) {
     this.system = system;
     this.status = status;
     this.chat = chat;
     this.atRisk = atRisk;
+    this.publicUrls = publicUrls;
     heartbeatNanos = heartbeatInterval.toNanos();
   }
 
   /** Returns the current state as an event. */
   ByteString frame() {
-    return EventFrames.cluster(status.get(), chat.get().clusterId(), atRisk.getAsBoolean());
+    return EventFrames.cluster(
+        status.get(), chat.get().clusterId(), atRisk.getAsBoolean(), publicUrls.get());
   }
 
   void add(Listener listener) {
@@ -133,7 +138,7 @@ public final class ClusterEvents {
       sent = Optional.of(state);
       sentAtNanos = System.nanoTime();
       if (!listeners.isEmpty()) {
-        ByteString frame = EventFrames.cluster(now, clusterId, state.isAtRisk());
+        ByteString frame = EventFrames.cluster(now, clusterId, state.isAtRisk(), publicUrls.get());
         listeners.forEach(listener -> listener.onClusterEvent(frame));
       }
     }

@@ -15,6 +15,7 @@ import dchat.presence.Typing;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.RaftStatus;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -98,7 +99,8 @@ public final class EventFrames {
             }));
   }
 
-  static ByteString cluster(RaftStatus status, Optional<String> clusterId, boolean isAtRisk) {
+  static ByteString cluster(
+      RaftStatus status, Optional<String> clusterId, boolean isAtRisk, List<String> publicUrls) {
     var body = Json.object();
     clusterId.ifPresent(id -> body.put("clusterId", id));
     body.put("node", status.self().value());
@@ -120,6 +122,9 @@ public final class EventFrames {
     status.membership().members().stream()
         .flatMap(member -> member.clientUrl().stream())
         .forEach(nodes::add);
+    if (!publicUrls.isEmpty()) {
+      publicUrls.forEach(body.putArray("publicNodes")::add);
+    }
     return frame(Optional.empty(), "cluster", Json.bytes(body));
   }
 

@@ -43,6 +43,7 @@ public final class WebEndpoint {
       "Retry-After, Idempotency-Replayed, X-DChat-Node, X-DChat-Leader, X-DChat-Term,"
           + " X-DChat-Applied-Index, X-DChat-Cluster";
 
+  private final Context context;
   private final HttpSettings settings;
   private final Supplier<RaftStatus> status;
   private final Sites sites;
@@ -56,6 +57,7 @@ public final class WebEndpoint {
    * @param encrypted whether clients use HTTPS
    */
   public WebEndpoint(Context context, Sites sites, boolean encrypted) {
+    this.context = context;
     settings = context.settings();
     status = context.services().consensus()::status;
     blocking = context.blocking();
@@ -174,18 +176,20 @@ public final class WebEndpoint {
     return request.getHeader(header).filter(found -> found.value().contains(value)).isPresent();
   }
 
-  /**
-   * Allows the page to send requests only to members of this cluster. With a public address,
-   * browsers can't reach the members directly, and trying would make them ask the user for
-   * permission.
-   */
+  /** Allows the page to send requests only to members of this cluster. */
   private String policy(WebFiles loaded) {
+    // A node that has restarted without its peers doesn't know their names, but the page may.
+    List<String> defaultNames =
+        settings
+            .nodeAuthority(status.get().self().value())
+            .map(own -> settings.publicScheme() + "://" + own)
+            .filter(own -> !settings.hasChosenNodeHost())
+            .filter(context.services().names().origins()::contains)
+            .map(own -> List.of(own.replaceFirst("//[^.]+", "//*")))
+            .orElse(List.of());
     String reachable =
-        Stream.concat(
-                status.get().membership().members().stream()
-                    .filter(member -> settings.publicHost().isEmpty())
-                    .flatMap(member -> member.clientUrl().stream()),
-                settings.pageConnectsTo().stream())
+        Stream.of(context.urlsForPages(), defaultNames, settings.pageConnectsTo())
+            .flatMap(List::stream)
             .map(url -> " " + url)
             .collect(Collectors.joining());
     return "default-src 'none'; script-src 'self'; style-src 'self' 'sha256-"

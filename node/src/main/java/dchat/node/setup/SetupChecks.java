@@ -49,13 +49,18 @@ final class SetupChecks {
     }
   }
 
-  static void requireFreePort(int port, String option) {
+  /**
+   * @param otherwise what else the administrator can do
+   */
+  static void requireFreePort(int port, String otherwise) {
     try {
       new ServerSocket(port).close();
     } catch (IOException e) {
       throw new InTheWay(
-          "Port %d is in use. Stop the program that uses it, or choose another port with %s."
-              .formatted(port, option),
+          String.valueOf(e.getMessage()).contains("Permission denied")
+              ? "Only root can use port %d. Run this with sudo, or %s.".formatted(port, otherwise)
+              : "Port %d is in use. Stop the program that uses it, or %s."
+                  .formatted(port, otherwise),
           e);
     }
   }

@@ -6,6 +6,7 @@ import dchat.node.config.StartException.BadSettings;
 import dchat.node.config.StartException.InTheWay;
 import dchat.node.setup.SetupPeer.Peer;
 import dchat.raft.cluster.NodeId;
+import dchat.storage.DataPlace;
 import dchat.tls.CertificateAuthority;
 import java.io.Console;
 import java.io.IOException;
@@ -21,8 +22,11 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /**
  * Makes this machine the first of a new cluster, or adds it to a running one. Checks everything
@@ -41,6 +45,7 @@ import picocli.CommandLine.Parameters;
       "  sudo dchat setup --address 10.0.0.10",
       "  sudo dchat setup --join CODE",
       "  sudo dchat setup --join CODE --replace node1",
+      "  sudo dchat setup --name chat.example.org --acme",
       "  sudo dchat setup --name chat.example.org --certificate fullchain.pem --key privkey.pem",
       "  sudo dchat setup --backups /mnt/backups/dchat",
       "",
@@ -48,6 +53,12 @@ import picocli.CommandLine.Parameters;
       "Exit codes: 0 success, 1 failed and nothing was changed, 2 wrong options."
     })
 public final class SetupCommand implements Callable<Integer> {
+  private static final int USUAL_PORT = 9000;
+  private static final String ANOTHER_HTTP_PORT = "choose another port with --http-port";
+  private static final String ANOTHER_RAFT_PORT = "choose another port with --raft-port";
+
+  @Spec private CommandSpec spec;
+
   private final PrintStream out;
   private final InstantSource clock;
 
@@ -75,24 +86,7 @@ public final class SetupCommand implements Callable<Integer> {
       description = "The address at which other machines and clients reach this one.")
   private Optional<String> address = Optional.empty();
 
-  @Option(
-      names = "--name",
-      paramLabel = "NAME",
-      description = {
-        "The name that people use for the chat, such as chat.example.org. It leads to all"
-            + " machines.",
-        "On a machine that is set up already, this only sets the name."
-      })
-  private Optional<String> name = Optional.empty();
-
-  @Option(
-      names = "--certificate",
-      paramLabel = "FILE",
-      description = "A certificate for that name, with intermediate ones, which browsers trust.")
-  private Optional<Path> certificate = Optional.empty();
-
-  @Option(names = "--key", paramLabel = "FILE", description = "The key of that certificate.")
-  private Optional<Path> key = Optional.empty();
+  @Mixin private NameOptions names = new NameOptions();
 
   @Option(
       names = "--backups",
@@ -115,9 +109,8 @@ public final class SetupCommand implements Callable<Integer> {
   @Option(
       names = "--http-port",
       paramLabel = "PORT",
-      defaultValue = "9000",
-      description = "Port for clients. Default: ${DEFAULT-VALUE}.")
-  private int httpPort;
+      description = "Port for clients. Default: 9000, or 443 with --acme.")
+  private Optional<Integer> chosenPort = Optional.empty();
 
   @Option(
       names = "--raft-port",
@@ -166,31 +159,29 @@ public final class SetupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws GeneralSecurityException {
+    if (code.isEmpty() && !rest.isEmpty()) {
+      throw new BadSettings("'%s' isn't an option.".formatted(rest.getFirst()));
+    }
     if (renew) {
+      if (names.areGiven() || code.isPresent() || replaced.isPresent() || backups.isPresent()) {
+        throw new BadSettings("--renew can't be combined with options that change the machine.");
+      }
       SetupRenewal.renew(folder, clock.instant()).forEach(file -> out.println("Renewed " + file));
       return ExitCode.OK;
     }
     Optional<JoinCode> joined = code.map(first -> JoinCode.parse(first + String.join("", rest)));
-    if (joined.isEmpty() && !rest.isEmpty()) {
-      throw new BadSettings("'%s' isn't an option.".formatted(rest.getFirst()));
-    }
     if (replaced.isPresent() && joined.isEmpty()) {
       throw new BadSettings("--replace needs --join with the code of a member that works.");
     }
-    if (name.isEmpty() && (certificate.isPresent() || key.isPresent())) {
-      throw new BadSettings("--certificate and --key need --name.");
-    }
-    Optional<SetupName> chosen = name.map(given -> SetupName.of(given, certificate, key, clock));
     folder = folder.toAbsolutePath().normalize();
     data = data.toAbsolutePath().normalize();
     Optional<SetupBackups> nightly = backups.map(to -> SetupBackups.of(to, List.of(folder, data)));
-    boolean changes = joined.isEmpty() && (chosen.isPresent() || nightly.isPresent());
-    if (changes && Files.exists(folder.resolve(SetupPlan.CONFIG))) {
-      nightly.ifPresent(place -> place.prepare(SetupService.isInstalled()));
-      chosen.ifPresent(this::rename);
+    boolean changes = names.areGiven() || nightly.isPresent();
+    if (joined.isEmpty() && changes && Files.exists(folder.resolve(SetupPlan.CONFIG))) {
+      change(nightly);
       return nightly.map(this::schedule).orElse(true) ? ExitCode.OK : ExitCode.SOFTWARE;
     }
-    SetupPlan plan = plan(joined, chosen);
+    SetupPlan plan = plan(joined, names.over(Optional.empty(), clock, SetupCommand::confirm));
     nightly.ifPresent(place -> place.prepare(SetupService.isInstalled()));
     create(plan, joined);
     nightly.ifPresent(this::schedule);
@@ -225,6 +216,11 @@ public final class SetupCommand implements Callable<Integer> {
         throw e;
       }
     }
+    plan.name().ifPresent(name -> out.println(name.records(plan.id(), plan.address())));
+    if (replaced.isPresent() && plan.name().isPresent()) {
+      out.println("Delete the DNS records of the lost machine's address.");
+      out.println();
+    }
     explain(plan.command(own));
     if (joined.isEmpty() && !open) {
       out.println();
@@ -232,12 +228,34 @@ public final class SetupCommand implements Callable<Integer> {
     }
   }
 
-  /** Gives a node that is set up already a name, or renews the certificate for it. */
-  private void rename(SetupName chosen) {
-    boolean changed = chosen.applyTo(folder);
-    NodeSettings settings = SetupName.settings(folder.resolve(SetupPlan.CONFIG));
-    if (!changed) {
-      out.println("The node uses this certificate, within ten seconds if it is new.");
+  /** Changes the names, the certificate or the port of a node that is set up already. */
+  private void change(Optional<SetupBackups> nightly) {
+    NodeSettings before = SetupName.settings(folder.resolve(SetupPlan.CONFIG));
+    refuseOtherChanges(before);
+    int oldPort = before.http().port();
+    int port =
+        chosenPort.orElse(
+            names.ordersCertificates() && !orders(before) ? SetupName.HTTPS : oldPort);
+    if (!names.areGiven() && port == oldPort) {
+      nightly.ifPresent(place -> place.prepare(SetupService.isInstalled()));
+      return;
+    }
+    SetupName chosen =
+        names
+            .over(SetupName.of(before), clock, SetupCommand::confirm)
+            .orElseThrow(() -> new BadSettings("--http-port needs --name on this machine."));
+    if (port != oldPort && port != before.clients().formerPort()) {
+      SetupChecks.requireFreePort(validPort(port), ANOTHER_HTTP_PORT);
+    }
+    if (chosen.acme().isPresent() && !orders(before)) {
+      requirePortEighty();
+    }
+    nightly.ifPresent(place -> place.prepare(SetupService.isInstalled()));
+    if (!new SetupChange(folder, before).apply(chosen, port, data)) {
+      out.println(
+          chosen.acme().isPresent()
+              ? "Nothing has changed."
+              : "The node uses this certificate, within ten seconds if it is new.");
       return;
     }
     if (startsService()) {
@@ -245,10 +263,53 @@ public final class SetupCommand implements Callable<Integer> {
     }
     out.println(
         "%s is configured for %s.%s Run the same command on the other machines."
-            .formatted(
-                settings.id(),
-                chosen.url(settings.http().port()),
-                startsService() ? "" : " Restart it now."));
+            .formatted(before.id(), chosen.url(port), startsService() ? "" : " Restart it now."));
+    if (port != oldPort) {
+      out.println("Port %d stays open for older links and webhooks.".formatted(oldPort));
+      if (before.accounts().oidc().isPresent()) {
+        out.println("Add this redirect URI at your provider: " + chosen.url(port) + "/sign-in");
+      }
+    }
+    if (orders(before) && chosen.acme().isEmpty()) {
+      out.println("The node no longer orders its own certificates.");
+    }
+    out.println();
+    out.print(chosen.records(before.id().value(), before.raft().host()));
+  }
+
+  private static boolean orders(NodeSettings settings) {
+    return SetupName.of(settings).flatMap(SetupName::acme).isPresent();
+  }
+
+  private static int validPort(int port) {
+    if (port < 1 || port > 65_535) {
+      throw new BadSettings("--http-port must be 1 to 65535, not " + port + ".");
+    }
+    return port;
+  }
+
+  private static void requirePortEighty() {
+    SetupChecks.requireFreePort(80, "use --certificate instead of --acme");
+  }
+
+  /** Options may repeat what the machine has, so that a script can run one command again. */
+  private void refuseOtherChanges(NodeSettings now) {
+    Path ownData = data.resolve(now.id().value());
+    refuseChange("--address", address.equals(Optional.of(now.raft().host())));
+    refuseChange("--id", id.equals(Optional.of(now.id().value())));
+    refuseChange("--cluster-name", clusterName.equals(Optional.of(now.clusterName())));
+    refuseChange("--raft-port", raftPort == now.raft().port());
+    refuseChange("--open", now.config().getString("dchat.accounts.guests").equals("allow"));
+    refuseChange(
+        "--data", !(now.data() instanceof DataPlace.Folder(Path own)) || own.equals(ownData));
+  }
+
+  private void refuseChange(String option, boolean isSame) {
+    if (!isSame && spec.commandLine().getParseResult().hasMatchedOption(option)) {
+      throw new BadSettings(
+          "%s can't change a machine that is set up already. See %s."
+              .formatted(option, folder.resolve(SetupPlan.CONFIG)));
+    }
   }
 
   /** Checks this machine and returns what to configure. */
@@ -258,6 +319,14 @@ public final class SetupCommand implements Callable<Integer> {
           "This machine is set up already, see %s. To start over, stop the node and remove that folder and %s."
               .formatted(folder, data));
     }
+    if (joined
+        .filter(
+            code ->
+                open && !code.open() || !clusterName.orElse(code.cluster()).equals(code.cluster()))
+        .isPresent()) {
+      throw new BadSettings("With --join, the code decides --cluster-name and --open.");
+    }
+    int httpPort = chosenPort.orElse(names.ordersCertificates() ? SetupName.HTTPS : USUAL_PORT);
     String cluster =
         joined
             .map(JoinCode::cluster)
@@ -285,10 +354,13 @@ public final class SetupCommand implements Callable<Integer> {
     if (!nat) {
       SetupChecks.requireOwnAddress(host);
     }
-    SetupChecks.requireFreePort(httpPort, "--http-port");
-    SetupChecks.requireFreePort(raftPort, "--raft-port");
+    SetupChecks.requireFreePort(httpPort, ANOTHER_HTTP_PORT);
+    if (names.ordersCertificates()) {
+      requirePortEighty();
+    }
+    SetupChecks.requireFreePort(raftPort, ANOTHER_RAFT_PORT);
     // dchat.presence.port, by default.
-    SetupChecks.requireFreePort(raftPort + 1000, "--raft-port");
+    SetupChecks.requireFreePort(raftPort + 1000, ANOTHER_RAFT_PORT);
     if (!data.startsWith(SetupService.DATA) && startsService()) {
       throw new InTheWay(
           "The service can write to %s only. To use another disk, mount it there, and leave out --data."
@@ -362,6 +434,10 @@ public final class SetupCommand implements Callable<Integer> {
               + String.join(", ", own));
     }
     return ask("Address of this machine for the others and for clients", own.getFirst());
+  }
+
+  private static String confirm(String question) {
+    return ask(question, "no");
   }
 
   /** Asks on a terminal. Without a terminal, returns the default. */

@@ -1,107 +1,130 @@
 package dchat.node.setup;
 
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
+import dchat.acme.AcmeSettings;
+import dchat.http.api.HttpSettings;
 import dchat.node.config.NodeConfig;
 import dchat.node.config.NodeSettings;
-import dchat.node.config.StartException;
 import dchat.node.config.StartException.BadSettings;
-import dchat.node.config.StartException.InTheWay;
 import dchat.node.setup.SetupFiles.Content;
 import dchat.node.setup.SetupFiles.Reader;
-import dchat.tls.CertificateAuthority;
-import dchat.tls.Credentials;
-import dchat.tls.TlsException;
 import dchat.tls.TlsFiles;
 import java.io.IOException;
-import java.net.IDN;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.time.InstantSource;
 import java.util.LinkedHashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
- * The name that people use for the chat. It leads to all machines, so a browser that has opened it
- * can switch between them.
+ * The public names of one machine, and where their certificate comes from.
  *
- * @param files the certificate for it; empty if the node's own certificate includes the name
+ * @param host the name that people use. It leads to all machines
+ * @param nodeHost the name that leads to this machine only, or {@link #OFF}; empty for the default
+ * @param files the certificate for them. With {@code acme}, it is used until the first order
+ *     succeeds. Without both, the node's own certificate includes the names
  */
-record SetupName(String host, Optional<TlsFiles> files) {
+record SetupName(
+    String host, Optional<String> nodeHost, Optional<TlsFiles> files, Optional<Acme> acme) {
   static final String CONFIG = "name.conf";
+  static final String OFF = "off";
+  static final int HTTPS = 443;
 
   private static final String CERTIFICATE = "name.pem";
   private static final String KEY = "name-key.pem";
+  private static final String ACME_CA = "acme-ca.pem";
   private static final String INCLUDE = "include required(\"" + CONFIG + "\")\n";
 
-  /** At least two labels, because browsers and authorities expect a domain. */
-  private static final Pattern HOST =
-      Pattern.compile("([a-z0-9]([a-z0-9-]*[a-z0-9])?\\.)+[a-z]([a-z0-9-]*[a-z0-9])?");
+  /**
+   * A CA whose terms the administrator has accepted.
+   *
+   * @param ca the certificates to trust at its URL
+   */
+  record Acme(URI directory, Optional<Path> ca) {}
 
   /**
-   * @throws BadSettings if the name isn't one, or the certificate can't be used for it
+   * The settings of the machine on which the names' configuration depends.
+   *
+   * @param hasMoved whether the port is no longer that of the main configuration
+   * @param formerPort where the node listened before; 0 for none
+   * @param folder of the configuration
+   * @param data the node's data folder
    */
-  static SetupName of(
-      String name, Optional<Path> certificate, Optional<Path> key, InstantSource clock) {
-    String host = ascii(name);
-    if (!HOST.matcher(host).matches()) {
-      throw new BadSettings(
-          "'%s' isn't a host name such as chat.example.org. Leave out https:// and the port."
-              .formatted(name));
-    }
-    if (certificate.isPresent() != key.isPresent()) {
-      throw new BadSettings("--certificate and --key belong together.");
-    }
-    Optional<TlsFiles> files =
-        certificate.map(
-            file ->
-                new TlsFiles(
-                    file.toAbsolutePath(), key.orElseThrow().toAbsolutePath(), Optional.empty()));
+  record Machine(int port, boolean hasMoved, int formerPort, Path folder, Path data) {}
+
+  /** Returns the names that a node has, if it has any. */
+  static Optional<SetupName> of(NodeSettings settings) {
+    HttpSettings http = settings.clients();
+    String tls = "dchat.http.public-tls";
     try {
-      files.ifPresent(
-          pair -> Credentials.load(pair, Credentials.Use.CLIENTS, host, clock).requireValid());
-    } catch (TlsException e) {
+      Optional<TlsFiles> files = TlsFiles.pair(settings.config().getConfig(tls), tls);
+      Optional<Acme> acme =
+          AcmeSettings.from(settings.config())
+              .map(known -> new Acme(known.directory(), known.ca()));
+      Optional<String> own =
+          Optional.of(http.nodeHost()).filter(name -> !name.isEmpty()).map(HttpSettings::hostOf);
+      return http.publicHost()
+          .map(common -> new SetupName(HttpSettings.hostOf(common), own, files, acme));
+    } catch (IllegalArgumentException e) {
       throw new BadSettings(e.getMessage(), e);
     }
-    return new SetupName(host, files);
   }
 
-  /** Returns a name with other letters as DNS and certificates write it. */
-  private static String ascii(String name) {
-    try {
-      return IDN.toASCII(name.strip()).toLowerCase(Locale.ROOT);
-    } catch (IllegalArgumentException e) {
-      return "";
-    }
+  /** Returns the name that leads to the node with this id, if it can have one. */
+  Optional<String> nodeHost(String id) {
+    return nodeHost
+        .or(() -> HttpSettings.defaultNodeHost(id, host))
+        .filter(name -> !name.equals(OFF));
+  }
+
+  /** Returns the names that the node's own certificate has to include. */
+  List<String> forOwnCertificate(String id) {
+    return files.isPresent()
+        ? List.of()
+        : Stream.concat(Stream.of(host), nodeHost(id).stream()).toList();
   }
 
   /**
    * Returns the options that give another machine the same name, and the port if it is never typed.
    */
   String options(int port) {
-    return (port == 443 ? " --http-port 443" : "")
+    String source =
+        acme.map(
+                ca ->
+                    (ca.directory().toString().equals(AcmeSettings.LETS_ENCRYPT)
+                            ? " --acme"
+                            : " --acme-url " + SetupFiles.quoted(ca.directory().toString()))
+                        + ca.ca().map(file -> " --acme-ca " + SetupFiles.quoted(file)).orElse("")
+                        + " --accept-terms")
+            .or(
+                () ->
+                    files.map(
+                        pair ->
+                            " --certificate %s --key %s"
+                                .formatted(
+                                    SetupFiles.quoted(pair.certificate()),
+                                    SetupFiles.quoted(pair.key()))))
+            .orElse("");
+    boolean needsPort = acme.isPresent() ? port != HTTPS : port == HTTPS;
+    return (needsPort ? " --http-port " + port : "")
         + " --name "
         + host
-        + files
-            .map(
-                pair ->
-                    " --certificate %s --key %s"
-                        .formatted(
-                            SetupFiles.quoted(pair.certificate()), SetupFiles.quoted(pair.key())))
-            .orElse("");
+        + nodeHost.filter(OFF::equals).map(off -> " --node-name off").orElse("")
+        + source;
   }
 
   /** Returns the address that people open. */
   String url(int port) {
-    return "https://" + authority(port);
+    return "https://" + authority(host, port);
   }
 
-  private String authority(int port) {
-    return port == 443 ? host : host + ":" + port;
+  private static String authority(String name, int port) {
+    return port == HTTPS || name.equals(OFF) ? name : name + ":" + port;
   }
 
   /** Returns a node's configuration with this name's included. */
@@ -110,65 +133,17 @@ record SetupName(String host, Optional<TlsFiles> files) {
   }
 
   /** Returns the files to write beside the node's configuration. */
-  Map<String, Content> contents(Path folder, int port) {
+  Map<String, Content> contents(Machine machine) {
     Map<String, Content> contents = new LinkedHashMap<>();
     files.ifPresent(
         pair -> {
           contents.put(KEY, new Content(Reader.THE_SERVICE, read(pair.key())));
           contents.put(CERTIFICATE, new Content(Reader.EVERYBODY, read(pair.certificate())));
         });
-    contents.put(CONFIG, new Content(Reader.EVERYBODY, config(folder, port)));
+    acme.flatMap(Acme::ca)
+        .ifPresent(file -> contents.put(ACME_CA, new Content(Reader.EVERYBODY, read(file))));
+    contents.put(CONFIG, new Content(Reader.EVERYBODY, config(machine)));
     return contents;
-  }
-
-  /**
-   * Gives a node that is set up already this name, or renews the certificate for it.
-   *
-   * @return whether the node has to be restarted
-   * @throws StartException if files can't be read or written, or the configuration can't be used
-   */
-  boolean applyTo(Path folder) {
-    Path main = folder.resolve(SetupPlan.CONFIG);
-    try {
-      String before = Files.readString(main);
-      int port = settings(main).http().port();
-      boolean changed = false;
-      for (Map.Entry<String, Content> file : contents(folder, port).entrySet()) {
-        changed |=
-            SetupFiles.update(folder.resolve(file.getKey()), file.getValue())
-                && file.getKey().equals(CONFIG);
-      }
-      changed |= SetupFiles.update(main, new Content(Reader.EVERYBODY, included(before)));
-      if (changed) {
-        try {
-          settings(main);
-        } catch (BadSettings e) {
-          SetupFiles.replace(main, new Content(Reader.EVERYBODY, before));
-          throw e;
-        }
-      }
-      Path command = folder.resolve(SetupPlan.JOIN_COMMAND);
-      if (Files.exists(command)) {
-        JoinCode code = SetupRenewal.code(command);
-        SetupFiles.update(
-            command, new Content(Reader.THE_OWNER, code.command() + options(port) + "\n"));
-        if (files.isEmpty()) {
-          addToOwnCertificate(folder.resolve(SetupPlan.CERTIFICATE), code.authority());
-        }
-      }
-      return changed;
-    } catch (IOException | GeneralSecurityException e) {
-      throw new InTheWay(
-          "Can't change the configuration in %s: %s".formatted(folder, SetupFiles.reason(e)), e);
-    }
-  }
-
-  private void addToOwnCertificate(Path file, CertificateAuthority authority)
-      throws IOException, GeneralSecurityException {
-    Optional<String> extended = authority.extended(Files.readString(file), host);
-    if (extended.isPresent()) {
-      SetupFiles.replace(file, new Content(Reader.EVERYBODY, extended.get()));
-    }
   }
 
   static NodeSettings settings(Path config) {
@@ -184,17 +159,30 @@ record SetupName(String host, Optional<TlsFiles> files) {
     }
   }
 
-  private String config(Path folder, int port) {
-    String tls =
-        files.isEmpty()
-            ? ""
-            : """
-              public-tls {
-                certificate = "%s"
-                key = "%s"
-              }
-            """
-                .formatted(folder.resolve(CERTIFICATE), folder.resolve(KEY));
+  /** Adds nothing to what earlier versions wrote unless asked to, because a change restarts. */
+  private String config(Machine machine) {
+    var more = new StringBuilder();
+    nodeHost.ifPresent(own -> more.append(line("node-host", authority(own, machine.port()))));
+    if (machine.hasMoved()) {
+      more.append("  port = %d\n".formatted(machine.port()));
+      more.append("  # For older links and webhooks. Set it to 0 when nothing uses it any more.\n");
+      more.append("  former-port = %d\n".formatted(machine.formerPort()));
+    }
+    if (files.isPresent()) {
+      more.append("  public-tls {\n");
+      more.append("  " + line("certificate", machine.folder().resolve(CERTIFICATE)));
+      more.append("  " + line("key", machine.folder().resolve(KEY)));
+      more.append("  }\n");
+    }
+    if (acme.isPresent()) {
+      Path keys = machine.data().resolveSibling(machine.data().getFileName() + "-acme");
+      more.append(line("acme.url", acme.get().directory()));
+      more.append("  acme.accept-terms = yes\n");
+      more.append(line("acme.folder", keys));
+      acme.get()
+          .ca()
+          .ifPresent(any -> more.append(line("acme.ca", machine.folder().resolve(ACME_CA))));
+    }
     return """
     # The name that people use for the chat, written by 'dchat setup --name'.
     dchat.http {
@@ -204,6 +192,26 @@ record SetupName(String host, Optional<TlsFiles> files) {
       not-leader = forward
     %s}
     """
-        .formatted(authority(port), tls);
+        .formatted(authority(host, machine.port()), more);
+  }
+
+  private static String line(String key, Object value) {
+    return "  %s = %s\n".formatted(key, ConfigUtil.quoteString(value.toString()));
+  }
+
+  /** Returns the DNS records that the node with this id and address needs, with an explanation. */
+  String records(String id, String address) {
+    String value = address.matches("[0-9.]+") ? address : "<the address of " + address + ">";
+    var text = new StringBuilder("Create these DNS records for this machine");
+    text.append(acme.isPresent() ? ", with its public address if it has another one:" : ":");
+    text.append("\n\n");
+    Stream.concat(Stream.of(host), nodeHost(id).stream())
+        .forEach(name -> text.append("  %s.  300  A  %s\n".formatted(name, value)));
+    if (acme.isPresent()) {
+      text.append("\nOpen its port 80 to the CA. The node gets its certificate as soon as all");
+      text.append(
+          " records lead to running nodes.\n'sudo dchat cluster health' names obstacles.\n");
+    }
+    return text.toString();
   }
 }

@@ -37,6 +37,7 @@ record SetupPlan(
   static final String AUTHORITY = "ca.pem";
   static final String CERTIFICATE = "node.pem";
   static final String ADMIN_TOKEN = "admin-token";
+  static final String CLIENT_ENVIRONMENT = "client.env";
   static final String JOIN_COMMAND = "join-command";
 
   /** Returns the plan for joining these members. */
@@ -59,9 +60,10 @@ record SetupPlan(
     files.put(CERTIFICATE, new Content(Reader.EVERYBODY, keys.certificate()));
     files.put("node-key.pem", new Content(Reader.THE_SERVICE, keys.key()));
     files.put(ADMIN_TOKEN, new Content(Reader.THE_SERVICE, authority.derive(ADMIN_TOKEN) + "\n"));
-    files.put("client.env", new Content(Reader.EVERYBODY, clientEnvironment()));
+    files.put(CLIENT_ENVIRONMENT, new Content(Reader.EVERYBODY, clientEnvironment()));
     files.put(JOIN_COMMAND, new Content(Reader.THE_OWNER, command(code) + "\n"));
-    name.ifPresent(chosen -> files.putAll(chosen.contents(folder, httpPort)));
+    var machine = new SetupName.Machine(httpPort, false, 0, folder, data.resolve(id));
+    name.ifPresent(chosen -> files.putAll(chosen.contents(machine)));
     return files;
   }
 
@@ -72,7 +74,7 @@ record SetupPlan(
 
   private List<String> hosts() {
     return Stream.concat(
-            name.filter(chosen -> chosen.files().isEmpty()).map(SetupName::host).stream(),
+            name.stream().flatMap(chosen -> chosen.forOwnCertificate(id).stream()),
             Stream.of(address, "localhost", "127.0.0.1"))
         .distinct()
         .toList();

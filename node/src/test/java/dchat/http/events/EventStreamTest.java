@@ -151,7 +151,8 @@ class EventStreamTest {
     return new EventStream(
         new EventStream.Range(OptionalLong.of(0), OptionalLong.empty()),
         feed,
-        new ClusterEvents(KIT.system(), () -> status, () -> chat, () -> false, Duration.ofHours(1)),
+        new ClusterEvents(
+            KIT.system(), () -> status, () -> chat, () -> false, List::of, Duration.ofHours(1)),
         new TypingEvents(presence, () -> chat),
         () -> CompletableFuture.failedFuture(new AssertionError("no snapshot was requested")),
         Duration.ofHours(1),

@@ -94,11 +94,14 @@ class SetupCommandTest {
 
   @Test
   void a_machine_that_is_set_up_gets_a_folder_for_backups() throws Exception {
-    Files.createDirectory(root.resolve("one"));
-    Files.writeString(root.resolve("one").resolve(SetupPlan.CONFIG), "");
+    assertThat(setup("one")).as("%s", err).isZero();
     Path backups = root.resolve("my backups");
+    String http = "" + settings("one").http().port();
+    String raft = "" + settings("one").raft().port();
 
-    assertThat(setup("one", "--backups", backups.toString())).as("%s", err).isZero();
+    assertThat(setup("one", "--backups", "" + backups, "--http-port", http, "--raft-port", raft))
+        .as("%s", err)
+        .isZero();
     assertThat(backups.resolve(SetupBackups.MARKER)).exists();
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(backups)))
         .isEqualTo("rwx------");

@@ -9,22 +9,28 @@ import dchat.process.CapturedLog;
 import dchat.process.FreePorts;
 import dchat.tls.Authority;
 import dchat.tls.Authority.Options;
+import dchat.tls.Credentials;
+import dchat.tls.Credentials.Use;
 import dchat.tls.TlsFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Gives a chat one name for all its machines. */
 @ResourceLock(value = CapturedLog.TLS, mode = ResourceAccessMode.READ)
@@ -46,9 +52,15 @@ class SetupNameTest {
                 root.resolve("etc").toString(),
                 "--data",
                 root.resolve("data").toString()));
-    arguments.addAll(List.of("--no-start", "--address", "127.0.0.1", "--id", "one"));
-    arguments.addAll(List.of("--http-port", "" + http, "--raft-port", "" + raft));
     arguments.addAll(List.of(more));
+    arguments.add("--no-start");
+    Map.of("--address", "127.0.0.1", "--id", "one", "--http-port", http, "--raft-port", raft)
+        .forEach(
+            (option, value) -> {
+              if (!arguments.contains(option)) {
+                arguments.addAll(List.of(option, "" + value));
+              }
+            });
     out.reset();
     err.reset();
     return CommandRunner.run(
@@ -72,12 +84,16 @@ class SetupNameTest {
   void without_a_certificate_the_nodes_own_one_includes_the_name() throws Exception {
     assertThat(setup("--name", "Chat.Example.org")).as("%s", err).isZero();
     assertThat(settings().clients().publicHost()).contains(NAME + ":" + http);
-    assertThat(SetupName.of(NAME, Optional.empty(), Optional.empty(), clock).url(443))
+    assertThat(SetupName.of(settings()).orElseThrow().url(443))
         .isEqualTo("https://chat.example.org");
     assertThat(settings().clients().forward()).isTrue();
     assertThat(out.toString()).containsPattern("--join \\S+ --name " + NAME);
     // This refuses a certificate for other names.
-    SetupName.of(NAME, path("node.pem"), path("node-key.pem"), clock);
+    var own = new TlsFiles(path("node.pem"), path("node-key.pem"), Optional.empty());
+    assertThat(
+            Credentials.load(own, Use.CLIENTS, NAME, clock)
+                .presentsOneCertificateFor(NAME, "one." + NAME))
+        .isTrue();
   }
 
   @Test
@@ -117,6 +133,76 @@ class SetupNameTest {
     assertThat(root.resolve("etc").toFile().list()).noneMatch(file -> file.startsWith("name"));
   }
 
+  @Test
+  void another_port_keeps_the_certificate_and_the_former_port() throws Exception {
+    TlsFiles files = issue(NAME, Instant.now().plus(Duration.ofDays(50)));
+    setup("--name", NAME, "--certificate", "" + files.certificate(), "--key", "" + files.key());
+    int port = FreePorts.one();
+
+    assertThat(setup("--name", NAME, "--http-port", "" + port)).as("%s", err).isZero();
+
+    assertThat(settings().http().port()).isEqualTo(port);
+    assertThat(settings().clients().formerPort()).isEqualTo(http);
+    assertThat(settings().clients().publicHost()).contains(NAME + ":" + port);
+    assertThat(SetupName.of(settings()).orElseThrow().files()).isPresent();
+    assertThat(path("client.env")).content().contains(":" + port);
+    assertThat(path("join-command")).content().contains("" + files.certificate());
+    assertThat(SetupRenewal.code(path("join-command")).address()).endsWith(":" + port);
+
+    String names = Files.readString(path("name.conf"));
+    Files.writeString(path("name.conf"), names.replace("former-port = " + http, "former-port = 0"));
+    assertThat(setup("--name", NAME, "--http-port", "" + port)).as("%s", err).isZero();
+    assertThat(settings().http().port()).as("without the former port").isEqualTo(port);
+  }
+
+  @Test
+  void a_forgotten_cron_job_does_not_turn_automatic_certificates_off() throws Exception {
+    assertThat(setup("--name", NAME)).as("%s", err).isZero();
+    String acme = "acme { url = \"https://ca.test/dir\", accept-terms = yes, folder = keys }";
+    Files.writeString(path("name.conf"), "dchat.http." + acme, StandardOpenOption.APPEND);
+    TlsFiles files = issue(NAME, Instant.now().plus(Duration.ofDays(50)));
+
+    assertRefused(files, "Delete the cron job");
+    assertThat(setup("--no-acme")).as("%s", err).isZero();
+    assertThat(SetupName.of(settings()).orElseThrow().acme()).isEmpty();
+  }
+
+  @Test
+  void a_node_name_stays_until_another_is_given_and_must_be_in_the_certificate() throws Exception {
+    assertThat(setup("--name", NAME, "--node-name", "Berlin.example.org.")).isZero();
+    assertThat(out.toString()).contains("berlin.example.org.  300  A  127.0.0.1");
+    assertThat(setup("--name", NAME)).as("%s", err).isZero();
+    assertThat(settings().clients().nodeHost()).isEqualTo("berlin.example.org:" + http);
+
+    assertRefused(
+        issue(NAME, Instant.now().plus(Duration.ofDays(9))), "not for berlin.example.org");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--address 127.0.0.2 | --address can't change",
+        "--id two | --id can't change",
+        "--raft-port 1 | --raft-port can't change",
+        "--cluster-name other | --cluster-name can't change",
+        "--open | --open can't change",
+        "--renew | --renew can't be combined",
+        "--http-port 70000 | must be 1 to 65535",
+        "--accept-terms | needs --acme",
+        "--node-name chat.example.org | must differ",
+        "--acme-url http://127.0.0.1:1/dir | must be a URL such as https://",
+        "--acme-url https://127.0.0.1:1/dir | add --accept-terms"
+      })
+  void no_option_is_ignored(String options, String reason) {
+    assertThat(setup()).as("%s", err).isZero();
+
+    assertThat(setup(("--name " + NAME + " " + options).split(" "))).isEqualTo(2);
+
+    assertThat(err.toString()).contains(reason);
+    assertThat(path("name.conf")).doesNotExist();
+  }
+
   private void assertRefused(TlsFiles files, String reason) {
     assertThat(
             setup(
@@ -130,7 +216,7 @@ class SetupNameTest {
     assertThat(err.toString().lines()).singleElement().asString().contains(reason);
   }
 
-  private Optional<Path> path(String file) {
-    return Optional.of(root.resolve("etc").resolve(file));
+  private Path path(String file) {
+    return root.resolve("etc").resolve(file);
   }
 }

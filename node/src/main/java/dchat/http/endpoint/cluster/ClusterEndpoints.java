@@ -157,6 +157,7 @@ public final class ClusterEndpoints extends Endpoint {
     ArrayNode members = body.putArray("members");
     for (Member member : status.membership().members()) {
       ObjectNode described = member(member, status);
+      services.names().url(member.id()).ifPresent(url -> described.put("publicUrl", url));
       described.put(
           "roundTripMs", roundTrip(view, member).map(ClusterEndpoints::millis).orElse(null));
       putProgress(described, member, view);

@@ -1,4 +1,4 @@
-package dchat.process;
+package dchat.testing;
 
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * with each other and with this machine. Firewall rules cut connections. Closing removes
  * everything.
  */
-final class Hosts implements AutoCloseable {
+public final class Hosts implements AutoCloseable {
   private final String name =
       "dc" + Integer.toString(ThreadLocalRandom.current().nextInt(46_656), 36);
   private final String net =
@@ -31,11 +31,9 @@ final class Hosts implements AutoCloseable {
   }
 
   /** Skips the calling test class if this machine doesn't support network namespaces. */
-  static void assumeSupported(Class<?> test) {
+  public static void assumeSupported(Class<?> test) {
     Optional<String> problem = problem();
-    problem.ifPresent(
-        reason -> System.err.println("skipped: " + test.getSimpleName() + ", " + reason));
-    assumeTrue(problem.isEmpty(), () -> problem.orElse(""));
+    assumeTrue(problem.isEmpty(), () -> test.getSimpleName() + ": " + problem.orElse(""));
   }
 
   private static Optional<String> problem() {
@@ -60,7 +58,7 @@ final class Hosts implements AutoCloseable {
   }
 
   /** Connects {@code size} machines and this one to a switch. */
-  static Hosts connect(int size) {
+  public static Hosts connect(int size) {
     Hosts hosts = new Hosts(size);
     try {
       hosts.build();
@@ -75,7 +73,7 @@ final class Hosts implements AutoCloseable {
     runOrFail("ip", "netns", "add", name);
     runOrFail("ip", "-n", name, "link", "add", "switch", "type", "bridge");
     runOrFail("ip", "-n", name, "link", "set", "switch", "up");
-    plug("", name, net + ".254");
+    plug("", name, ownAddress());
     for (int i = 0; i < size; i++) {
       runOrFail("ip", "netns", "add", host(i));
       runOrFail("ip", "-n", host(i), "link", "set", "lo", "up");
@@ -107,27 +105,32 @@ final class Hosts implements AutoCloseable {
     return name + "h" + i;
   }
 
-  String address(int i) {
+  public String address(int i) {
     return net + "." + (i + 1);
   }
 
+  /** Returns the address of this machine on the switch. */
+  public String ownAddress() {
+    return net + ".254";
+  }
+
   /** Returns the file of the machine's network namespace. */
-  String namespace(int i) {
+  public String namespace(int i) {
     return "/run/netns/" + host(i);
   }
 
   /** Returns the prefix that runs a command on machine {@code i}. */
-  List<String> on(int i) {
+  public List<String> on(int i) {
     return List.of("ip", "netns", "exec", host(i));
   }
 
   /** Drops everything that {@code from} sends to {@code to}. */
-  void drop(int from, int to) {
+  public void drop(int from, int to) {
     runOrFail(with(on(to), "iptables", "-A", "INPUT", "-s", address(from), "-j", "DROP"));
   }
 
   /** Drops everything between two machines on TCP port {@code port}, in both directions. */
-  void dropPort(int one, int other, int port) {
+  public void dropPort(int one, int other, int port) {
     for (int at : List.of(one, other)) {
       String from = address(at == one ? other : one);
       for (String end : List.of("--dport", "--sport")) {
@@ -149,8 +152,19 @@ final class Hosts implements AutoCloseable {
     }
   }
 
+  /** Adds a firewall rule for the packets that reach a machine, such as {@code -j DROP}. */
+  public void filter(int at, String rule) {
+    runOrFail(with(on(at), ("iptables -A INPUT " + rule).split(" ")));
+  }
+
+  /** Drops everything between a machine and these addresses or networks, separated by commas. */
+  public void cutOff(int at, String others) {
+    filter(at, "! -i lo -s " + others + " -j DROP");
+    runOrFail(with(on(at), ("iptables -A OUTPUT ! -o lo -d " + others + " -j DROP").split(" ")));
+  }
+
   /** Removes all firewall rules. */
-  void heal() {
+  public void heal() {
     for (int i = 0; i < size; i++) {
       runOrFail(with(on(i), "iptables", "-F"));
     }

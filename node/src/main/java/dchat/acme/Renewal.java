@@ -1,0 +1,216 @@
+package dchat.acme;
+
+import dchat.raft.cluster.RaftStatus;
+import dchat.service.HostLookup;
+import dchat.service.PeerCalls;
+import dchat.tls.Credentials;
+import dchat.tls.TlsException;
+import dchat.tls.TlsFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Orders a certificate for the common name and this node's own, whenever it has none that will
+ * last. Whatever fails, the present certificate stays in use. Thread-safe.
+ */
+public final class Renewal {
+  private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
+  private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
+
+  /**
+   * The names of one node.
+   *
+   * @param isChosen whether the administrator has chosen {@code own}, so that it can't be left out
+   */
+  public record Names(String common, Optional<String> own, boolean isChosen) {}
+
+  private final AcmeSettings settings;
+  private final Names names;
+  private final Credentials keys;
+  private final Supplier<RaftStatus> status;
+  private final Challenges challenges;
+  private final PortEighty port;
+  private final AcmeFolder folder;
+  private final InstantSource clock = InstantSource.system();
+
+  private Optional<Credentials> present;
+  private volatile String trouble = "";
+  private volatile boolean keepsFailing;
+
+  private Renewal(
+      AcmeSettings settings,
+      Names names,
+      Credentials keys,
+      Supplier<RaftStatus> status,
+      Challenges challenges,
+      PortEighty port) {
+    this.settings = settings;
+    this.names = names;
+    this.keys = keys;
+    this.status = status;
+    this.challenges = challenges;
+    this.port = port;
+    folder = new AcmeFolder(settings.folder());
+    present = stored();
+    present.ifPresent(keys::present);
+  }
+
+  /**
+   * Makes {@code keys} present the stored certificate, if there is one. Everything else happens in
+   * {@link #look}.
+   *
+   * @param bindHost where to listen on port 80
+   * @param publicUrl where that port redirects to
+   */
+  public static Renewal start(
+      ActorSystem<?> system,
+      AcmeSettings settings,
+      Names names,
+      String bindHost,
+      String publicUrl,
+      Credentials keys,
+      Supplier<RaftStatus> status,
+      PeerCalls peers) {
+    var challenges = new Challenges(peers);
+    var port = new PortEighty(system, bindHost, publicUrl, challenges);
+    return new Renewal(settings, names, keys, status, challenges, port);
+  }
+
+  /** Returns the pause between two calls of {@link #look}. */
+  public Duration pause() {
+    return settings.retryAfter().compareTo(LOOK_EVERY) < 0 ? settings.retryAfter() : LOOK_EVERY;
+  }
+
+  /** Returns why a certificate that is due hasn't come, or an empty text. */
+  public String trouble() {
+    return trouble;
+  }
+
+  /** Returns whether the trouble is unlikely to pass soon. */
+  public boolean keepsFailing() {
+    return keepsFailing;
+  }
+
+  /** Places an order if one is due and allowed. Blocks, and never throws. */
+  public synchronized void look() {
+    String before = trouble;
+    try {
+      Optional<String> closed = port.listen();
+      RaftStatus now = status.get();
+      // The others take challenges only from members.
+      boolean isMember = now.membership().find(now.self()).isPresent();
+      String problem = isMember ? renewIfDue() : "";
+      trouble = (closed.orElse("") + " " + problem).strip();
+    } catch (IOException | RuntimeException e) {
+      trouble = "it can't use %s: %s".formatted(settings.folder(), e);
+      keepsFailing = true;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    if (!trouble.isEmpty() && !trouble.equals(before)) {
+      LOG.warn("This node can't get a new certificate, and keeps the present one: {}", trouble);
+    }
+  }
+
+  private String renewIfDue() throws IOException, InterruptedException {
+    Orders orders = folder.orders();
+    keepsFailing = orders.keepFailing();
+    List<String> wanted = wanted();
+    boolean isOfThisCa = orders.directory().equals(settings.directory().toString());
+    if (isOfThisCa && present.filter(certificate -> lasts(certificate, wanted)).isPresent()) {
+      return "";
+    }
+    List<String> obstacles = port.obstacles(wanted, HostLookup::system);
+    if (orders.allow(clock.instant(), settings.retryAfter(), obstacles.isEmpty())) {
+      orders = order(orders.begun(clock.instant(), !obstacles.isEmpty()), wanted);
+      folder.save(orders);
+      keepsFailing = orders.keepFailing();
+    }
+    String pause = orders.isPaused() ? "it waits, perhaps for days, because of rate limits. " : "";
+    return orders.failures() == 0 ? "" : pause + String.join(" ", obstacles) + " " + orders.error();
+  }
+
+  /** A default name without a record would make the order for the common name fail, too. */
+  private List<String> wanted() {
+    Optional<String> own =
+        names
+            .own()
+            .filter(
+                name ->
+                    names.isChosen()
+                        || present.filter(known -> includes(known, name)).isPresent()
+                        || !HostLookup.system(name).isEmpty()
+                        || present.isEmpty() && HostLookup.system(names.common()).isEmpty());
+    return Stream.concat(Stream.of(names.common()), own.stream()).distinct().toList();
+  }
+
+  private boolean lasts(Credentials certificate, List<String> wanted) {
+    return !certificate.isInLastThird() && wanted.stream().allMatch(n -> includes(certificate, n));
+  }
+
+  private boolean includes(Credentials certificate, String name) {
+    return certificate.presentsOneCertificateFor(names.common(), name);
+  }
+
+  private Orders order(Orders begun, List<String> wanted) throws IOException, InterruptedException {
+    folder.save(begun);
+    LOG.info("ordering a certificate for {} from {}", wanted, settings.directory());
+    try (var authority = new Authority(settings.directory(), settings.ca())) {
+      install(
+          authority.order(
+              folder.accountKey(), wanted, challenges::publish, () -> folder.save(begun.issuing())),
+          wanted);
+      LOG.info("got a certificate for {}", wanted);
+      return begun.succeeded(settings.directory().toString());
+    } catch (Authority.Refused e) {
+      return folder.orders().failed(e.getMessage(), e.notBefore());
+    } catch (IOException | GeneralSecurityException | TlsException e) {
+      return folder.orders().failed(e.toString(), Instant.EPOCH);
+    }
+  }
+
+  /** Replaces the present certificate only with one that loads and won't be due again at once. */
+  private void install(String pem, List<String> wanted) throws IOException {
+    Path candidate = settings.folder().resolve("candidate.pem");
+    try {
+      folder.replace(candidate, pem);
+      if (!lasts(load(candidate), wanted)) {
+        throw new IOException("the new certificate is due already; check this machine's clock");
+      }
+      folder.replace(settings.certificate(), pem);
+    } finally {
+      Files.deleteIfExists(candidate);
+    }
+    present = Optional.of(load(settings.certificate()));
+    keys.present(present.get());
+  }
+
+  private Optional<Credentials> stored() {
+    try {
+      Optional<Credentials> found =
+          Optional.of(settings.certificate()).filter(Files::exists).map(this::load);
+      found.ifPresent(Credentials::requireValid);
+      return found;
+    } catch (TlsException e) {
+      LOG.warn("The stored certificate can't be used, so another is ordered: {}", e.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private Credentials load(Path file) {
+    var files = new TlsFiles(file, file, Optional.empty());
+    return Credentials.load(files, Credentials.Use.CLIENTS, names.common(), clock);
+  }
+}
