@@ -34,3 +34,27 @@ test('a proxy that asks for a password is named, and ends no session', async () 
   assert.match(data.detail, /proxy/);
   assert.equal((await challenged('Bearer error="invalid_token"')).status, 401);
 });
+
+test('the page skips the own name of the frozen server that the common name has led to', async () => {
+  const [common, ...named] = ['chat', 'n1.chat', 'n2.chat'].map((name) => `https://${name}.test.example`);
+  const frozen = new AbortController();
+  globalThis.fetch = (url, { signal }) => new Promise((resolve, reject) => {
+    if (url.startsWith(named[1])) resolve(new Response('{}'));
+    else for (const end of [signal, frozen.signal]) end.addEventListener('abort', () => reject(end.reason));
+  });
+  const nodes = new Nodes(common, named);
+  await nodes.attempt('POST', '/chat', { body: {} });
+  assert.equal(nodes.current, named[1]);
+  frozen.abort();
+});
+
+test('behind a load balancer, the page connects again if its node still has no leader and another is ready', async () => {
+  const nodes = new Nodes('https://chat.test.example', []);
+  let left = 0;
+  nodes.onLeave = () => left++;
+  globalThis.fetch = async () => new Response('');
+  await nodes.moveToReady(() => false);
+  assert.equal(left, 0);
+  await nodes.moveToReady(() => true);
+  assert.equal(left, 1);
+});

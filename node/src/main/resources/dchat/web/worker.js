@@ -30,6 +30,8 @@ async function page(request) {
   const timer = setTimeout(() => stop.abort(), PATIENCE);
   try {
     const answer = await fetch(request, { signal: stop.signal });
+    // The kept page's headers must permit requests to members that have come since.
+    if (answer.ok && answer.headers.get('ETag')?.includes(VERSION)) keepPage(answer.clone());
     // A redirect, for example to a proxy's sign-in page, is for the browser.
     if (answer.ok || answer.type === 'opaqueredirect') return answer;
   } catch {
@@ -39,6 +41,10 @@ async function page(request) {
     clearTimeout(timer);
   }
   return (await caches.match('/')) ?? Response.error();
+}
+
+function keepPage(answer) {
+  caches.open(VERSION).then((cache) => cache.put('/', answer)).catch(() => {});
 }
 
 /** A message of which nobody knows yet: from an open tab, or from the nodes if there is none. */

@@ -7,8 +7,15 @@ import { Tabs } from './tabs.js';
 import { query } from './paths.js';
 import { visitedRooms } from '../state/model.js';
 
-/** The stream sends something every 5 seconds. */
+/** The stream sends something every 2 seconds. After this time, its node is checked. */
+const QUIET = 2600;
+
+/** Nodes before 0.5.0 send something every 5 seconds. */
 const SILENCE = 6500;
+
+/** An election is over sooner, so a node without a leader may be cut off from the others. */
+const LEADERLESS = 600;
+const WATCH_EVERY = 500;
 
 /** A stream that ends sooner wasn't a success. */
 const LASTING = 2000;
@@ -33,10 +40,16 @@ export class Connection {
     this.receivedAt = Date.now();
     /** When a node has sent something, whatever was tried since. */
     this.heardAt = Date.now();
+    this.askAgainAt = 0;
+    this.checkedAt = 0;
+    this.leftAt = 0;
     this.stream = new AbortController();
     /** The rooms that the stream includes although they aren't joined. @type {string[]} */
     this.also = [];
-    nodes.onLeave = () => this.stream.abort();
+    nodes.onLeave = () => {
+      this.leftAt = Date.now();
+      this.stream.abort();
+    };
     this.tabs = new Tabs(model, (events) => this.deliver(events), () => this.stream.abort());
   }
 
@@ -44,6 +57,8 @@ export class Connection {
   deliver(events) {
     this.receivedAt = this.heardAt = Date.now();
     if (events.length) this.dispatch({ type: 'events', events });
+    // Timers of hidden tabs are slow.
+    this.leaveIfCutOff();
   }
 
   /** Begins with a new snapshot, for example for another person. */
@@ -62,7 +77,7 @@ export class Connection {
   }
 
   async run() {
-    setInterval(() => this.watch(), 1000);
+    setInterval(() => this.watch(), WATCH_EVERY);
     for (let failures = 0; ; failures++) {
       while (this.tabs.follows) await pause(100);
       const { nodes } = this;
@@ -142,6 +157,26 @@ export class Connection {
     if (silence > SILENCE) this.tabs.follow(false);
     // After a change of networks, the node may answer although this connection to it is dead.
     if (silence > 2 * SILENCE) this.nodes.moveOn(this.nodes.current);
-    else if (silence > SILENCE) this.nodes.check();
+    else if (silence > QUIET && Date.now() - this.checkedAt > QUIET) this.check();
+    this.leaveIfCutOff();
+  }
+
+  check() {
+    const { nodes, receivedAt } = this;
+    this.checkedAt = Date.now();
+    // A probe of the common name may reach another server than the stream does.
+    if (nodes.named && nodes.current === nodes.origin) nodes.moveToReady(() => this.receivedAt === receivedAt);
+    nodes.check();
+  }
+
+  /** Asks less often the longer it lasts, because without a majority no node is ready. */
+  async leaveIfCutOff() {
+    // After a move, the phase is still that of the previous node.
+    const isLeaderless = () => this.model().link.phase === 'electing' && this.heardAt > this.leftAt;
+    const lasts = Date.now() - this.model().link.since;
+    if (!isLeaderless() || lasts < LEADERLESS || Date.now() < this.askAgainAt) return;
+    this.askAgainAt = Infinity;
+    await this.nodes.moveToReady(isLeaderless);
+    this.askAgainAt = Date.now() + Math.min(SILENCE, lasts / 10);
   }
 }

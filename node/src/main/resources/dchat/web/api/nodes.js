@@ -34,6 +34,8 @@ export class Nodes {
     this.origin = origin;
     this.all = [origin];
     this.current = origin;
+    /** Whether the members have public names, besides the common one. */
+    this.named = false;
     /** Addresses that this page may not use. @type {Set<string>} */
     this.forbidden = new Set();
     /** @type {() => void} */ this.onLeave = () => {};
@@ -68,22 +70,35 @@ export class Nodes {
     this.onLeave();
   }
 
-  /** Leaves a node that is catching up if another one is ready. */
-  async moveToReady() {
+  /**
+   * Leaves a node that is catching up or has no leader, if another one is ready. Behind a load balancer, that one answers at
+   * the same address.
+   *
+   * @param {() => boolean} [isNeeded] asked before moving
+   */
+  async moveToReady(isNeeded = () => true) {
     const stale = this.current;
-    const answers = this.all.filter((node) => node !== stale).map(async (node) => {
-      const { ok } = await fetch(`${node}/ready`, { signal: AbortSignal.timeout(LONGEST_READ), cache: 'no-store' });
+    const answers = this.all.filter((node) => node !== stale || this.all.length === 1).map(async (node) => {
+      const { ok } = await fetch(`${node}/ready`, { signal: AbortSignal.timeout(LONGEST_UNWATCHED + 4 * this.probes.latency), cache: 'no-store' });
       return ok ? node : Promise.reject(node);
     });
     const ready = await Promise.any(answers).catch(() => null);
-    if (!ready || this.current !== stale) return;
+    if (!ready || this.current !== stale || !isNeeded()) return;
     this.current = ready;
     this.onLeave();
   }
 
-  /** @param {string} node @param {number} steps */
+  /**
+   * Returns the node that comes so many steps after this one. Suspects come last, because the chat's common name and a
+   * node's own may lead to the same server.
+   *
+   * @param {string} node @param {number} steps
+   */
   after(node, steps) {
-    return this.all[(Math.max(0, this.all.indexOf(node)) + steps) % this.all.length];
+    const at = Math.max(0, this.all.indexOf(node));
+    const others = [...this.all.slice(at + 1), ...this.all.slice(0, at)]
+      .sort((a, b) => Number(this.probes.isSuspect(a)) - Number(this.probes.isSuspect(b)));
+    return [this.all[at], ...others][steps % this.all.length];
   }
 
   /** @param {string} node */

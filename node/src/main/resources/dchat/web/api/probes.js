@@ -36,6 +36,12 @@ export class Probes {
     return health;
   }
 
+  /** Returns whether a node has failed its last probe, or hasn't answered one yet. @param {string} node */
+  isSuspect(node) {
+    const { failures, probe } = this.healthOf(node);
+    return failures > 0 || probe !== null;
+  }
+
   /** Returns how long an answer may take before its node is checked. */
   suspiciousAfter() {
     return Math.max(SUSPICIOUS_AFTER, 2 * this.latency);

@@ -47,9 +47,12 @@ export class Reach {
     for (const event of ['keydown', 'pointerdown']) addEventListener(event, () => (this.touchedAt = Date.now()), true);
   }
 
-  /** Called whenever a node has named the members. @param {string[]} urls */
+  /** Called whenever a node has listed the members. @param {string[]} urls */
   learned(urls) {
-    this.latest = new Set(urls.map((url) => new URL(url).origin));
+    const latest = new Set(urls.map((url) => new URL(url).origin));
+    // Find out now whether the page may use a new name, not when its node has failed.
+    if (this.nodes.named && [...latest].some((url) => !this.latest.has(url))) this.lookedAt = 0;
+    this.latest = latest;
     if (!this.first.size) this.first = this.latest;
     if (this.moved) this.reload();
     if (Date.now() - this.lookedAt < AGAIN) return;
@@ -60,7 +63,7 @@ export class Reach {
   async look() {
     const { nodes, model } = this;
     // Behind a tunnel or a load balancer, the members' own addresses aren't meant for this browser.
-    const others = this.first.has(nodes.origin) ? nodes.all.filter((node) => ![nodes.origin, nodes.current].includes(node)) : [];
+    const others = nodes.named || this.first.has(nodes.origin) ? nodes.all.filter((node) => ![nodes.origin, nodes.current].includes(node)) : [];
     let silent = await this.silent(others);
     if (silent.length) {
       await this.wait(ACQUAINTED);
@@ -69,7 +72,7 @@ export class Reach {
     const { data } = silent.length ? await sendOnce(nodes, api.cluster(), { token: model().me?.token }) : { data: null };
     // Those that are really down are no news about this browser.
     const up = (data?.members ?? []).filter((/** @type {any} */ member) => member.presence === 'up' && member.http);
-    const hidden = up.map((/** @type {any} */ member) => new URL(member.http).origin)
+    const hidden = up.map((/** @type {any} */ member) => new URL(member.publicUrl ?? member.http).origin)
       // Meanwhile the browser has told which ones the page may not use.
       .filter((/** @type {string} */ url) => silent.includes(url) && nodes.all.includes(url));
     if (hidden.join() !== model().hidden.join()) this.dispatch({ type: 'set', change: { hidden, hiddenWhy: WHY } });

@@ -76,7 +76,7 @@ export function observe(before, replies, now) {
 
 /** @returns {Seen} */
 function seen(member, reply, before) {
-  const fixed = { id: member.id, url: member.http, voter: member.suffrage === 'voter' };
+  const fixed = { id: member.id, url: member.publicUrl ?? member.http, voter: member.suffrage === 'voter' };
   if (!reply) {
     const old = before.nodes.find((node) => node.id === member.id);
     return { ...fixed, role: 'gone', term: old?.term ?? 0, last: old?.last ?? 0, commit: old?.commit ?? 0 };

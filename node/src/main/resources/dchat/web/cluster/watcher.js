@@ -13,6 +13,9 @@ const GONE_AFTER = 2000;
 const TIMEOUT = 15_000;
 const MAX_BACKOFF = 2000;
 
+/** @param {{http?: string, publicUrl?: string}} member */
+const urlOf = ({ http, publicUrl }) => publicUrl ?? http;
+
 /**
  * @typedef {object} Poll      the requests to one node
  * @prop {any} [reply]         the latest; null if the node is gone, and missing until that is known
@@ -69,11 +72,11 @@ export class Watcher {
     const replies = polls.map(({ reply }) => reply);
     const members = replies.flatMap((reply) => reply?.members ?? []);
     // Without an answer, the known nodes are the only ones to ask later.
-    if (members.length) this.nodes.learn(members.flatMap((member) => member.http ?? []));
+    if (members.length) this.nodes.learn(members.flatMap((member) => urlOf(member) ?? []));
     // The first answers contained the addresses of further nodes, which are asked next time.
     if (this.nodes.all.length > asked.length || replies.includes(undefined)) return;
     const wasIndirect = this.indirect;
-    this.indirect = members.some(({ http }) => !(http && this.polls.get(new URL(http).origin)?.answeredAt));
+    this.indirect = members.map(urlOf).some((url) => !(url && this.polls.get(new URL(url).origin)?.answeredAt));
     // Otherwise those members would be shown as gone for a moment.
     if (this.indirect && !wasIndirect) return this.forget(this.nodes.current);
     // A node that asks the others may have waited for one that is gone.

@@ -158,7 +158,8 @@ export function effects({ nodes, outbox, markers, model, dispatch, restart }) {
       if (token()) sendOnce(nodes, api.typing(chat), { token: token() });
     }),
 
-    'know-nodes'({ nodes: urls }) {
+    'know-nodes'({ nodes: urls, named = false }) {
+      nodes.named = named;
       if (nodes.learn(urls)) keep('nodes', urls);
       reach().then((loaded) => loaded.learned(urls), () => {});
     },

@@ -167,7 +167,9 @@ function withUnlisted(next, chat, { chats, me }) {
 const livingFirst = (directs) => [...directs].sort((a, b) => Number(a.gone ?? false) - Number(b.gone ?? false));
 
 /** @param {Model} model @param {any} data @returns {Result} */
-function cluster(model, { leader, term, node, nodes, clusterId, commitIndex = Infinity, behind, atRisk }) {
+function cluster(model, { leader, term, node, nodes: members, publicNodes, clusterId, commitIndex = Infinity, behind, atRisk }) {
+  // A node that has restarted without its peers knows only its own name.
+  const nodes = publicNodes ? [...new Set([...(leader ? [] : model.link.urls), ...publicNodes])] : members;
   const phase = leader ? 'live' : 'electing';
   const stale = behind !== undefined;
   const since = phase === model.link.phase && stale === model.link.stale ? model.link.since : model.now;
@@ -175,7 +177,7 @@ function cluster(model, { leader, term, node, nodes, clusterId, commitIndex = In
   return [
     { ...model, link: { phase, since, node, leader: leader ?? '', term, urls: nodes, stale, ...(atRisk && { atRisk }) } },
     [
-      { do: 'know-nodes', nodes },
+      { do: 'know-nodes', nodes, ...(publicNodes && { named: true }) },
       ...(other ? [{ do: 'restart' }] : []),
       ...(stale ? [{ do: 'find-ready-node' }] : []),
       // This node may be late, or the chat was restored from a backup.

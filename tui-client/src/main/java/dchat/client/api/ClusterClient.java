@@ -24,6 +24,7 @@ import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
 import dchat.client.api.transport.Request;
+import dchat.client.api.transport.Routes;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -53,6 +54,7 @@ import java.util.stream.Collectors;
 public final class ClusterClient implements AutoCloseable {
   private final ClientSettings settings;
   private final Addresses addresses;
+  private final Routes routes;
   private final AdminTokens adminTokens;
   private final AtomicReference<Optional<Session>> session =
       new AtomicReference<>(Optional.empty());
@@ -66,6 +68,7 @@ public final class ClusterClient implements AutoCloseable {
   public ClusterClient(ClientSettings settings) {
     this.settings = settings;
     this.addresses = new Addresses(settings.seeds(), settings.publicAddress());
+    this.routes = new Routes(settings);
     this.chats = new ChatIds(this::http, settings.attemptTimeout());
     this.adminTokens = new AdminTokens(settings.adminToken());
     this.states = new StateRequest(this);
@@ -78,6 +81,7 @@ public final class ClusterClient implements AutoCloseable {
           HttpClient.newBuilder()
               .version(HttpClient.Version.HTTP_1_1)
               .followRedirects(HttpClient.Redirect.NEVER)
+              .proxy(routes)
               .connectTimeout(settings.connectTimeout());
       settings.trust().ifPresent(builder::sslContext);
       http = Optional.of(builder.build());
@@ -125,6 +129,10 @@ public final class ClusterClient implements AutoCloseable {
 
   public Addresses addresses() {
     return addresses;
+  }
+
+  public Routes routes() {
+    return routes;
   }
 
   public AdminTokens adminTokens() {
@@ -412,6 +420,7 @@ public final class ClusterClient implements AutoCloseable {
   @Override
   public synchronized void close() {
     http.ifPresent(HttpClient::shutdownNow);
+    routes.close();
   }
 
   /** Starts a request to one node. */

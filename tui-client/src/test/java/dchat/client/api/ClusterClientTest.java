@@ -421,6 +421,7 @@ class ClusterClientTest {
             "voter",
             "127.0.0.1:1",
             Optional.empty(),
+            Optional.empty(),
             false,
             OptionalLong.empty(),
             OptionalLong.empty(),

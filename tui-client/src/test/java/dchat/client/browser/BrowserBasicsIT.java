@@ -143,7 +143,7 @@ class BrowserBasicsIT {
 
     var phone = new Browser.NewContextOptions().setViewportSize(390, 844);
     Page tom = demo.browser.visit(demo.page("incident"), phone.setHasTouch(true).setIsMobile(true));
-    demo.register(tom, "tom");
+    DemoInBrowser.register(tom, "tom");
     tom.locator(".replies").tap();
     assertThat(tom.locator("#line")).isHidden();
     tom.getByLabel("Also send to #incident").tap();

@@ -191,7 +191,7 @@ class BrowserTextsIT {
     other.locator("nav .me").click();
     button(other, "Sign out").last().click();
     assertThat(window.locator(".trouble")).containsText("is kept for cleo");
-    demo.register(other, "dave");
+    DemoInBrowser.register(other, "dave");
     assertThat(window.locator("nav .me")).containsText("dave");
     assertThat(input(window)).hasValue("");
 

@@ -120,7 +120,7 @@ final class DemoInBrowser implements AutoCloseable {
     return page;
   }
 
-  void register(Page page, String name) {
+  static void register(Page page, String name) {
     openSignIn(page);
     chooseNewAccount(page);
     page.getByLabel("Name").fill(name);

@@ -86,7 +86,9 @@ public final class WebBrowser implements AutoCloseable {
 
   /** Takes an idle browser, or starts one if there is none. */
   public WebBrowser() {
-    chromium = Objects.requireNonNullElseGet(IDLE.poll(), () -> launch(List.of(), Map.of()));
+    chromium =
+        Objects.requireNonNullElseGet(
+            IDLE.poll(), () -> launch(chromium().orElseThrow(), List.of(), Map.of()));
     reusable = true;
   }
 
@@ -97,11 +99,17 @@ public final class WebBrowser implements AutoCloseable {
    * @param environment more variables for it
    */
   public WebBrowser(List<String> options, Map<String, String> environment) {
-    chromium = launch(options, environment);
+    this(chromium().orElseThrow(), options, environment);
+  }
+
+  /** The same with a program that starts {@link #chromium()}. */
+  public WebBrowser(Path program, List<String> options, Map<String, String> environment) {
+    chromium = launch(program, options, environment);
     reusable = false;
   }
 
-  private static Chromium launch(List<String> options, Map<String, String> environment) {
+  private static Chromium launch(
+      Path program, List<String> options, Map<String, String> environment) {
     System.setProperty("playwright.nodejs.path", program("node").orElseThrow().toString());
     Playwright playwright =
         Playwright.create(
@@ -121,7 +129,7 @@ public final class WebBrowser implements AutoCloseable {
             .chromium()
             .launch(
                 new BrowserType.LaunchOptions()
-                    .setExecutablePath(chromium().orElseThrow())
+                    .setExecutablePath(program)
                     .setEnv(variables)
                     .setArgs(all));
     return new Chromium(playwright, browser);
@@ -136,7 +144,8 @@ public final class WebBrowser implements AutoCloseable {
             : Optional.empty();
   }
 
-  private static Optional<Path> chromium() {
+  /** Returns the installed browser. */
+  public static Optional<Path> chromium() {
     return program("chromium")
         .or(() -> program("chromium-browser"))
         .or(() -> program("google-chrome"));

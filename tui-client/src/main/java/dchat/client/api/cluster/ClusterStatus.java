@@ -46,6 +46,7 @@ public record ClusterStatus(
    * @param suffrage voter, learner or observer
    * @param raft where its peers reach it
    * @param http where clients reach it; empty until it has announced it
+   * @param publicUrl where people reach it; empty if it has no public name
    * @param matchIndex the last entry that is known to be durable there; only leaders know it
    * @param lag how many entries the member lags behind the leader; only leaders know it
    * @param lastContactMillis milliseconds since its last answer; only leaders know it
@@ -57,6 +58,7 @@ public record ClusterStatus(
       String suffrage,
       String raft,
       Optional<URI> http,
+      Optional<URI> publicUrl,
       boolean leader,
       OptionalLong matchIndex,
       OptionalLong lag,

@@ -1,5 +1,6 @@
 package dchat.client.api.cluster;
 
+import dchat.client.api.transport.Addresses;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Comparator;
@@ -109,7 +110,14 @@ public record Survey(List<Reply> replies, Map<URI, String> refusals, List<Cluste
 
   /** Returns why a member that answered didn't tell its state. */
   public Optional<String> refusal(ClusterStatus.Member member) {
-    return member.http().map(refusals::get);
+    return url(member).map(refusals::get);
+  }
+
+  /** Returns where this client reaches a member. */
+  public Optional<URI> url(ClusterStatus.Member member) {
+    List<URI> own = members().flatMap(one -> one.http().stream()).toList();
+    boolean isPublic = Addresses.arePublic(replies.stream().map(Reply::from), own);
+    return member.publicUrl().filter(named -> isPublic).or(member::http);
   }
 
   /**
@@ -133,7 +141,7 @@ public record Survey(List<Reply> replies, Map<URI, String> refusals, List<Cluste
    */
   public List<URI> addresses() {
     return members()
-        .flatMap(member -> member.http().or(() -> answeredFrom(member)).stream())
+        .flatMap(member -> url(member).or(() -> answeredFrom(member)).stream())
         .toList();
   }
 

@@ -173,6 +173,7 @@ public final class EventStream implements AutoCloseable {
           round.addAll(addresses.after(node));
         }
         failures.add(new StreamEvent.Failure(node, reason));
+        cluster.routes().doubt(node);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -218,10 +219,15 @@ public final class EventStream implements AutoCloseable {
         liveSince = OptionalLong.of(System.nanoTime());
         listener.accept(new StreamEvent.Live(node));
       }
-      SseParser parser = new SseParser(this::onFrame);
-      while (true) {
-        for (ByteBuffer bytes : body.next(settings.longestSilence())) {
-          parser.feed(bytes);
+      try (StreamWatch watch = new StreamWatch(cluster, node, this::reconnect)) {
+        SseParser parser = new SseParser(frame -> onFrame(frame, watch));
+        while (true) {
+          watch.isWaiting(true);
+          List<ByteBuffer> arrived = body.next(settings.longestSilence());
+          watch.isWaiting(false);
+          for (ByteBuffer bytes : arrived) {
+            parser.feed(bytes);
+          }
         }
       }
     } catch (IOException e) {
@@ -298,7 +304,7 @@ public final class EventStream implements AutoCloseable {
     return new IOException("answered " + status);
   }
 
-  private void onFrame(SseParser.Frame frame) {
+  private void onFrame(SseParser.Frame frame, StreamWatch watch) {
     JsonNode data = Json.tree(frame.data()).orElseGet(Json::object);
     switch (frame.event()) {
       case "snapshot" -> {
@@ -309,11 +315,13 @@ public final class EventStream implements AutoCloseable {
         List<URI> nodes = Json.nodes(data);
         // Remember the members, so that the stream can continue on one of them if this node fails.
         if (!nodes.isEmpty()) {
-          addresses.learn(nodes);
+          addresses.learn(nodes, Json.publicNodes(data));
         }
         // Has an id if the node has skipped messages of other rooms.
         onUnknown(frame.id());
-        listener.accept(Json.heartbeat(data));
+        StreamEvent.Heartbeat heartbeat = Json.heartbeat(data);
+        watch.hasLeader(heartbeat.leader().isPresent());
+        listener.accept(heartbeat);
       }
       case "session-ended" ->
           throw new SessionOverException(Json.text(data, "code"), Json.text(data, "detail"));

@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The cluster's addresses: the configured ones, and those that members have reported for each
@@ -73,7 +75,24 @@ public final class Addresses {
   }
 
   public void learn(ClusterStatus status) {
-    learn(status.members().stream().flatMap(m -> m.http().stream()).toList());
+    learn(
+        status.members().stream().flatMap(m -> m.http().stream()).toList(),
+        status.members().stream().flatMap(m -> m.publicUrl().stream()).toList());
+  }
+
+  /** Takes the members' public names if they are for this client, otherwise their own addresses. */
+  public void learn(List<URI> own, List<URI> named) {
+    learn(arePublic(seeds.stream(), own) && !named.isEmpty() ? named : own);
+  }
+
+  /**
+   * Returns whether a client has come by public names. The members' own addresses have certificates
+   * of the cluster's CA, which only those trust who use such an address.
+   */
+  public static boolean arePublic(Stream<URI> used, List<URI> own) {
+    Set<String> ownHosts = own.stream().map(m -> origin(m).getHost()).collect(Collectors.toSet());
+    return used.map(URI::getHost)
+        .noneMatch(host -> ownHosts.contains(host) || host.matches("localhost|[0-9.]+|\\[.*"));
   }
 
   /** Replaces the reported addresses. */

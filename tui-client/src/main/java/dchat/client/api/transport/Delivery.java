@@ -13,6 +13,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
@@ -22,6 +23,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
@@ -37,6 +40,9 @@ public final class Delivery {
 
   /** After this time, nodes no longer redirect to a leader that has failed. */
   private static final Duration ELECTION = Duration.ofSeconds(1);
+
+  /** A node that hasn't answered after this time is compared with the others. */
+  private static final Duration SUSPICIOUS_AFTER = Duration.ofMillis(700);
 
   private static final int MAX_DOUBLINGS = 2;
 
@@ -68,6 +74,7 @@ public final class Delivery {
   private boolean forwarding;
   private boolean mayHaveHappened;
   private boolean electing;
+  private boolean hasLeft;
   private String lastReason = "";
 
   public Delivery(
@@ -146,7 +153,9 @@ public final class Delivery {
 
   /** Asks each node once, for a request that changes nothing and needs no leader. Never pauses. */
   public Outcome<Reply> toAnyNode() throws InterruptedException {
-    for (URI node : addresses.all()) {
+    round.addAll(addresses.all());
+    while (!round.isEmpty()) {
+      URI node = round.poll();
       switch (ask(node, request.chat(), patience(node))) {
         case Answer.Certain(Outcome<Reply> outcome) -> {
           return outcome;
@@ -163,6 +172,7 @@ public final class Delivery {
         case Answer.NotThere(String reason) -> lastReason = Failures.show(node) + " " + reason;
         case Answer.Unknown(String reason) -> lastReason = Failures.show(node) + ": " + reason;
       }
+      cluster.routes().doubt(node);
     }
     return new Outcome.Unavailable<>(lastReason);
   }
@@ -204,7 +214,7 @@ public final class Delivery {
       attempt.setHeader("Prefer", "dchat-not-leader=forward");
     }
     try {
-      return Answer.of(http.send(attempt.build(), BodyHandlers.ofString()), request);
+      return send(node, attempt.build());
     } catch (HttpConnectTimeoutException e) {
       return new Answer.NotThere(NO_CONNECTION);
     } catch (HttpTimeoutException e) {
@@ -219,7 +229,48 @@ public final class Delivery {
           : new Answer.Unknown("connection lost");
     } catch (IOException e) {
       cluster.chats().forget(node);
-      return new Answer.Unknown("connection lost");
+      return Failures.isFromRelay(e)
+          ? new Answer.NotThere(Failures.describe(e))
+          : new Answer.Unknown("connection lost");
+    }
+  }
+
+  /** Leaves a node that hangs as soon as another one is better, but only once: it may be slow. */
+  private Answer send(URI node, HttpRequest attempt) throws IOException, InterruptedException {
+    boolean mayLeave = !request.is(Request.Trait.ONCE) && request.patience().isEmpty() && !hasLeft;
+    CompletableFuture<HttpResponse<String>> response =
+        http.sendAsync(attempt, BodyHandlers.ofString());
+    var better = new CompletableFuture<URI>();
+    Optional<Thread> watch =
+        Optional.of(node)
+            .filter(any -> mayLeave)
+            .map(late -> Thread.startVirtualThread(() -> watch(late, better)));
+    try {
+      CompletableFuture.anyOf(response, better).get();
+      if (response.isDone()) {
+        return Answer.of(response.get(), request);
+      }
+      hasLeft = true;
+      round.addFirst(better.get());
+      return new Answer.Unknown("hangs");
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+    } finally {
+      watch.ifPresent(Thread::interrupt);
+      response.cancel(true);
+    }
+  }
+
+  private void watch(URI node, CompletableFuture<URI> better) {
+    Routes.Place place = cluster.routes().placeOf(node);
+    try {
+      // Less and less often, because probes add to the load of nodes that are only busy.
+      for (Duration pause = SUSPICIOUS_AFTER; !better.isDone(); pause = pause.multipliedBy(2)) {
+        Thread.sleep(pause);
+        cluster.routes().betterThan(place, addresses.after(node)).ifPresent(better::complete);
+      }
+    } catch (InterruptedException e) {
+      // The attempt has ended.
     }
   }
 
@@ -265,7 +316,7 @@ public final class Delivery {
   private void waitForElection(URI node) throws InterruptedException {
     hops = 0;
     failures.remove(node);
-    addresses.leaderIsNot(node);
+    leave(node);
     electing = true;
     progress.accept(new Progress.Electing(Duration.ofNanos(System.nanoTime() - started), left()));
     sleep(backoff.next());
@@ -280,7 +331,7 @@ public final class Delivery {
 
   private void tryNext(URI node, String reason) throws InterruptedException {
     hops = 0;
-    addresses.leaderIsNot(node);
+    leave(node);
     // Keep the reason of an earlier attempt, because the last one had little time.
     failures.merge(
         Addresses.origin(node), reason, (known, last) -> last.equals(NO_CONNECTION) ? known : last);
@@ -294,8 +345,13 @@ public final class Delivery {
     hops = 0;
     electing = false;
     mayHaveHappened = true;
-    addresses.leaderIsNot(node);
+    leave(node);
     pause(Failures.show(node) + ": " + reason, Duration.ZERO);
+  }
+
+  private void leave(URI node) {
+    addresses.leaderIsNot(node);
+    cluster.routes().doubt(node);
   }
 
   private void pause(String reason, Duration atLeast) throws InterruptedException {

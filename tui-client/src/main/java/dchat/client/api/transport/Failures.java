@@ -29,6 +29,9 @@ public final class Failures {
     if (e instanceof SSLException tls) {
       return describeTls(tls);
     }
+    if (isFromRelay(e)) {
+      return "refused";
+    }
     if (e instanceof HttpTimeoutException) {
       return "timeout";
     }
@@ -44,6 +47,13 @@ public final class Failures {
         .map(Sanitizer::line)
         .map(why -> why.contains(NOTHING_CAME) ? "closed the connection; try https://" : why)
         .orElse("connection lost");
+  }
+
+  /**
+   * Returns whether a {@link Relay} or another proxy couldn't connect, so that nothing was sent.
+   */
+  static boolean isFromRelay(IOException e) {
+    return String.valueOf(e.getMessage()).startsWith("Tunnel failed");
   }
 
   /** Returns whether the request wasn't sent, because the TLS handshake failed before. */

@@ -244,9 +244,16 @@ public final class Json {
 
   /** Returns the members' addresses from a {@code cluster} event, or an empty list. */
   public static List<URI> nodes(JsonNode event) {
-    List<URI> nodes = new ArrayList<>();
-    event.path("nodes").forEach(url -> Addresses.parse(url.asText()).ifPresent(nodes::add));
-    return nodes;
+    return urls(event.path("nodes"));
+  }
+
+  /** The same for their public names. */
+  public static List<URI> publicNodes(JsonNode event) {
+    return urls(event.path("publicNodes"));
+  }
+
+  private static List<URI> urls(JsonNode list) {
+    return list.valueStream().flatMap(url -> Addresses.parse(url.asText()).stream()).toList();
   }
 
   public static ClusterStatus status(JsonNode node) {
@@ -274,6 +281,7 @@ public final class Json {
         text(node, "suffrage"),
         text(node, "raft"),
         optional(node, "http").flatMap(Addresses::parse),
+        optional(node, "publicUrl").flatMap(Addresses::parse),
         node.path("leader").asBoolean(),
         number(node, "matchIndex"),
         number(node, "lag"),

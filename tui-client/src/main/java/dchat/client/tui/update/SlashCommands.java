@@ -337,7 +337,7 @@ final class SlashCommands {
     }
     return members.stream()
         .filter(m -> m.id().equals(wanted))
-        .flatMap(m -> m.http().stream())
+        .flatMap(m -> model.link().survey().flatMap(answers -> answers.url(m)).stream())
         .findFirst()
         .map(url -> Step.of(model, new Cmd.Reconnect(Optional.of(url))))
         .orElseGet(

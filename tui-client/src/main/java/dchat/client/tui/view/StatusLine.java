@@ -162,7 +162,7 @@ public final class StatusLine {
 
   private static Optional<String> id(ClusterStatus status, StreamEvent.Failure failure) {
     return status.members().stream()
-        .filter(m -> m.http().filter(failure.node()::equals).isPresent())
+        .filter(m -> List.of(m.http(), m.publicUrl()).contains(Optional.of(failure.node())))
         .map(ClusterStatus.Member::id)
         .findFirst();
   }

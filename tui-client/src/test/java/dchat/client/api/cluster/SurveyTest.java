@@ -115,6 +115,7 @@ class SurveyTest {
         "voter",
         id + ":9100",
         http,
+        Optional.empty(),
         id.equals("node0"),
         OptionalLong.empty(),
         OptionalLong.empty(),

@@ -194,6 +194,7 @@ public final class TestClient {
                         "voter",
                         "127.0.0.1:1000" + i,
                         Optional.of(URI.create("http://127.0.0.1:900" + i)),
+                        Optional.empty(),
                         leader.equals(Optional.of("node" + i)),
                         OptionalLong.empty(),
                         OptionalLong.empty(),

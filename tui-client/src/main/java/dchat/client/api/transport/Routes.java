@@ -1,0 +1,246 @@
+package dchat.client.api.transport;
+
+import dchat.client.api.ClientSettings;
+import dchat.client.api.transport.Race.State;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * Chooses among the addresses of a configured name, at first contact and after each failure, and
+ * finds a better server for a request that is late. By itself, Java's HTTP client would only ever
+ * try a name's first address. Thread-safe.
+ */
+public final class Routes extends ProxySelector implements AutoCloseable {
+  private static final int MAX_HEADER_LINES = 64;
+  private static final Duration BETWEEN_CHOICES = Duration.ofSeconds(1);
+
+  private final ClientSettings settings;
+  private final List<URI> seeds;
+  private final Map<URI, InetAddress> chosen = new ConcurrentHashMap<>();
+  private final Set<URI> choosing = ConcurrentHashMap.newKeySet();
+  private final Map<InetSocketAddress, Relay> relays = new ConcurrentHashMap<>();
+
+  /** Creates the routes to the configured nodes. Looks nothing up yet. */
+  public Routes(ClientSettings settings) {
+    this.settings = settings;
+    seeds = settings.seeds().stream().map(Addresses::origin).toList();
+  }
+
+  private static List<InetAddress> lookUp(String host) {
+    try {
+      return host.equals("localhost") ? List.of() : List.of(InetAddress.getAllByName(host));
+    } catch (UnknownHostException e) {
+      return List.of();
+    }
+  }
+
+  /**
+   * A URL, and the server behind it.
+   *
+   * @param address empty if the name has only one
+   */
+  public record Place(URI node, Optional<InetAddress> address) {}
+
+  /** Blocks at first contact, while it chooses. */
+  @Override
+  public List<Proxy> select(URI request) {
+    URI node = Addresses.origin(request);
+    List<InetAddress> all = alternatives(node);
+    if (all.isEmpty()) {
+      return usual(request);
+    }
+    if (current(node, all).isEmpty()) {
+      choose(node);
+    }
+    InetAddress address = current(node, all).orElse(all.getFirst());
+    if (address.equals(all.getFirst())) {
+      return List.of(Proxy.NO_PROXY);
+    }
+    // Without TLS, a server takes a request that is meant for a proxy like any other.
+    var target = new InetSocketAddress(address, port(node));
+    return List.of(new Proxy(Proxy.Type.HTTP, isEncrypted(node) ? relay(target) : target));
+  }
+
+  /** Returns where requests to a node go at the moment. */
+  public Place placeOf(URI url) {
+    URI node = Addresses.origin(url);
+    List<InetAddress> all = alternatives(node);
+    return new Place(node, current(node, all).or(() -> all.stream().findFirst()));
+  }
+
+  /** Chooses the address of a node again, in the background. */
+  public void doubt(URI url) {
+    URI node = Addresses.origin(url);
+    if (chosen.containsKey(node) && choosing.add(node)) {
+      Thread.startVirtualThread(
+          () -> {
+            choose(node);
+            // Handshakes of many clients must not delay an election.
+            LockSupport.parkNanos(BETWEEN_CHOICES.toNanos());
+            choosing.remove(node);
+          });
+    }
+  }
+
+  private void choose(URI node) {
+    try {
+      Place usual = placeOf(node);
+      if (betterThan(usual, List.of()).isEmpty()) {
+        usual.address().ifPresent(address -> chosen.putIfAbsent(node, address));
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Tells a server that hangs or is cut off from a slow connection, without waiting for a timeout.
+   * Probes all on new connections, so that none has an advantage. Blocks.
+   *
+   * @return where to go instead, or empty if no place is better. It is the same URL if its name now
+   *     leads to another server
+   */
+  public Optional<URI> betterThan(Place late, List<URI> others) throws InterruptedException {
+    Stream<Place> sameName =
+        alternatives(late.node()).stream().map(one -> new Place(late.node(), Optional.of(one)));
+    List<Place> all =
+        Stream.of(Stream.of(late), sameName, others.stream().map(this::placeOf))
+            .flatMap(Function.identity())
+            .distinct()
+            .toList();
+    Place best =
+        all.size() == 1
+            ? late
+            : Race.winner(
+                all,
+                one -> CompletableFuture.supplyAsync(() -> probe(one), Thread::startVirtualThread));
+    if (best.equals(late)) {
+      return Optional.empty();
+    }
+    best.address().ifPresent(address -> chosen.put(best.node(), address));
+    return Optional.of(best.node());
+  }
+
+  private Optional<InetAddress> current(URI node, List<InetAddress> all) {
+    return Optional.ofNullable(chosen.get(node)).filter(all::contains);
+  }
+
+  /** Returns none unless there is a choice. Behind the user's own proxy, that one chooses. */
+  private List<InetAddress> alternatives(URI node) {
+    boolean isDirect = seeds.contains(node) && usual(node).getFirst().type() == Proxy.Type.DIRECT;
+    List<InetAddress> all = isDirect ? lookUp(node.getHost()) : List.of();
+    return all.size() > 1 ? all : List.of();
+  }
+
+  private static List<Proxy> usual(URI request) {
+    return Optional.ofNullable(ProxySelector.getDefault())
+        .map(selector -> selector.select(request))
+        .filter(proxies -> !proxies.isEmpty())
+        .orElse(List.of(Proxy.NO_PROXY));
+  }
+
+  private InetSocketAddress relay(InetSocketAddress target) {
+    return relays.computeIfAbsent(target, this::startRelay).address();
+  }
+
+  private Relay startRelay(InetSocketAddress target) {
+    try {
+      return new Relay(target, settings.connectTimeout());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private State probe(Place place) {
+    URI node = place.node();
+    String request =
+        "GET /ready HTTP/1.1\r\nHost: %s\r\nConnection: close\r\n\r\n"
+            .formatted(node.getAuthority());
+    try (Socket plain = new Socket()) {
+      int millis = Math.toIntExact(settings.attemptTimeout().toMillis());
+      InetAddress address =
+          place.address().isPresent()
+              ? place.address().get()
+              : InetAddress.getByName(node.getHost());
+      plain.connect(new InetSocketAddress(address, port(node)), millis);
+      plain.setSoTimeout(millis);
+      plain.setTcpNoDelay(true);
+      Socket socket = isEncrypted(node) ? encrypted(plain, node) : plain;
+      socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+      List<String> head =
+          new BufferedReader(
+                  new InputStreamReader(socket.getInputStream(), StandardCharsets.ISO_8859_1))
+              .lines()
+              .limit(MAX_HEADER_LINES)
+              .takeWhile(line -> !line.isEmpty())
+              .map(line -> line.toLowerCase(Locale.ROOT))
+              .toList();
+      if (head.stream().noneMatch(line -> line.startsWith("x-dchat-node:"))) {
+        return State.SILENT;
+      }
+      return head.getFirst().matches("\\S+ 200\\b.*") ? State.READY : State.NOT_READY;
+    } catch (IOException | UncheckedIOException e) {
+      return State.SILENT;
+    }
+  }
+
+  private Socket encrypted(Socket plain, URI node) throws IOException {
+    SSLSocketFactory factory =
+        settings
+            .trust()
+            .map(SSLContext::getSocketFactory)
+            .orElseGet(() -> (SSLSocketFactory) SSLSocketFactory.getDefault());
+    var socket = (SSLSocket) factory.createSocket(plain, node.getHost(), port(node), true);
+    SSLParameters parameters = socket.getSSLParameters();
+    parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    socket.setSSLParameters(parameters);
+    return socket;
+  }
+
+  private static boolean isEncrypted(URI node) {
+    return node.getScheme().equals("https");
+  }
+
+  private static int port(URI node) {
+    if (node.getPort() >= 0) {
+      return node.getPort();
+    }
+    return isEncrypted(node) ? 443 : 80;
+  }
+
+  @Override
+  public void connectFailed(URI request, SocketAddress address, IOException failure) {
+    doubt(request);
+  }
+
+  @Override
+  public void close() {
+    relays.values().forEach(Relay::close);
+  }
+}
