@@ -19,6 +19,7 @@ import java.util.Properties;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -65,6 +66,8 @@ final class WebFiles {
       Pattern.compile("(?m)^ *//.*|^ +|/\\*\\*\\s[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/ ?");
 
   private static final Pattern UNNEEDED_IN_STYLES = Pattern.compile("(?ms)/\\*.*?\\*/|^ +");
+  private static final Pattern SPACE_IN_STYLES =
+      Pattern.compile("(?<=[{};])\\s+|(?<=[a-z]:) |;\\s*(?=})| (?=\\{)");
 
   private static final Map<String, ContentType> TYPES =
       Map.of(
@@ -198,6 +201,7 @@ final class WebFiles {
   private static String styles(List<String> names) {
     return names.stream()
         .map(name -> UNNEEDED_IN_STYLES.matcher(text(read(FOLDER + name))).replaceAll(""))
+        .map(style -> SPACE_IN_STYLES.matcher(style).replaceAll(""))
         .collect(Collectors.joining());
   }
 
@@ -232,7 +236,12 @@ final class WebFiles {
 
   private static byte[] compressed(byte[] content) {
     var bytes = new ByteArrayOutputStream();
-    try (var gzip = new GZIPOutputStream(bytes)) {
+    try (var gzip =
+        new GZIPOutputStream(bytes) {
+          {
+            def.setLevel(Deflater.BEST_COMPRESSION);
+          }
+        }) {
       gzip.write(content);
     } catch (IOException e) {
       throw new UncheckedIOException("can't happen in memory", e);
