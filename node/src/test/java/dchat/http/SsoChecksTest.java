@@ -153,6 +153,10 @@ class SsoChecksTest extends SsoTest {
     after(CHECK);
 
     assertThat(isIn(ann)).isTrue();
+    signIn("bob");
+    provider.disable("id-ann");
+    after(CHECK);
+    assertThat(isIn(ann)).as("checks go on afterwards").isFalse();
   }
 
   @Test

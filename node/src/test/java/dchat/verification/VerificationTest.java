@@ -114,6 +114,19 @@ class VerificationTest implements VerificationLog {
   }
 
   @Test
+  void an_earlier_verdict_does_not_answer_a_later_verification() {
+    ReportHashes first = begin();
+    assertThat(verdictAfter(same("b", first))).isEqualTo(Verdict.VERIFIED);
+    verifyIndex = OptionalLong.of(machine.lastAppliedIndex() + 1);
+    CompletionStage<Verdict> later = verification.verify();
+
+    ReportHashes second = begin();
+    apply(other("b", second), other("c", second));
+
+    assertThat(later).succeedsWithin(DEADLINE).isEqualTo(Verdict.OUTVOTED);
+  }
+
+  @Test
   void an_outvoted_node_stops_once_and_sends_its_data_to_nobody() {
     ReportHashes own = begin();
     assertThat(machine.openSnapshotForPeer()).isEmpty();
