@@ -64,6 +64,7 @@ record AcmeFolder(Path path) {
       Properties stored = read(ORDERS);
       return new Orders(
           stored.getProperty("directory", ""),
+          stored.getProperty("asked", ""),
           Instant.parse(stored.getProperty("last", "")),
           Integer.parseInt(stored.getProperty("failures")),
           Integer.parseInt(stored.getProperty("unsaved")),
@@ -80,6 +81,7 @@ record AcmeFolder(Path path) {
         ORDERS,
         Map.of(
             "directory", orders.directory(),
+            "asked", orders.asked(),
             "last", orders.last().toString(),
             "failures", Integer.toString(orders.failures()),
             "unsaved", Integer.toString(orders.unsaved()),

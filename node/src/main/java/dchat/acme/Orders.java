@@ -10,6 +10,7 @@ import java.time.Instant;
  * of their own share the latter, which no record covers.
  *
  * @param directory the CA that has issued the present certificate; empty if there is none
+ * @param asked the CA to which the other values refer
  * @param last when the last order began
  * @param failures orders since the last success, including the one under way
  * @param unsaved certificates that the CA may have issued since the last success
@@ -19,13 +20,14 @@ import java.time.Instant;
  */
 record Orders(
     String directory,
+    String asked,
     Instant last,
     int failures,
     int unsaved,
     boolean wasObstructed,
     Instant notBefore,
     String error) {
-  static final Orders NONE = new Orders("", Instant.EPOCH, 0, 0, false, Instant.EPOCH, "");
+  static final Orders NONE = new Orders("", "", Instant.EPOCH, 0, 0, false, Instant.EPOCH, "");
 
   private static final int MAX_DOUBLINGS = 4;
 
@@ -60,20 +62,29 @@ record Orders(
     return unsaved >= 2 || notBefore.isAfter(last.plus(Duration.ofHours(1)));
   }
 
+  /** Returns the record for orders at this CA. The limits of another one don't apply there. */
+  Orders at(String ca) {
+    return asked.isEmpty() || asked.equals(ca)
+        ? new Orders(directory, ca, last, failures, unsaved, wasObstructed, notBefore, error)
+        : new Orders(directory, ca, Instant.EPOCH, 0, 0, false, Instant.EPOCH, "");
+  }
+
   Orders begun(Instant now, boolean isObstructed) {
     String unless = "the node stopped during the last order.";
-    return new Orders(directory, now, failures + 1, unsaved, isObstructed, Instant.EPOCH, unless);
+    return new Orders(
+        directory, asked, now, failures + 1, unsaved, isObstructed, Instant.EPOCH, unless);
   }
 
   Orders issuing() {
-    return new Orders(directory, last, failures, unsaved + 1, wasObstructed, notBefore, error);
+    return new Orders(
+        directory, asked, last, failures, unsaved + 1, wasObstructed, notBefore, error);
   }
 
   Orders failed(String why, Instant until) {
-    return new Orders(directory, last, failures, unsaved, wasObstructed, until, why);
+    return new Orders(directory, asked, last, failures, unsaved, wasObstructed, until, why);
   }
 
-  Orders succeeded(String issuer) {
-    return new Orders(issuer, last, 0, 0, false, Instant.EPOCH, "");
+  Orders succeeded() {
+    return new Orders(asked, asked, last, 0, 0, false, Instant.EPOCH, "");
   }
 }

@@ -125,7 +125,7 @@ public final class Renewal {
   }
 
   private String renewIfDue() throws IOException, InterruptedException {
-    Orders orders = folder.orders();
+    Orders orders = folder.orders().at(settings.directory().toString());
     keepsFailing = orders.keepFailing();
     List<String> wanted = wanted();
     boolean isOfThisCa = orders.directory().equals(settings.directory().toString());
@@ -173,7 +173,7 @@ public final class Renewal {
               folder.accountKey(), wanted, challenges::publish, () -> folder.save(begun.issuing())),
           wanted);
       LOG.info("got a certificate for {}", wanted);
-      return begun.succeeded(settings.directory().toString());
+      return begun.succeeded();
     } catch (Authority.Refused e) {
       return folder.orders().failed(e.getMessage(), e.notBefore());
     } catch (IOException | GeneralSecurityException | TlsException e) {

@@ -68,11 +68,13 @@ class OrdersTest {
     Orders limited = failed.failed("too many", START.plus(Duration.ofDays(1)));
     assertThat(limited.allow(START.plus(Duration.ofHours(23)), RETRY, true)).isFalse();
     assertThat(limited.allow(START.plus(Duration.ofHours(25)), RETRY, true)).isTrue();
+    assertThat(limited.at("one").at("one").allow(soon, RETRY, true)).isFalse();
+    assertThat(limited.at("one").at("another").allow(soon, RETRY, true)).isTrue();
   }
 
   @Test
   void the_record_and_the_account_survive_a_restart(@TempDir Path temp) throws Exception {
-    Orders orders = Orders.NONE.begun(START, true).issuing().failed("a = b\nü", START);
+    Orders orders = Orders.NONE.at("ca").begun(START, true).issuing().failed("a = b\nü", START);
     var folder = new AcmeFolder(temp.resolve("acme"));
     folder.save(orders);
 

@@ -176,7 +176,8 @@ public final class SetupCommand implements Callable<Integer> {
     folder = folder.toAbsolutePath().normalize();
     data = data.toAbsolutePath().normalize();
     Optional<SetupBackups> nightly = backups.map(to -> SetupBackups.of(to, List.of(folder, data)));
-    boolean changes = names.areGiven() || nightly.isPresent();
+    boolean moves = chosenPort.isPresent() && Files.exists(folder.resolve(SetupName.CONFIG));
+    boolean changes = names.areGiven() || moves || nightly.isPresent();
     if (joined.isEmpty() && changes && Files.exists(folder.resolve(SetupPlan.CONFIG))) {
       change(nightly);
       return nightly.map(this::schedule).orElse(true) ? ExitCode.OK : ExitCode.SOFTWARE;
@@ -237,13 +238,16 @@ public final class SetupCommand implements Callable<Integer> {
         chosenPort.orElse(
             names.ordersCertificates() && !orders(before) ? SetupName.HTTPS : oldPort);
     if (!names.areGiven() && port == oldPort) {
-      nightly.ifPresent(place -> place.prepare(SetupService.isInstalled()));
+      nightly.ifPresentOrElse(
+          place -> place.prepare(SetupService.isInstalled()),
+          () -> out.println("Nothing has changed."));
       return;
     }
     SetupName chosen =
         names
             .over(SetupName.of(before), clock, SetupCommand::confirm)
             .orElseThrow(() -> new BadSettings("--http-port needs --name on this machine."));
+    chosen.refuseAsAddress(before.id().value(), URI.create(before.clientUrl()).getHost());
     if (port != oldPort && port != before.clients().formerPort()) {
       SetupChecks.requireFreePort(validPort(port), ANOTHER_HTTP_PORT);
     }
@@ -261,17 +265,31 @@ public final class SetupCommand implements Callable<Integer> {
     if (startsService()) {
       SetupService.restart();
     }
+    explain(before, chosen, port);
+  }
+
+  private void explain(NodeSettings before, SetupName chosen, int port) {
+    boolean hasOwnName = chosen.nodeHost().filter(name -> !name.equals(SetupName.OFF)).isPresent();
     out.println(
-        "%s is configured for %s.%s Run the same command on the other machines."
-            .formatted(before.id(), chosen.url(port), startsService() ? "" : " Restart it now."));
-    if (port != oldPort) {
-      out.println("Port %d stays open for older links and webhooks.".formatted(oldPort));
+        "%s is configured for %s.%s Run the same command on the other machines%s."
+            .formatted(
+                before.id(),
+                chosen.url(port),
+                startsService() ? "" : " Restart it now.",
+                hasOwnName ? ", each with its own --node-name" : ""));
+    int closed = before.clients().formerPort();
+    if (port != before.http().port()) {
+      out.println(
+          "Port %d stays open for older links and webhooks%s."
+              .formatted(
+                  before.http().port(),
+                  closed > 0 && closed != port ? ", but " + closed + " doesn't" : ""));
       if (before.accounts().oidc().isPresent()) {
         out.println("Add this redirect URI at your provider: " + chosen.url(port) + "/sign-in");
       }
     }
-    if (orders(before) && chosen.acme().isEmpty()) {
-      out.println("The node no longer orders its own certificates.");
+    if (SetupName.of(before).filter(SetupName::isTrusted).isPresent() && !chosen.isTrusted()) {
+      out.println("Browsers will show a warning until you add --certificate or --acme.");
     }
     out.println();
     out.print(chosen.records(before.id().value(), before.raft().host()));
@@ -351,6 +369,7 @@ public final class SetupCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw new BadSettings(e.getMessage(), e);
     }
+    chosen.ifPresent(name -> name.refuseAsAddress(node, host));
     if (!nat) {
       SetupChecks.requireOwnAddress(host);
     }

@@ -82,6 +82,22 @@ record SetupName(
         .filter(name -> !name.equals(OFF));
   }
 
+  /** Returns whether the certificate comes from another CA than the cluster's. */
+  boolean isTrusted() {
+    return files.isPresent() || acme.isPresent();
+  }
+
+  /** Commands on the servers and other nodes would get the public certificate, and refuse it. */
+  void refuseAsAddress(String id, String address) {
+    if (acme.isPresent()
+        && Stream.concat(Stream.of(host), nodeHost(id).stream())
+            .anyMatch(address::equalsIgnoreCase)) {
+      throw new BadSettings(
+          "%s is this node's address in the cluster, so it can't be a public name, too. Choose another one with --node-name, or use an IP address with --address."
+              .formatted(address));
+    }
+  }
+
   /** Returns the names that the node's own certificate has to include. */
   List<String> forOwnCertificate(String id) {
     return files.isPresent()

@@ -139,7 +139,7 @@ class SetupNameTest {
     setup("--name", NAME, "--certificate", "" + files.certificate(), "--key", "" + files.key());
     int port = FreePorts.one();
 
-    assertThat(setup("--name", NAME, "--http-port", "" + port)).as("%s", err).isZero();
+    assertThat(setup("--http-port", "" + port)).as("%s", err).isZero();
 
     assertThat(settings().http().port()).isEqualTo(port);
     assertThat(settings().clients().formerPort()).isEqualTo(http);
@@ -164,7 +164,18 @@ class SetupNameTest {
 
     assertRefused(files, "Delete the cron job");
     assertThat(setup("--no-acme")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("Browsers will show a warning");
     assertThat(SetupName.of(settings()).orElseThrow().acme()).isEmpty();
+  }
+
+  @Test
+  void the_address_in_the_cluster_cannot_get_a_public_certificate() {
+    String address = "one." + NAME;
+
+    assertThat(setup("--address", address, "--name", NAME, "--acme", "--accept-terms"))
+        .isEqualTo(2);
+
+    assertThat(err.toString()).contains(address + " is this node's address in the cluster");
   }
 
   @Test
