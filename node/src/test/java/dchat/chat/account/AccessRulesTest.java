@@ -173,6 +173,29 @@ class AccessRulesTest {
     assertAnswer("registration-closed", () -> new Invite(people.by("olga"), "code", 1, HOUR));
   }
 
+  @Test
+  void a_demotion_is_stored_and_ends_the_invitations_and_the_reset_code_of_the_account() {
+    policy("registration", "invite");
+    people.accepted(new SetRole(people.by("olga"), bob, Role.MODERATOR));
+    people.accepted(new Invite(people.by("bob"), "invitation", 1, HOUR));
+    people.accepted(new AllowReset(people.by("olga"), bob, "code", HOUR));
+    node.reopen();
+    assertThat(node.chat.view().moderation().role(bob)).isEqualTo(Role.MODERATOR);
+
+    people.accepted(new SetRole(people.by("olga"), bob, Role.MEMBER));
+
+    assertAnswer("not-allowed", () -> new Invite(people.by("bob"), "another", 1, HOUR));
+    assertAnswer("invitation-invalid", () -> register("carl", "invitation"));
+    assertAnswer("bad-credentials", () -> reset("code"));
+  }
+
+  @Test
+  void a_new_policy_tells_open_streams_to_check_their_access() {
+    long index = people.accepted(new ChangePolicy(ADMINISTRATOR, Map.of("guests", "deny")));
+
+    assertThat(node.events).contains(new PersonalEvent.AccessChanged(index));
+  }
+
   // --- deactivation
 
   @Test
@@ -251,6 +274,20 @@ class AccessRulesTest {
     assertAnswer(
         "not-allowed", () -> new SetStatus(people.by("rita"), bob, "", OptionalLong.empty()));
     assertAnswer("ok", () -> new SetStatus(people.by("olga"), bob, "", OptionalLong.empty()));
+  }
+
+  @Test
+  void in_a_restricted_room_only_the_named_people_and_groups_post() {
+    long carl = people.join("carl").account();
+    people.join("dora");
+    people.accepted(new SetGroup(people.by("olga"), "editors", List.of(carl)));
+    var posters = Optional.of(new Posters(List.of(bob), List.of("editors")));
+    people.accepted(new SetPosting(people.by("rita"), "plans", true, posters));
+
+    assertAnswer("posting-restricted", () -> people.post("dora", "plans", "hi"));
+    assertAnswer("posting-restricted", () -> people.post("visitor", "plans", "hi"));
+    assertAnswer("ok", () -> people.post("bob", "plans", "hi"));
+    assertAnswer("ok", () -> people.post("carl", "plans", "hi"));
   }
 
   @Test
