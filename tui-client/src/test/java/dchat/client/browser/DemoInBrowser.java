@@ -160,7 +160,7 @@ final class DemoInBrowser implements AutoCloseable {
 
   static void say(Page page, String text) {
     page.locator("#line").fill(text);
-    page.keyboard().press("Enter");
+    page.locator("#line").press("Enter");
   }
 
   /** Returns the committed messages on the page. */
