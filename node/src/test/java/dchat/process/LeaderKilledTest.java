@@ -46,7 +46,11 @@ class LeaderKilledTest {
       NodeProcess killed = cluster.awaitLeader();
       killed.kill();
       Optional<String> oldSnapshot = installedSnapshot(killed);
-      load.awaitMore(100);
+      load.awaitMore(50);
+      // A leader keeps entries for a peer that has answered it. After a stray election just before
+      // the kill, that is true of the present one.
+      cluster.makeLeader(cluster.nodesExcept(killed, cluster.awaitLeader()).getFirst());
+      load.awaitMore(50);
       cluster.start(killed);
       cluster.awaitReady(killed);
       Await.until(
