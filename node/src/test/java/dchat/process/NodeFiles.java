@@ -28,15 +28,20 @@ final class NodeFiles {
   /**
    * Changes the tables of two running nodes at the same log index. Otherwise, a new row or a
    * verification could come between the two updates.
+   *
+   * <p>A verification opens its view of the tables just after its entry is committed. So both nodes
+   * must also have reported the index as applied, or only one of them might hash the change.
    */
   static void changeBoth(NodeProcess one, String update, NodeProcess other, String otherUpdate) {
     Await.until(
         "both nodes have applied the same entries",
         ProcessCluster.TIMEOUT,
         () -> {
+          long reported = Math.min(one.appliedIndex(), other.appliedIndex());
           try (Statements first = open(one);
               Statements second = open(other)) {
-            if (lockAtIndex(first) != lockAtIndex(second)) {
+            long index = lockAtIndex(first);
+            if (index > reported || index != lockAtIndex(second)) {
               return false;
             }
             assertThat(first.update(update)).isPositive();

@@ -278,6 +278,13 @@ final class NodeProcess {
     return states;
   }
 
+  /** Returns the last index that the node has applied, or -1 if it doesn't answer. */
+  long appliedIndex() {
+    return get("/v1/cluster")
+        .map(answer -> json(answer.body()).path("appliedIndex").asLong())
+        .orElse(-1L);
+  }
+
   /** Returns the node's current term, or -1 if it doesn't answer. */
   long term() {
     return get("/v1/cluster").map(answer -> json(answer.body()).path("term").asLong()).orElse(-1L);
