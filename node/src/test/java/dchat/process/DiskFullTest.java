@@ -95,7 +95,7 @@ class DiskFullTest {
 
       disk.freeSpace();
       cluster.awaitReady(node);
-      assertThat(node.trouble()).isEmpty();
+      assertThat(troubleOnceConsensusAnswers(node)).isEmpty();
       assertThat(lines(node, "ERROR")).isNotEmpty().allMatch(line -> line.contains(FULL));
       assertThat(lines(node, "ERROR node0 " + trouble)).as("one error").hasSize(1);
       assertThat(lines(node, recovery)).as("one message about the recovery").hasSize(1);
@@ -106,6 +106,16 @@ class DiskFullTest {
       clients.readEverything(ProcessCluster.TIMEOUT);
     }
     assertThat(HistoryChecker.check(HistoryLines.read(history)).anomalies()).isEmpty();
+  }
+
+  /** On a busy machine, a node may also report that it has stalled for a second. */
+  private static Optional<String> troubleOnceConsensusAnswers(NodeProcess node) {
+    return Await.value(
+        "consensus answers",
+        ProcessCluster.TIMEOUT,
+        () ->
+            Optional.of(node.trouble())
+                .filter(trouble -> !trouble.orElse("").startsWith("consensus didn't answer")));
   }
 
   private SmallDisk mount(Path folder) {
