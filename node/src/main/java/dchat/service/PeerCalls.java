@@ -94,11 +94,15 @@ public final class PeerCalls {
     String id = UUID.randomUUID().toString();
     var answer = new CompletableFuture<Optional<JsonNode>>();
     waiting.put(id, answer);
-    answer
-        .completeOnTimeout(Optional.empty(), timeout.toNanos(), TimeUnit.NANOSECONDS)
-        .thenRun(() -> waiting.remove(id));
     ObjectNode call = message(id).put("topic", topic).put("from", status.get().self().value());
-    send.accept(member.raftAddress(), call.set("question", question).toString());
+    try {
+      send.accept(member.raftAddress(), call.set("question", question).toString());
+    } finally {
+      // Only now, so that a stall of this node doesn't use up the member's time.
+      answer
+          .completeOnTimeout(Optional.empty(), timeout.toNanos(), TimeUnit.NANOSECONDS)
+          .thenRun(() -> waiting.remove(id));
+    }
     return answer;
   }
 

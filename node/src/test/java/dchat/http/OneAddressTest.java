@@ -13,6 +13,8 @@ import dchat.raft.cluster.RaftStatus;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,17 @@ class OneAddressTest extends HttpTest {
     leader.toPeers = node.peers::receive;
   }
 
+  /** Lets sending a call last until its answer is there, so that the call can't time out. */
+  private void answerCallsAtOnce() {
+    node.toPeers =
+        call -> {
+          var answer = new CompletableFuture<String>();
+          leader.toPeers = answer::complete;
+          leader.peers.receive(call);
+          node.peers.receive(answer.orTimeout(20, TimeUnit.SECONDS).join());
+        };
+  }
+
   @AfterEach
   void stopLeader() {
     leader.close();
@@ -63,6 +76,7 @@ class OneAddressTest extends HttpTest {
   @Test
   void the_follower_passes_on_what_the_leader_knows() throws Exception {
     startBoth();
+    answerCallsAtOnce();
     leader.progress = List.of(new RaftActor.PeerProgress(NODE0.id(), 0, Optional.of(7L)));
     JsonNode others = node.get("/v1/cluster?others=true").json().path("others");
     assertThat(others).containsExactly(leader.get("/v1/cluster").json());
