@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
@@ -42,6 +43,7 @@ import scala.Option;
 final class HttpListener {
   private final ActorSystem<?> system;
   private final ServerSettings settings;
+  private final LongSupplier nanoTime;
   private final Flow<HttpRequest, HttpResponse, NotUsed> handler;
   private final BidiFlow<HttpResponse, SslTlsOutbound, SslTlsInbound, HttpRequest, NotUsed> http;
   private final BidiFlow<SslTlsOutbound, ByteString, ByteString, SslTlsInbound, NotUsed> tls;
@@ -61,10 +63,12 @@ final class HttpListener {
   HttpListener(
       ActorSystem<?> system,
       ServerSettings settings,
+      LongSupplier nanoTime,
       Optional<Supplier<SSLEngine>> engines,
       Flow<HttpRequest, HttpResponse, NotUsed> handler) {
     this.system = system;
     this.settings = settings;
+    this.nanoTime = nanoTime;
     this.handler = handler;
     // Only the Scala API lets requests know that they came over HTTPS.
     http =
@@ -125,7 +129,7 @@ final class HttpListener {
                 .atop(
                     BidiFlow.fromGraph(
                         new OrderlyClose(
-                            idleTimeout, connection.closing(), connection.responded()))))
+                            idleTimeout, nanoTime, connection.closing(), connection.responded()))))
         .addAttributes(Attributes.apply(new HttpAttributes.RemoteAddress(client)))
         .join(socket.flow())
         .run(system)
@@ -139,8 +143,10 @@ final class HttpListener {
             .via(deadlinePassed.<SslTlsOutbound>flow())
             .watchTermination(
                 (none, end) ->
-                    end.handle(
-                        (done, failure) -> connection.responded().complete(Done.getInstance()))),
+                    // On the stream's thread. If another one is late, OrderlyClose sends a reset.
+                    end.handleAsync(
+                        (done, failure) -> connection.responded().complete(Done.getInstance()),
+                        Runnable::run)),
         Flow.of(SslTlsInbound.class));
   }
 

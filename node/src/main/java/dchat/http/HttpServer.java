@@ -160,6 +160,7 @@ public final class HttpServer {
         new HttpListener(
             system,
             adapted(system, settings),
+            System::nanoTime,
             setup.tls().map(keys -> keys::serverEngine),
             new ConnectionGate(settings).before(web.before(routes)));
     Cancellable ticks =

@@ -3,6 +3,7 @@ package dchat.http;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import javax.net.ssl.SSLException;
 import org.apache.pekko.Done;
 import org.apache.pekko.stream.Attributes;
@@ -46,6 +47,7 @@ final class OrderlyClose
       BidiShape.of(fromServer, toClient, fromClient, toServer);
 
   private final Duration idleTimeout;
+  private final LongSupplier nanoTime;
   private final CompletableFuture<Done> closing;
   private final CompletableFuture<Done> responded;
 
@@ -54,8 +56,12 @@ final class OrderlyClose
    * @param responded completes when HTTP has written its last response
    */
   OrderlyClose(
-      Duration idleTimeout, CompletableFuture<Done> closing, CompletableFuture<Done> responded) {
+      Duration idleTimeout,
+      LongSupplier nanoTime,
+      CompletableFuture<Done> closing,
+      CompletableFuture<Done> responded) {
     this.idleTimeout = idleTimeout;
+    this.nanoTime = nanoTime;
     this.closing = closing;
     this.responded = responded;
   }
@@ -71,7 +77,7 @@ final class OrderlyClose
   }
 
   private final class Logic extends TimerGraphStageLogic {
-    private long activeNanos = System.nanoTime();
+    private long activeNanos = nanoTime.getAsLong();
     private long sentBytes;
 
     Logic() {
@@ -87,7 +93,7 @@ final class OrderlyClose
             @Override
             public void onPush() {
               ByteString bytes = grab(fromServer);
-              activeNanos = System.nanoTime();
+              activeNanos = nanoTime.getAsLong();
               sentBytes += bytes.size();
               push(toClient, bytes);
             }
@@ -126,7 +132,7 @@ final class OrderlyClose
               if (isClosed(toServer)) {
                 discard();
               } else {
-                activeNanos = System.nanoTime();
+                activeNanos = nanoTime.getAsLong();
                 push(toServer, bytes);
               }
             }
@@ -173,23 +179,29 @@ final class OrderlyClose
             reset();
           }
         }
-        case LINGER -> {
-          if (mayBeStuck()) {
-            reset();
-          } else {
-            completeStage();
-          }
-        }
+        case LINGER -> endAfterLingering();
       }
     }
 
     private void closeIfIdle() {
-      Duration left = idleTimeout.minusNanos(System.nanoTime() - activeNanos);
+      Duration left = idleTimeout.minusNanos(nanoTime.getAsLong() - activeNanos);
       if (left.isPositive()) {
         scheduleOnce(Timer.IDLE, left);
       } else {
         closing.complete(Done.getInstance());
         scheduleOnce(Timer.LAST_RECORD, LAST_RECORD);
+      }
+    }
+
+    private void endAfterLingering() {
+      Duration left =
+          (mayBeStuck() ? idleTimeout : LINGER).minusNanos(nanoTime.getAsLong() - activeNanos);
+      if (left.isPositive()) {
+        scheduleOnce(Timer.LINGER, left);
+      } else if (mayBeStuck()) {
+        reset();
+      } else {
+        completeStage();
       }
     }
 
@@ -200,6 +212,7 @@ final class OrderlyClose
       complete(toClient);
       complete(toServer);
       discard();
+      activeNanos = nanoTime.getAsLong();
       scheduleOnce(Timer.LINGER, mayBeStuck() ? idleTimeout : LINGER);
     }
 

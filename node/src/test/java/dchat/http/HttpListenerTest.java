@@ -16,6 +16,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
 import org.apache.pekko.Done;
@@ -41,17 +43,27 @@ class HttpListenerTest extends HttpTest {
   private final CompletableFuture<Done> slowRequest = new CompletableFuture<>();
   private final CompletableFuture<HttpResponse> slowResponse = new CompletableFuture<>();
   private final CompletableFuture<ByteString> lastChunk = new CompletableFuture<>();
+
+  /** Stands still, so that a connection neither becomes idle nor stops lingering by itself. */
+  private final AtomicLong nanoTime = new AtomicLong();
+
   private HttpListener listener;
   private Tcp.ServerBinding binding;
   private Socket socket;
 
   private void connect(Duration idleTimeout, Optional<Supplier<SSLEngine>> tls) throws Exception {
+    connect(idleTimeout, tls, nanoTime::get);
+  }
+
+  private void connect(Duration idleTimeout, Optional<Supplier<SSLEngine>> tls, LongSupplier clock)
+      throws Exception {
     ServerSettings usual = ServerSettings.create(KIT.system().classicSystem());
     var idle = FiniteDuration.fromNanos(idleTimeout.toNanos());
     listener =
         new HttpListener(
             KIT.system(),
             usual.withTimeouts(usual.getTimeouts().withIdleTimeout(idle)),
+            clock,
             tls,
             Flow.of(HttpRequest.class).mapAsync(1, this::answer));
     binding = listener.bind("127.0.0.1", 0).toCompletableFuture().get(30, TimeUnit.SECONDS);
@@ -101,14 +113,14 @@ class HttpListenerTest extends HttpTest {
 
   @Test
   void a_connection_without_a_request_is_closed() throws Exception {
-    connect(SHORT, Optional.empty());
+    connect(SHORT, Optional.empty(), System::nanoTime);
     assertThat(rest(socket)).isEmpty();
   }
 
   @Tag("thorough")
   @Test
   void a_connection_without_a_handshake_is_closed() throws Exception {
-    connect(SHORT, keysOf(new Authority("the CA")));
+    connect(SHORT, keysOf(new Authority("the CA")), System::nanoTime);
     assertThat(rest(socket)).doesNotContain("HTTP");
   }
 
@@ -116,7 +128,7 @@ class HttpListenerTest extends HttpTest {
   @Test
   void an_idle_connection_is_closed_although_the_client_ignores_the_end_of_tls() throws Exception {
     var ca = new Authority("the CA");
-    connect(Duration.ofSeconds(3), keysOf(ca));
+    connect(SHORT, keysOf(ca));
     Socket tls =
         ca.clientContext()
             .getSocketFactory()
@@ -130,6 +142,7 @@ class HttpListenerTest extends HttpTest {
       assertThat(next).isPositive();
       response.append((char) next);
     }
+    nanoTime.addAndGet(SHORT.toNanos());
     assertThat(rest(socket)).as("the last record of TLS").isNotEmpty();
   }
 
