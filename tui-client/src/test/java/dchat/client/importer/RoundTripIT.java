@@ -17,6 +17,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -169,7 +172,7 @@ class RoundTripIT {
           author, "PUT", "/v1/files/" + id + "?name=" + name, id.repeat(any(List.of(1, 9_999))));
       body.put("files", List.of(id));
     }
-    if (chat.send(author, "PUT", place + "/messages/" + id, body).statusCode() == 201
+    if (chat.send(author, "PUT", place + "/messages/" + id, body).statusCode() < 300
         && !author.equals(GUEST)) {
       posted.add(new Posted(author, place, id));
     }
@@ -187,11 +190,25 @@ class RoundTripIT {
     }
   }
 
+  /** Repeats a request with the same key while there is no leader, as clients do. */
+  private <T> HttpResponse<T> exchange(HttpRequest.Builder builder, BodyHandler<T> handler) {
+    HttpRequest request = builder.header("Idempotency-Key", UUID.randomUUID().toString()).build();
+    var answer = new AtomicReference<HttpResponse<T>>();
+    eventually(
+        TIMEOUT,
+        () -> {
+          answer.set(http.send(request, handler));
+          assertThat(answer.get().statusCode())
+              .as("%s: %s", request, answer.get().body())
+              .isNotIn(503, 504);
+        });
+    return answer.get();
+  }
+
   private Path export(Chat chat) throws Exception {
     Path backup = folder.resolve("chat.backup");
-    http.send(
-        chat.request(ADMINISTRATOR, "/v1/cluster/backup?consistency=linearizable").build(),
-        BodyHandlers.ofFile(backup));
+    var request = chat.request(ADMINISTRATOR, "/v1/cluster/backup?consistency=linearizable");
+    Files.write(backup, exchange(request, BodyHandlers.ofByteArray()).body());
     Path zip = folder.resolve("chat.zip");
     Path jar = DemoCluster.nodeJar(Path.of(".."));
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -276,8 +293,8 @@ class RoundTripIT {
         throws Exception {
       String text = body instanceof String plain ? plain : JSON.writeValueAsString(body);
       HttpResponse<String> answer =
-          http.send(
-              request(person, path).method(method, BodyPublishers.ofString(text)).build(),
+          exchange(
+              request(person, path).method(method, BodyPublishers.ofString(text)),
               BodyHandlers.ofString());
       assertThat(answer.statusCode()).as(answer.body()).isLessThan(429);
       return answer;
