@@ -124,6 +124,14 @@ test('the sender learns who can’t read a mention, and is otherwise not asked',
   assert.deepEqual([requests.length, posted(requests)], [3, ['@bob look', 'no name']]);
 });
 
+test('a slow answer about a mention is awaited', async (t) => {
+  t.mock.method(globalThis, 'setTimeout', (expire) => queueMicrotask(expire));
+  const answer = audience({ notified: 0, unreachable: ['bob'], confirm: true });
+  const slow = (count, path) => new Promise((resolve) => realTimeout(() => resolve(answer(count, path))));
+  const { page, requests } = await deliver(queued('@bob look'), slow, asks);
+  assert.deepEqual([posted(requests), page.outbox[0]?.state], [[], 'asking']);
+});
+
 test('if no node says who is notified, only a mention of everybody is asked about', async () => {
   const unknown = (_, path) => (path.endsWith('/audience') ? problem(404, 'not-found') : ok);
   const { page, requests } = await deliver(queued('@bob and `@all`', 'hi @Here.'), unknown, asks);

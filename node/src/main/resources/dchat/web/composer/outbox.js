@@ -20,9 +20,6 @@ const SLOW = 50;
 /** Shorter waits need no explanation. */
 const WORTH_TELLING = 2000;
 
-/** A node that is slow or down must not hold up every message with a mention. */
-const AUDIENCE_TIMEOUT = 2000;
-
 /** @typedef {import('../state/model.js').Outgoing} Outgoing */
 
 /**
@@ -141,8 +138,8 @@ export class Outbox {
 
   /** Returns what the sender has to confirm first, or an empty string. @param {Outgoing} line @param {string} token */
   async question({ chat, text }, token) {
-    const answer = await Promise.race([sendOnce(this.nodes, api.audience(chat, text), { token }), pause(AUDIENCE_TIMEOUT)]);
-    return questionFor(text, answer?.ok ? answer.data : null);
+    const answer = await sendOnce(this.nodes, api.audience(chat, text), { token });
+    return questionFor(text, answer.ok ? answer.data : null);
   }
 
   /** @param {Outgoing} line */
