@@ -43,7 +43,7 @@ export class Health extends Component {
   /** @param {Props} props */
   render({ model, brief }) {
     const report = model.data[adminApi.health().path];
-    if (!report) return h('p', { class: 'faint' }, 'Asking the nodes …');
+    if (!report) return h('p', { class: 'faint loading' }, 'Asking the nodes …');
     // An earlier answer must not stay green while no node answers.
     const problem = report.problem ?? report.outdated;
     if (problem || model.link.phase === 'offline') {

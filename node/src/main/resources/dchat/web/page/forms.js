@@ -72,7 +72,7 @@ export class Remote extends Component {
   render() {
     const { model, call, show } = this.props;
     const found = model.data[call.path];
-    if (!found) return h('p', { class: 'faint' }, 'One moment …');
+    if (!found) return h('p', { class: 'faint loading' }, 'One moment …');
     return found.problem ? h('p', { class: 'faint' }, found.problem) : show(found);
   }
 }
@@ -81,7 +81,8 @@ export class Remote extends Component {
 export class Quietly extends Remote {
   render() {
     const found = this.props.model.data[this.props.call.path];
-    return found && !found.problem && this.props.show(found);
+    if (!found) return h('span', { class: 'loading', hidden: true });
+    return !found.problem && this.props.show(found);
   }
 }
 

@@ -95,8 +95,9 @@ function Header({ model, actions, chat }) {
       onClick: () => actions.dispatch({ type: 'star', chat: chat.key, starred: !chat.starred }),
     }, icon('star')),
     words ? h('button', { class: 'topic', title: words, onClick: about }, words) : h('span', { class: 'topic' }),
-    h('button', { class: 'quiet tool', title: chat.kind === 'room' ? 'Topic, members, notifications, leave, rename, archive' : 'Star, notifications, leave', 'aria-label': `About ${chat.key}`, onClick: about }, icon('more'), h('span', { class: 'label' }, 'About')),
+    // The role may arrive late. This button then moves only what is to its left.
     isModerator(model) && h('button', { class: 'quiet tool', title: 'Administration', onClick: () => actions.set({ admin: 'admin', panel: null }) }, icon('manage'), h('span', { class: 'label' }, 'Admin')),
+    h('button', { class: 'quiet tool', title: chat.kind === 'room' ? 'Topic, members, notifications, leave, rename, archive' : 'Star, notifications, leave', 'aria-label': `About ${chat.key}`, onClick: about }, icon('more'), h('span', { class: 'label' }, 'About')),
     toggle('search', 'Search', 'search'),
     toggle('pins', 'Pinned', 'pin'),
     toggle('people', 'People', 'people'),

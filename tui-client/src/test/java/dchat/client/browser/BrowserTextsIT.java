@@ -10,12 +10,14 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.BoundingBox;
 import dchat.client.demo.DemoNode;
 import dchat.client.fake.WebBrowser;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -246,6 +248,37 @@ class BrowserTextsIT {
     assertThat(input(bob)).hasValue("");
     say(bob, "hello");
     assertThat(lines(ann).last()).hasText("hello");
+  }
+
+  @Test
+  void a_button_cannot_be_clicked_while_something_before_it_is_loading() {
+    Page uma = demo.member("uma");
+    say(uma, "/create vault");
+    uma.getByLabel("Who can see it?").selectOption("private");
+    button(uma, "Create room").click();
+    assertThat(uma.locator("h1")).hasText("#vault");
+    // The time limit is an animation.
+    uma.context()
+        .newCDPSession(uma)
+        .send(
+            "Animation.setPlaybackRate",
+            JsonParser.parseString("{playbackRate:0}").getAsJsonObject());
+    List<Route> held = new ArrayList<>();
+    uma.route("**/rooms/vault/preview", held::add);
+    button(uma, "About #vault").click();
+    uma.waitForCondition(() -> !held.isEmpty());
+    String isHit =
+        """
+        button => {
+          const { x, y, width, height } = button.getBoundingClientRect();
+          return document.elementFromPoint(x + width / 2, y + height / 2) === button;
+        }
+        """;
+    assertThat(button(uma, "Delete …").evaluate(isHit)).isEqualTo(false);
+
+    held.getFirst().resume();
+    button(uma, "Delete …").click();
+    assertThat(uma.locator("dialog h2")).hasText("Delete #vault?");
   }
 
   @Test
