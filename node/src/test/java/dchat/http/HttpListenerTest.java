@@ -28,7 +28,6 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -48,7 +47,7 @@ class HttpListenerTest extends HttpTest {
   private final AtomicLong nanoTime = new AtomicLong();
 
   private HttpListener listener;
-  private Tcp.ServerBinding binding;
+  private Acceptor binding;
   private Socket socket;
 
   private void connect(Duration idleTimeout, Optional<Supplier<SSLEngine>> tls) throws Exception {
