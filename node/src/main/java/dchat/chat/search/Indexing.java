@@ -165,7 +165,7 @@ final class Indexing {
   private static Part read(Handle handle, long after) {
     long upTo = Math.min(PublicHistory.appliedIndex(handle), after + PART);
     Set<Long> changed = changed(handle, after, upTo);
-    List<Line> lines = lines(handle, "log_index > %d AND log_index <= %d".formatted(after, upTo));
+    List<Line> lines = lines(handle, "log_index > ? AND log_index <= ?", after, upTo);
     lines.forEach(line -> changed.remove(line.index()));
     if (!changed.isEmpty()) {
       lines.addAll(takeExisting(handle, changed));
@@ -190,9 +190,9 @@ final class Indexing {
   }
 
   /** Returns the first messages that meet a condition, at most a part. */
-  private static List<Line> lines(Handle handle, String condition) {
+  private static List<Line> lines(Handle handle, String condition, Object... values) {
     return handle
-        .createQuery(
+        .select(
             "SELECT log_index, "
                 + Conversations.ROOM_NOW
                 + ", "
@@ -205,7 +205,8 @@ final class Indexing {
                 + " FROM chat_event WHERE type = 'chat' AND text IS NOT NULL AND "
                 + condition
                 + " ORDER BY log_index LIMIT "
-                + PART)
+                + PART,
+            values)
         .map((row, context) -> line(row))
         .list();
   }
