@@ -200,12 +200,14 @@ final class Measurement {
     progress.accept(new LoadRun.Progress.Second(lines, reads, p99, errors, left));
   }
 
-  /** Returns what each node has used during the measurement. */
+  /** Returns what each node has used during the measurement, unless one has ended by itself. */
   private List<Victims.Usage> usage() {
     List<Victims.Usage> now = victims.usage();
-    return IntStream.range(0, usageBefore.size())
-        .mapToObj(i -> now.get(i).since(usageBefore.get(i)))
-        .toList();
+    List<Victims.Usage> used =
+        IntStream.range(0, usageBefore.size())
+            .mapToObj(i -> now.get(i).since(usageBefore.get(i)))
+            .toList();
+    return used.stream().anyMatch(node -> node.cpu().isNegative()) ? List.of() : used;
   }
 
   private Report report(
