@@ -20,6 +20,7 @@ import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.PeopleCommand.SetDeactivated;
 import dchat.chat.command.Role;
 import dchat.chat.command.RoomCommand.AddPrivateRoom;
+import dchat.chat.command.RoomCommand.AddToPublicRoom;
 import dchat.chat.command.RoomCommand.AddToRoom;
 import dchat.chat.command.RoomCommand.RemoveFromRoom;
 import dchat.chat.command.RoomCommand.SetPosting;
@@ -107,10 +108,27 @@ class AttentionRulesTest {
         new InThread(
             new ThreadRef("m2", false), people.post(name, "general", "@channel").encoded());
     people.accepted(new Mentioning(channel, reply.encoded()));
+    return causes("rita");
+  }
+
+  private List<String> causes(String name) {
     return new ActivityHistory(node.queries)
-        .activity(people.account("rita"), Long.MAX_VALUE, 10, false).items().stream()
+        .activity(people.account(name), Long.MAX_VALUE, 10, false).items().stream()
             .map(ActivityHistory.Item::cause)
             .toList();
+  }
+
+  @Test
+  void being_added_to_a_public_room_is_activity_but_adding_oneself_is_not() throws SQLException {
+    people.accepted(people.create("rita", "ops"));
+    for (String name : List.of("bob", "olga")) {
+      people.accepted(new Join(people.session(name), new Conversation.InRoom("ops"), false));
+    }
+    people.accepted(new AddToPublicRoom(people.by("rita"), "ops", people.account("bob")));
+    people.accepted(new AddToPublicRoom(people.by("olga"), "ops", people.account("olga")));
+
+    assertThat(causes("bob")).containsExactly("added");
+    assertThat(node.rows("chat_activity")).hasSize(1);
   }
 
   @Test
