@@ -39,7 +39,7 @@ final class Acceptor extends GraphStage<SourceShape<Acceptor.Socket>> {
   static final Duration PATIENCE = Duration.ofSeconds(1);
 
   /** Accepting one at a time, as Pekko's source does, is no faster than serving them. */
-  private static final int BATCH = 64;
+  static final int BATCH = 64;
 
   /** For the connections that were accepted before the port was closed. */
   private static final Duration LINGER = Duration.ofSeconds(1);

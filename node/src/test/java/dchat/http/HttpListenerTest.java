@@ -156,6 +156,22 @@ class HttpListenerTest extends HttpTest {
     assertThat(rest(socket)).isEmpty();
   }
 
+  /** The acceptor asks for the next batch only after it has heard of each one in the last. */
+  @Test
+  void connections_that_are_reset_at_once_do_not_stop_the_server() throws Exception {
+    connect(LONG, Optional.empty());
+    for (int i = 0; i < Acceptor.BATCH; i++) {
+      try (var gone = new Socket(socket.getInetAddress(), socket.getPort())) {
+        gone.setSoLinger(true, 0);
+      }
+    }
+    try (var next = new Socket(socket.getInetAddress(), socket.getPort())) {
+      next.setSoTimeout((int) LONG.toMillis());
+      get(next, "/", "Connection: close\r\n");
+      assertThat(rest(next)).endsWith("over http");
+    }
+  }
+
   @Test
   void a_stopping_server_closes_idle_connections() throws Exception {
     connect(LONG, Optional.empty());
