@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { outcomeOf } from './api/client.js';
+import { Nodes } from './api/nodes.js';
 import { firstModel } from './state/model.js';
 import { Outbox } from './composer/outbox.js';
 import { AT, MEMBER, after, kept, line, opened, receive, sent, snapshot, typed } from './sample.js';
@@ -18,7 +19,7 @@ async function deliver(model, answers, until = (now) => !now.outbox.length, uplo
   let page = model;
   const requests = [];
   const nodes = {
-    all: ['n0'], current: 'n0', after: () => 'n0',
+    all: ['n0'], current: 'n0', after: () => 'n0', ask: Nodes.prototype.ask,
     async attempt(method, path, { body, key }) {
       requests.push({ method, path, body, key });
       return answers(requests.length, path, body);
@@ -129,6 +130,12 @@ test('a slow answer about a mention is awaited', async (t) => {
   const answer = audience({ notified: 0, unreachable: ['bob'], confirm: true });
   const slow = (count, path) => new Promise((resolve) => realTimeout(() => resolve(answer(count, path))));
   const { page, requests } = await deliver(queued('@bob look'), slow, asks);
+  assert.deepEqual([posted(requests), page.outbox[0]?.state], [[], 'asking']);
+});
+
+test('if a node fails, the next one is asked about a mention', async () => {
+  const answer = audience({ notified: 0, unreachable: ['bob'], confirm: true });
+  const { page, requests } = await deliver(queued('@bob look'), (count, path) => (count === 1 ? problem(0) : answer(count, path)), asks);
   assert.deepEqual([posted(requests), page.outbox[0]?.state], [[], 'asking']);
 });
 

@@ -5,7 +5,7 @@ import { paceOf, pause } from '../api/nodes.js';
 import { whoOf } from '../state/model.js';
 import { conversationOf } from '../state/conversation.js';
 import { api } from '../api/calls.js';
-import { OBSOLETE, sendOnce } from '../api/client.js';
+import { OBSOLETE, send, sendOnce } from '../api/client.js';
 import { questionFor } from './audience.js';
 
 /** Another tab that wrote a line sends it, unless it has been closed or hangs. */
@@ -19,6 +19,9 @@ const SLOW = 50;
 
 /** Shorter waits need no explanation. */
 const WORTH_TELLING = 2000;
+
+/** Outlasts one attempt, because behind a load balancer only its time limit reveals a silent node. */
+const AUDIENCE_PATIENCE = 10_000;
 
 /** @typedef {import('../state/model.js').Outgoing} Outgoing */
 
@@ -138,7 +141,7 @@ export class Outbox {
 
   /** Returns what the sender has to confirm first, or an empty string. @param {Outgoing} line @param {string} token */
   async question({ chat, text }, token) {
-    const answer = await sendOnce(this.nodes, api.audience(chat, text), { token });
+    const answer = await send(this.nodes, api.audience(chat, text), { token, patience: AUDIENCE_PATIENCE });
     return questionFor(text, answer.ok ? answer.data : null);
   }
 
