@@ -50,6 +50,7 @@ public final class Library {
   private static final int PAGE_LINES = 100;
 
   private static final Duration CHANGE_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration AUDIENCE_TIMEOUT = Duration.ofSeconds(8);
 
   /** The code of the rejection of a link that may belong to another cluster. */
   public static final String FOREIGN_LINK = "foreign-link";
@@ -169,14 +170,17 @@ public final class Library {
     return ask(GroupCalls.list().path(), "groups").flatMap(GroupCalls.list()::read);
   }
 
-  /** Returns whom a text would reach. Stores nothing. */
+  /**
+   * Returns whom a text would reach. Stores nothing. Takes the message's own way, so that a silent
+   * node costs no extra time.
+   */
   public Outcome<Audience> audience(ConversationId conversation, String text) {
     Request request =
         new Request("POST", conversation.path() + "/audience")
             .json(Map.of("text", text))
             .expecting(body -> body.has("confirm"));
     return cluster
-        .askAnyNode(request.as(cluster.session()))
+        .deliver(request.as(cluster.session()), AUDIENCE_TIMEOUT, progress -> {})
         .flatMap(reply -> Binding.read(reply.body(), Audience.class));
   }
 

@@ -27,7 +27,8 @@ import java.util.function.UnaryOperator;
  * reach. Meanwhile it waits in the outbox, so it is stored and later messages don't overtake it.
  */
 final class Audiences {
-  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+  /** Longer than the request tries to get an answer. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   /** A question waits for a pause, so that it doesn't take keys that belong to the next message. */
   private static final Duration TYPING_PAUSE = Duration.ofSeconds(1);

@@ -53,6 +53,17 @@ class LibraryTest {
     assertThat(client.library().search("fish")).isInstanceOf(Outcome.Done.class);
   }
 
+  /** The first node may have been silent for long. */
+  @Test
+  void the_audience_is_asked_for_where_the_message_will_go() {
+    String answer = "{\"notified\":0,\"unreachable\":[],\"confirm\":false}";
+    cluster.nodes().forEach(node -> node.respond("/v1/rooms/general/audience", answer));
+    client.addresses().leaderIs(cluster.node(2).url());
+    assertThat(client.library().audience(ConversationId.GENERAL, "@bob"))
+        .isInstanceOf(Outcome.Done.class);
+    assertThat(cluster.node(2).requests()).isNotEmpty();
+  }
+
   @Test
   void others_see_that_somebody_is_typing_even_if_the_first_node_is_down() {
     cluster.node(0).stop();

@@ -75,11 +75,17 @@ class AudiencesTest {
   }
 
   @Test
+  void a_slow_answer_is_awaited() {
+    assertThat(c.enter("ask @bob").pass(Duration.ofSeconds(7)).sent()).isEmpty();
+    assertThat(reaches(new Audience(0, List.of("bob"), true)).screen()).contains("Send? y/n");
+  }
+
+  @Test
   void without_an_answer_only_a_mention_of_the_whole_room_needs_confirmation() {
-    c.enter("@bob types `@here`").pass(Duration.ofSeconds(2)).pass(Duration.ofMillis(100));
+    c.enter("@bob types `@here`").pass(Duration.ofSeconds(10)).pass(Duration.ofMillis(100));
     assertThat(c.sent()).containsExactly("id-1");
     c.answered("id-1", Examples.committed(9, false));
-    assertThat(c.enter("*@All* look").pass(Duration.ofSeconds(2)).screen())
+    assertThat(c.enter("*@All* look").pass(Duration.ofSeconds(10)).screen())
         .contains("@all may notify everybody in #general. Send? y/n");
     // A late answer doesn't send what the sender is being asked about.
     assertThat(reaches(Audience.NOBODY).sent()).containsExactly("id-1");

@@ -185,6 +185,7 @@ final class ThreadNode {
             new StreamEvent.PreferencesChanged());
       }
       case Request.Api<?>(Call<?> call) -> c.replyWith(query, answer(call));
+      case Request.Reach reach -> c.replyWith(query, new Outcome.Unavailable<>("no answer"));
       default -> {}
     }
   }
