@@ -35,8 +35,11 @@ import scala.runtime.BoxedUnit;
  * <p>This is "adaptive LIFO" from Ben Maurer's "Fail at Scale" (ACM Queue, 2015). Run it only once.
  */
 final class Acceptor extends GraphStage<SourceShape<Acceptor.Socket>> {
-  /** The server is behind if a connection has waited for this long. */
-  static final Duration PATIENCE = Duration.ofSeconds(1);
+  /**
+   * The server is behind if a connection has waited for this long, which is about when clients give
+   * up. Until then, the rest of a crowd must not overtake those who connected early to write.
+   */
+  static final Duration PATIENCE = Duration.ofSeconds(4);
 
   /** Accepting one at a time, as Pekko's source does, is no faster than serving them. */
   static final int BATCH = 64;

@@ -16,10 +16,16 @@ import java.util.concurrent.TimeUnit;
 record Admission(Executor threads, Duration longestWait) {
 
   /** A connection passes through the queue about this often until its handshake is done. */
-  static final int PASSES = 4;
+  static final int PASSES = 3;
 
+  /**
+   * Each pass comes from the timer's thread. A worker runs its own tasks before those of other
+   * threads, so a task from a worker would overtake the data that sockets have received.
+   */
   Admission(Executor threads) {
-    this(threads, Duration.ofMillis(25));
+    this(
+        CompletableFuture.delayedExecutor(0, TimeUnit.NANOSECONDS, threads),
+        Duration.ofMillis(100));
   }
 
   /** Returns the connection when the threads have had time to set up the one before it. */
