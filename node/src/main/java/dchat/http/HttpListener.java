@@ -29,9 +29,9 @@ import org.apache.pekko.stream.javadsl.BidiFlow;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
-import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.TLS;
 import org.apache.pekko.stream.javadsl.TLSPlacebo;
+import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
 import scala.Option;
 
@@ -93,17 +93,24 @@ final class HttpListener {
     return (BidiFlow<A, B, C, D, NotUsed>) layer;
   }
 
-  CompletionStage<Acceptor> bind(String host, int port) {
-    var acceptor = new Acceptor(new InetSocketAddress(host, port), settings, nanoTime);
-    Source.fromGraph(acceptor)
+  CompletionStage<Tcp.ServerBinding> bind(String host, int port) {
+    boolean halfClose = true;
+    return Tcp.get(system)
+        .bind(
+            host,
+            port,
+            settings.getBacklog(),
+            settings.getSocketOptions(),
+            halfClose,
+            Optional.empty())
         .mapAsync(1, new Admission(system.executionContext())::admit)
         .mapAsyncUnordered(settings.getMaxConnections(), this::serve)
-        .runWith(Sink.ignore(), system);
-    return acceptor.listening();
+        .to(Sink.ignore())
+        .run(system);
   }
 
   /** Completes when the connection takes no more requests, and never fails. */
-  private CompletionStage<Done> serve(Acceptor.Socket socket) {
+  private CompletionStage<Done> serve(Tcp.IncomingConnection socket) {
     var connection = new Connection(new CompletableFuture<>(), new CompletableFuture<>());
     connections.add(connection);
     connection.responded().thenRun(() -> connections.remove(connection));
@@ -111,6 +118,7 @@ final class HttpListener {
       connection.closing().complete(Done.getInstance());
     }
     Duration idleTimeout = Duration.ofNanos(settings.getTimeouts().idleTimeout().toNanos());
+    InetSocketAddress client = socket.remoteAddress();
     return handler
         .watchTermination(Keep.right())
         .join(
@@ -122,7 +130,7 @@ final class HttpListener {
                     BidiFlow.fromGraph(
                         new OrderlyClose(
                             idleTimeout, nanoTime, connection.closing(), connection.responded()))))
-        .addAttributes(Attributes.apply(new HttpAttributes.RemoteAddress(socket.client())))
+        .addAttributes(Attributes.apply(new HttpAttributes.RemoteAddress(client)))
         .join(socket.flow())
         .run(system)
         .exceptionally(failure -> Done.getInstance());

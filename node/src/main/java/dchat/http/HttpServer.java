@@ -40,6 +40,7 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.http.javadsl.server.Route;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
+import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,14 +56,14 @@ public final class HttpServer {
   private static final Duration REQUEST_TIMEOUT_MARGIN = Duration.ofSeconds(5);
 
   private final HttpListener listener;
-  private final List<Acceptor> bindings;
+  private final List<Tcp.ServerBinding> bindings;
   private final ClusterEvents clusterEvents;
   private final List<Cancellable> tasks;
   private final AtomicBoolean stopping;
 
   private HttpServer(
       HttpListener listener,
-      List<Acceptor> bindings,
+      List<Tcp.ServerBinding> bindings,
       ClusterEvents clusterEvents,
       List<Cancellable> tasks,
       AtomicBoolean stopping) {
@@ -185,8 +186,8 @@ public final class HttpServer {
   }
 
   /** Returns the bindings, the main one first. The node works without its former port. */
-  private static CompletionStage<List<Acceptor>> bindFormerPort(
-      HttpListener listener, HttpSettings settings, Acceptor main) {
+  private static CompletionStage<List<Tcp.ServerBinding>> bindFormerPort(
+      HttpListener listener, HttpSettings settings, Tcp.ServerBinding main) {
     if (settings.formerPort() == 0 || settings.formerPort() == settings.port()) {
       return CompletableFuture.completedFuture(List.of(main));
     }
@@ -308,7 +309,7 @@ public final class HttpServer {
   public CompletionStage<Done> stop(Duration deadline) {
     tasks.forEach(Cancellable::cancel);
     long endNanos = System.nanoTime() + deadline.toNanos();
-    bindings.stream().skip(1).forEach(Acceptor::unbind);
+    bindings.stream().skip(1).forEach(Tcp.ServerBinding::unbind);
     // Event streams never end by themselves.
     return bindings
         .getFirst()

@@ -13,10 +13,8 @@ class AdmissionTest {
   @Test
   void a_connection_waits_for_the_work_that_is_queued() {
     var admitted = new Admission(queue::add, Duration.ofDays(1)).admit("connection");
-    for (int pass = 0; pass < Admission.PASSES; pass++) {
-      assertThat(admitted).isNotDone();
-      queue.removeFirst().run();
-    }
+    assertThat(admitted).isNotDone();
+    queue.getFirst().run();
     assertThat(admitted).isCompletedWithValue("connection");
   }
 

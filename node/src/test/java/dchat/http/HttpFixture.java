@@ -235,12 +235,9 @@ final class HttpFixture implements AutoCloseable {
   }
 
   static ActorTestKit kit() {
-    Config ofNodes = ConfigFactory.parseResources("dchat-node.conf");
     return ActorTestKit.create(
         "http-test",
         ConfigFactory.parseString("pekko { actor.provider = local, daemonic = on }")
-            .withFallback(ofNodes.withOnlyPath("pekko.http.server.backlog"))
-            .withFallback(ofNodes.withOnlyPath("pekko.io.tcp.register-timeout"))
             .withFallback(ConfigFactory.load()));
   }
 

@@ -28,6 +28,7 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Source;
+import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +48,7 @@ class HttpListenerTest extends HttpTest {
   private final AtomicLong nanoTime = new AtomicLong();
 
   private HttpListener listener;
-  private Acceptor binding;
+  private Tcp.ServerBinding binding;
   private Socket socket;
 
   private void connect(Duration idleTimeout, Optional<Supplier<SSLEngine>> tls) throws Exception {
@@ -154,22 +155,6 @@ class HttpListenerTest extends HttpTest {
       socket.getOutputStream().write(new byte[10_000]);
     }
     assertThat(rest(socket)).isEmpty();
-  }
-
-  /** The acceptor asks for the next batch only after it has heard of each one in the last. */
-  @Test
-  void connections_that_are_reset_at_once_do_not_stop_the_server() throws Exception {
-    connect(LONG, Optional.empty());
-    for (int i = 0; i < Acceptor.BATCH; i++) {
-      try (var gone = new Socket(socket.getInetAddress(), socket.getPort())) {
-        gone.setSoLinger(true, 0);
-      }
-    }
-    try (var next = new Socket(socket.getInetAddress(), socket.getPort())) {
-      next.setSoTimeout((int) LONG.toMillis());
-      get(next, "/", "Connection: close\r\n");
-      assertThat(rest(next)).endsWith("over http");
-    }
   }
 
   @Test
