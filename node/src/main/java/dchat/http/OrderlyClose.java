@@ -184,7 +184,7 @@ final class OrderlyClose
     }
 
     private void closeIfIdle() {
-      Duration left = idleTimeout.minusNanos(nanoTime.getAsLong() - activeNanos);
+      Duration left = remaining(idleTimeout);
       if (left.isPositive()) {
         scheduleOnce(Timer.IDLE, left);
       } else {
@@ -194,8 +194,7 @@ final class OrderlyClose
     }
 
     private void endAfterLingering() {
-      Duration left =
-          (mayBeStuck() ? idleTimeout : LINGER).minusNanos(nanoTime.getAsLong() - activeNanos);
+      Duration left = remaining(linger());
       if (left.isPositive()) {
         scheduleOnce(Timer.LINGER, left);
       } else if (mayBeStuck()) {
@@ -213,7 +212,16 @@ final class OrderlyClose
       complete(toServer);
       discard();
       activeNanos = nanoTime.getAsLong();
-      scheduleOnce(Timer.LINGER, mayBeStuck() ? idleTimeout : LINGER);
+      scheduleOnce(Timer.LINGER, linger());
+    }
+
+    private Duration linger() {
+      return mayBeStuck() ? idleTimeout : LINGER;
+    }
+
+    /** Returns what is left of a time that began with the last activity. */
+    private Duration remaining(Duration time) {
+      return time.minusNanos(nanoTime.getAsLong() - activeNanos);
     }
 
     /** Pekko closes a socket only after its last write, for which it would wait for ever. */

@@ -137,8 +137,10 @@ final class Indexing {
         handle ->
             lines(
                 handle,
-                "conversation = %d AND log_index > %d AND log_index <= %d"
-                    .formatted(room, after, upTo)));
+                "conversation = ? AND log_index > ? AND log_index <= ?",
+                room,
+                after,
+                upTo));
   }
 
   private Part part(long after) {

@@ -190,7 +190,7 @@ class RoundTripIT {
     }
   }
 
-  /** Repeats a request with the same key while there is no leader, as clients do. */
+  /** Retries on 503 and 504 with the same idempotency key. */
   private <T> HttpResponse<T> exchange(HttpRequest.Builder builder, BodyHandler<T> handler) {
     HttpRequest request = builder.header("Idempotency-Key", UUID.randomUUID().toString()).build();
     var answer = new AtomicReference<HttpResponse<T>>();
