@@ -49,12 +49,12 @@ class DamagedJournalTest {
     // SQLite can't delete the rows of a broken page, so that node needs a new database.
     cluster.startAll();
     ApiClient olga = ApiClient.registered(cluster.http(), leader, "olga");
-    for (String text : List.of("before", "zeroed", "after")) {
-      String body = "{\"text\":\"" + (text + "!").repeat(400) + "\"}";
-      olga.json(leader, "PUT", "/v1/rooms/general/messages/" + text, body);
+    for (String id : List.of("fills", "several", "pages")) {
+      String body = "{\"text\":\"" + "x".repeat(2800) + "\"}";
+      olga.json(leader, "PUT", "/v1/rooms/general/messages/" + id, body);
+      ProcessCluster.awaitSameMessages(cluster.nodes());
     }
-    ProcessCluster.awaitSameMessages(cluster.nodes());
-    DiskDamage.zeroPage(journal(intact), "zeroed!".getBytes(UTF_8), 1);
+    DiskDamage.zeroFirstLeaf(journal(intact), "event_journal");
     admin.startVerification(leader);
     Await.until(
         "the node sets its data aside",

@@ -21,16 +21,39 @@ import java.util.Optional;
 public final class DiskDamage {
   private static final int PAGE_BYTES = 4096;
 
+  /** Finds the offsets of some content in a database's file. */
+  private interface Search {
+    List<Integer> places(Statements sql) throws SQLException, IOException;
+  }
+
   private DiskDamage() {}
 
   /** Changes a byte where the database holds {@code content} from this offset on. */
   public static void changeByte(Path database, byte[] content, int offset) throws Exception {
-    overwrite(database, content, offset, new byte[] {(byte) (content[offset] ^ 8)});
+    byte[] changed = {(byte) (content[offset] ^ 8)};
+    overwrite(database, sql -> find(database, content, offset), changed);
   }
 
   /** Fills the page with zeros on which the database holds {@code content} from this offset on. */
   public static void zeroPage(Path database, byte[] content, int offset) throws Exception {
-    overwrite(database, content, offset, new byte[PAGE_BYTES]);
+    overwrite(database, sql -> find(database, content, offset), new byte[PAGE_BYTES]);
+  }
+
+  /**
+   * Fills the page with zeros that holds a table's first rows. Unlike the last overflow page of a
+   * large row, which {@link #zeroPage} may hit, such a page keeps SQLite from deleting them.
+   */
+  public static void zeroFirstLeaf(Path database, String table) throws Exception {
+    String leaves =
+        "SELECT pgoffset FROM dbstat WHERE name = ? AND pagetype = 'leaf' ORDER BY path";
+    overwrite(
+        database,
+        sql -> {
+          List<Integer> places = sql.list(leaves, row -> row.getInt(1), table);
+          // New rows go to the last leaf, so they would fail.
+          return places.size() > 1 ? places.subList(0, 1) : List.of();
+        },
+        new byte[PAGE_BYTES]);
   }
 
   /**
@@ -56,16 +79,15 @@ public final class DiskDamage {
    * Replaces each aligned block that holds the content. Keeps the write lock meanwhile: if a
    * running node changed the same page, its intact copy would replace the damaged one.
    */
-  private static void overwrite(Path database, byte[] content, int offset, byte[] block)
+  private static void overwrite(Path database, Search search, byte[] block)
       throws SQLException, IOException {
-    String wanted = new String(content, offset, 6, ISO_8859_1);
     String url = "jdbc:sqlite:" + database + "?busy_timeout=30000";
     try (var sql = new Statements(DriverManager.getConnection(url))) {
       List<Integer> places =
           Await.value(
               "the content is in " + database + ", and its write-ahead log is empty",
               Duration.ofMinutes(1),
-              () -> lockAndFind(sql, database, wanted));
+              () -> lockAndFind(sql, database, search));
       for (int at : places) {
         write(database, at / block.length * block.length, block);
       }
@@ -76,12 +98,12 @@ public final class DiskDamage {
   }
 
   /** Keeps the write lock only if it returns places. */
-  private static Optional<List<Integer>> lockAndFind(Statements sql, Path database, String wanted) {
+  private static Optional<List<Integer>> lockAndFind(Statements sql, Path database, Search search) {
     try {
       sql.execute("PRAGMA wal_checkpoint(TRUNCATE)");
       sql.execute("BEGIN IMMEDIATE");
       boolean isLogEmpty = new File(database + "-wal").length() == 0;
-      List<Integer> places = isLogEmpty ? find(database, wanted) : List.of();
+      List<Integer> places = isLogEmpty ? search.places(sql) : List.of();
       if (places.isEmpty()) {
         sql.execute("ROLLBACK");
         return Optional.empty();
@@ -93,7 +115,8 @@ public final class DiskDamage {
   }
 
   /** Returns all places, because free pages keep an old copy after a snapshot was installed. */
-  private static List<Integer> find(Path database, String wanted) throws IOException {
+  private static List<Integer> find(Path database, byte[] content, int offset) throws IOException {
+    String wanted = new String(content, offset, 6, ISO_8859_1);
     String stored = Files.readString(database, ISO_8859_1);
     List<Integer> places = new ArrayList<>();
     for (int at = stored.indexOf(wanted); at >= 0; at = stored.indexOf(wanted, at + 1)) {
