@@ -2,6 +2,8 @@ package dchat.http;
 
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +21,7 @@ import org.apache.pekko.http.impl.engine.server.HttpAttributes;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
+import org.apache.pekko.io.Inet;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
@@ -95,14 +98,16 @@ final class HttpListener {
 
   CompletionStage<Tcp.ServerBinding> bind(String host, int port) {
     boolean halfClose = true;
+    var backlog = new Backlog(settings.getBacklog(), nanoTime);
+    List<Inet.SocketOption> options = new ArrayList<>(List.of(backlog));
+    settings.getSocketOptions().forEach(options::add);
     return Tcp.get(system)
-        .bind(
-            host,
-            port,
-            settings.getBacklog(),
-            settings.getSocketOptions(),
-            halfClose,
-            Optional.empty())
+        .bind(host, port, settings.getBacklog(), options, halfClose, Optional.empty())
+        .map(
+            socket -> {
+              backlog.shedIfStale();
+              return socket;
+            })
         .mapAsync(1, new Admission(system.executionContext())::admit)
         .mapAsyncUnordered(settings.getMaxConnections(), this::serve)
         .to(Sink.ignore())

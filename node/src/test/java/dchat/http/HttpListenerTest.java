@@ -47,6 +47,7 @@ class HttpListenerTest extends HttpTest {
   /** Stands still, so that a connection neither becomes idle nor stops lingering by itself. */
   private final AtomicLong nanoTime = new AtomicLong();
 
+  private ServerSettings usual = ServerSettings.create(KIT.system().classicSystem());
   private HttpListener listener;
   private Tcp.ServerBinding binding;
   private Socket socket;
@@ -57,7 +58,6 @@ class HttpListenerTest extends HttpTest {
 
   private void connect(Duration idleTimeout, Optional<Supplier<SSLEngine>> tls, LongSupplier clock)
       throws Exception {
-    ServerSettings usual = ServerSettings.create(KIT.system().classicSystem());
     var idle = FiniteDuration.fromNanos(idleTimeout.toNanos());
     listener =
         new HttpListener(
@@ -155,6 +155,29 @@ class HttpListenerTest extends HttpTest {
       socket.getOutputStream().write(new byte[10_000]);
     }
     assertThat(rest(socket)).isEmpty();
+  }
+
+  @Test
+  void a_server_that_is_behind_its_clients_makes_them_connect_again() throws Exception {
+    usual = usual.withMaxConnections(1);
+    connect(LONG, Optional.empty(), () -> nanoTime.addAndGet(Backlog.PATIENCE.toNanos()));
+    get(socket, "/", "");
+    assertThat(socket.getInputStream().read()).isEqualTo('H');
+    for (int i = 0; i < 10; i++) {
+      connectAgain().close();
+    }
+    try (Socket late = connectAgain()) {
+      get(late, "/", "Connection: close\r\n");
+      connectAgain().close();
+      socket.close();
+      assertThatThrownBy(() -> rest(late)).isExactlyInstanceOf(SocketException.class);
+    }
+  }
+
+  private Socket connectAgain() throws IOException {
+    var next = new Socket(socket.getInetAddress(), socket.getPort());
+    next.setSoTimeout((int) LONG.toMillis());
+    return next;
   }
 
   @Test
