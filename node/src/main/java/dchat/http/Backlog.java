@@ -2,13 +2,12 @@ package dchat.http;
 
 import java.io.IOException;
 import java.net.ServerSocket;
-import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
-import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.apache.pekko.io.Inet;
 import org.slf4j.Logger;
@@ -25,16 +24,20 @@ import org.slf4j.LoggerFactory;
 final class Backlog extends Inet.AbstractSocketOptionV2 {
   private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
 
-  /** Clients give up after 3 to 20 s. */
-  static final Duration PATIENCE = Duration.ofSeconds(4);
+  /** How long connections must keep waiting before the queue counts as stale. */
+  static final Duration PERIOD = Duration.ofSeconds(4);
 
-  /** Holds a TLS greeting or an ordinary request. */
-  private static final int FIRST_BYTES = 16 * 1024;
+  /** A few clients always leave, and a TCP health check looks like one of them. */
+  private static final int STALE_IF_ONE_IN = 4;
 
   private final int capacity;
   private final LongSupplier nanoTime;
+  private final AtomicInteger left = new AtomicInteger();
   private volatile ServerSocketChannel port;
-  private OptionalLong busySinceNanos = OptionalLong.empty();
+  private long beginNanos;
+
+  /** The connections of the present period. Others were waiting behind each of them. */
+  private int accepted;
 
   Backlog(int capacity, LongSupplier nanoTime) {
     this.capacity = capacity;
@@ -46,22 +49,29 @@ final class Backlog extends Inet.AbstractSocketOptionV2 {
     port = socket.getChannel();
   }
 
-  /** Call it after each accepted connection, from one thread at a time. */
-  void shedIfStale() {
+  /** Records that a client has closed its connection before its first response. Thread-safe. */
+  void onLeft() {
+    left.incrementAndGet();
+  }
+
+  /** Records an accepted connection, and may empty the queue. For one thread at a time. */
+  void onAccepted() {
     try {
-      long now = nanoTime.getAsLong();
       if (isEmpty()) {
-        busySinceNanos = OptionalLong.empty();
-      } else if (busySinceNanos.isEmpty()) {
-        busySinceNanos = OptionalLong.of(now);
-      } else if (now - busySinceNanos.getAsLong() >= PATIENCE.toNanos()) {
-        busySinceNanos = OptionalLong.of(now);
-        if (oldestHasLeft()) {
+        accepted = 0;
+      } else if (accepted++ == 0) {
+        beginNanos = nanoTime.getAsLong();
+        left.set(0);
+      } else if (nanoTime.getAsLong() - beginNanos >= PERIOD.toNanos()) {
+        boolean isStale = left.get() * STALE_IF_ONE_IN >= accepted;
+        accepted = 0;
+        if (isStale) {
           LOG.warn("The node is overloaded, and has closed {} waiting connections", closeAll());
         }
       }
     } catch (IOException e) {
-      // The port is closed, or the process has no file descriptor left, which Pekko reports.
+      // The port is closed, or the process has run out of file descriptors.
+      accepted = 0;
     }
   }
 
@@ -70,23 +80,6 @@ final class Backlog extends Inet.AbstractSocketOptionV2 {
     try (Selector selector = Selector.open()) {
       port.register(selector, SelectionKey.OP_ACCEPT);
       return selector.selectNow() == 0;
-    }
-  }
-
-  /** Closes the oldest connection, because only reading it shows whether its client has left. */
-  private boolean oldestHasLeft() throws IOException {
-    try (SocketChannel oldest = port.accept()) {
-      return oldest != null && hasLeft(oldest);
-    }
-  }
-
-  private static boolean hasLeft(SocketChannel client) {
-    ByteBuffer sent = ByteBuffer.allocate(FIRST_BYTES);
-    try {
-      client.configureBlocking(false);
-      return client.read(sent) < 0 || client.read(sent) < 0;
-    } catch (IOException reset) {
-      return true;
     }
   }
 

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -105,17 +106,17 @@ final class HttpListener {
         .bind(host, port, settings.getBacklog(), options, halfClose, Optional.empty())
         .map(
             socket -> {
-              backlog.shedIfStale();
+              backlog.onAccepted();
               return socket;
             })
         .mapAsync(1, new Admission(system.executionContext())::admit)
-        .mapAsyncUnordered(settings.getMaxConnections(), this::serve)
+        .mapAsyncUnordered(settings.getMaxConnections(), socket -> serve(socket, backlog))
         .to(Sink.ignore())
         .run(system);
   }
 
   /** Completes when the connection takes no more requests, and never fails. */
-  private CompletionStage<Done> serve(Tcp.IncomingConnection socket) {
+  private CompletionStage<Done> serve(Tcp.IncomingConnection socket, Backlog backlog) {
     var connection = new Connection(new CompletableFuture<>(), new CompletableFuture<>());
     connections.add(connection);
     connection.responded().thenRun(() -> connections.remove(connection));
@@ -124,10 +125,17 @@ final class HttpListener {
     }
     Duration idleTimeout = Duration.ofNanos(settings.getTimeouts().idleTimeout().toNanos());
     InetSocketAddress client = socket.remoteAddress();
+    var answered = new AtomicBoolean();
+    Runnable onClosed =
+        () -> {
+          if (!answered.get()) {
+            backlog.onLeft();
+          }
+        };
     return handler
         .watchTermination(Keep.right())
         .join(
-            BidiFlow.fromGraph(new LastResponse(connection.closing()))
+            BidiFlow.fromGraph(new LastResponse(connection.closing(), answered))
                 .atop(http)
                 .atop(watching(connection))
                 .atop(tls)
@@ -136,7 +144,7 @@ final class HttpListener {
                         new OrderlyClose(
                             idleTimeout, nanoTime, connection.closing(), connection.responded()))))
         .addAttributes(Attributes.apply(new HttpAttributes.RemoteAddress(client)))
-        .join(socket.flow())
+        .join(whenEnded(socket.flow(), onClosed))
         .run(system)
         .exceptionally(failure -> Done.getInstance());
   }
@@ -144,15 +152,16 @@ final class HttpListener {
   private BidiFlow<SslTlsOutbound, SslTlsOutbound, SslTlsInbound, SslTlsInbound, NotUsed> watching(
       Connection connection) {
     return BidiFlow.fromFlows(
-        Flow.of(SslTlsOutbound.class)
-            .via(deadlinePassed.<SslTlsOutbound>flow())
-            .watchTermination(
-                (none, end) ->
-                    // On the stream's thread. If another one is late, OrderlyClose sends a reset.
-                    end.handleAsync(
-                        (done, failure) -> connection.responded().complete(Done.getInstance()),
-                        Runnable::run)),
+        whenEnded(
+            Flow.of(SslTlsOutbound.class).via(deadlinePassed.<SslTlsOutbound>flow()),
+            () -> connection.responded().complete(Done.getInstance())),
         Flow.of(SslTlsInbound.class));
+  }
+
+  /** Acts on the stream's thread. If another one were late, OrderlyClose would send a reset. */
+  private static <T> Flow<T, T, ?> whenEnded(Flow<T, T, ?> flow, Runnable action) {
+    return flow.watchTermination(
+        (none, end) -> end.whenCompleteAsync((done, failure) -> action.run(), Runnable::run));
   }
 
   /**

@@ -1,6 +1,7 @@
 package dchat.http;
 
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.Done;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -24,9 +25,14 @@ final class LastResponse
       BidiShape.of(fromHandler, toClient, fromClient, toHandler);
 
   private final CompletionStage<Done> closing;
+  private final AtomicBoolean answered;
 
-  LastResponse(CompletionStage<Done> closing) {
+  /**
+   * @param answered is set by this stage at the first response
+   */
+  LastResponse(CompletionStage<Done> closing, AtomicBoolean answered) {
     this.closing = closing;
+    this.answered = answered;
   }
 
   @Override
@@ -73,6 +79,7 @@ final class LastResponse
             public void onPush() {
               HttpResponse response = grab(fromHandler);
               inProgress = false;
+              answered.set(true);
               push(toClient, isLast ? response.addHeader(Connection.create("close")) : response);
             }
 

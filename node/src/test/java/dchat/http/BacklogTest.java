@@ -13,12 +13,11 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which waiting connections a node gives up. */
 class BacklogTest {
   private static final int CAPACITY = 50;
+  private static final long PERIOD = Backlog.PERIOD.toNanos();
 
   private final List<Socket> clients = new ArrayList<>();
   private long nowNanos;
@@ -41,24 +40,24 @@ class BacklogTest {
     port.close();
   }
 
-  private Socket connect() throws IOException {
-    var client = new Socket(InetAddress.getLoopbackAddress(), port.socket().getLocalPort());
-    clients.add(client);
-    client.getOutputStream().write(new byte[500]);
-    return client;
-  }
-
   /** Returns the port of a client in the middle, whose handshake has certainly ended. */
   private int connectCrowd() throws IOException {
-    connect();
-    int middle = connect().getLocalPort();
-    connect();
-    return middle;
+    for (int i = 0; i < 3; i++) {
+      clients.add(new Socket(InetAddress.getLoopbackAddress(), port.socket().getLocalPort()));
+    }
+    return clients.get(clients.size() - 2).getLocalPort();
   }
 
-  private void shedAfter(long nanos) {
+  /** Reports eight connections within this time, and that some of their clients had left. */
+  private void serveFor(long nanos, int left) {
+    for (int i = 0; i < 7; i++) {
+      backlog.onAccepted();
+      if (i < left) {
+        backlog.onLeft();
+      }
+    }
     nowNanos += nanos;
-    backlog.shedIfStale();
+    backlog.onAccepted();
   }
 
   private List<Integer> acceptAll() throws IOException {
@@ -70,42 +69,53 @@ class BacklogTest {
     return accepted;
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void a_queue_is_emptied_if_its_oldest_client_has_left(boolean resets) throws IOException {
-    try (Socket oldest = connect()) {
-      oldest.setSoLinger(resets, 0);
-    }
+  @Test
+  void a_queue_is_emptied_if_a_quarter_of_its_clients_have_left() throws IOException {
     int waiting = connectCrowd();
-    shedAfter(0);
-    shedAfter(Backlog.PATIENCE.toNanos());
+    serveFor(PERIOD, 2);
     assertThat(acceptAll()).doesNotContain(waiting);
   }
 
   @Test
-  void a_crowd_that_still_waits_loses_one_connection_in_each_period() throws IOException {
-    connect();
-    int second = connect().getLocalPort();
+  void a_crowd_that_keeps_waiting_loses_no_connection() throws IOException {
     int waiting = connectCrowd();
-    shedAfter(0);
-    shedAfter(Backlog.PATIENCE.toNanos());
-    shedAfter(Backlog.PATIENCE.toNanos() - 1);
-    assertThat(acceptAll()).startsWith(second).contains(waiting);
+    for (int i = 0; i < 5; i++) {
+      serveFor(PERIOD, 1);
+    }
+    assertThat(acceptAll()).startsWith(clients.getFirst().getLocalPort(), waiting);
   }
 
   @Test
-  void a_queue_that_was_empty_a_moment_ago_is_left_alone() throws IOException {
-    connect();
-    shedAfter(0);
-    port.configureBlocking(true);
-    port.accept().close();
-    port.configureBlocking(false);
-    shedAfter(Backlog.PATIENCE.toNanos());
-
-    connect().close();
+  void a_short_wait_loses_no_connection() throws IOException {
     int waiting = connectCrowd();
-    shedAfter(0);
-    shedAfter(Backlog.PATIENCE.toNanos() - 1);
+    serveFor(PERIOD - 1, 7);
+    assertThat(acceptAll()).contains(waiting);
+  }
+
+  @Test
+  void a_queue_that_was_empty_starts_anew() throws IOException {
+    connectCrowd();
+    serveFor(PERIOD - 1, 7);
+    port.configureBlocking(true);
+    for (int i = 0; i < clients.size(); i++) {
+      port.accept().close();
+    }
+    port.configureBlocking(false);
+    backlog.onAccepted();
+
+    int waiting = connectCrowd();
+    serveFor(PERIOD - 1, 7);
+    assertThat(acceptAll()).contains(waiting);
+  }
+
+  @Test
+  void a_queue_that_was_emptied_starts_anew() throws IOException {
+    connectCrowd();
+    serveFor(PERIOD, 7);
+    nowNanos += PERIOD;
+
+    int waiting = connectCrowd();
+    serveFor(PERIOD - 1, 7);
     assertThat(acceptAll()).contains(waiting);
   }
 }

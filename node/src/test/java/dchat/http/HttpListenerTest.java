@@ -12,6 +12,8 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,6 +32,7 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -158,20 +161,40 @@ class HttpListenerTest extends HttpTest {
   }
 
   @Test
-  void a_server_that_is_behind_its_clients_makes_them_connect_again() throws Exception {
+  void a_server_whose_clients_have_left_its_queue_closes_the_rest() throws Exception {
+    try (Socket last = queueBehind(Socket::close)) {
+      assertThatThrownBy(() -> rest(last)).isExactlyInstanceOf(SocketException.class);
+    }
+  }
+
+  @Test
+  void a_server_whose_clients_wait_for_their_answers_serves_them_all() throws Exception {
+    List<Socket> others = new ArrayList<>();
+    try (Socket last = queueBehind(others::add)) {
+      for (Socket other : others) {
+        try (other) {
+          get(other, "/", "Connection: close\r\n");
+          assertThat(rest(other)).endsWith("over http");
+        }
+      }
+      assertThat(rest(last)).endsWith("over http");
+    }
+  }
+
+  /** Queues a request behind 30 others, at a server whose clock races. */
+  private Socket queueBehind(ThrowingConsumer<Socket> other) throws Exception {
     usual = usual.withMaxConnections(1);
-    connect(LONG, Optional.empty(), () -> nanoTime.addAndGet(Backlog.PATIENCE.toNanos()));
+    connect(LONG, Optional.empty(), () -> nanoTime.addAndGet(Duration.ofSeconds(1).toNanos()));
     get(socket, "/", "");
     assertThat(socket.getInputStream().read()).isEqualTo('H');
-    for (int i = 0; i < 10; i++) {
-      connectAgain().close();
+    for (int i = 0; i < 30; i++) {
+      other.accept(connectAgain());
     }
-    try (Socket late = connectAgain()) {
-      get(late, "/", "Connection: close\r\n");
-      connectAgain().close();
-      socket.close();
-      assertThatThrownBy(() -> rest(late)).isExactlyInstanceOf(SocketException.class);
-    }
+    Socket last = connectAgain();
+    get(last, "/", "Connection: close\r\n");
+    connectAgain().close();
+    socket.close();
+    return last;
   }
 
   private Socket connectAgain() throws IOException {
