@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 final class Backlog extends Inet.AbstractSocketOptionV2 {
   private static final Logger LOG = LoggerFactory.getLogger(Backlog.class);
 
-  /** How long connections must keep waiting before the queue counts as stale. */
+  /** How long the queue must never be empty before it can count as stale. */
   static final Duration PERIOD = Duration.ofSeconds(4);
 
   /** A few clients always leave, and a TCP health check looks like one of them. */

@@ -128,7 +128,8 @@ final class HttpListener {
     var answered = new AtomicBoolean();
     Runnable onClosed =
         () -> {
-          if (!answered.get()) {
+          // The node ends a connection itself after a bad request, or if an address has too many.
+          if (!answered.get() && !connection.responded().isDone()) {
             backlog.onLeft();
           }
         };

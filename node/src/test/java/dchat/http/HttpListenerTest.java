@@ -36,6 +36,8 @@ import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import scala.concurrent.duration.FiniteDuration;
 
 /** How connections end. Reading from a socket that was reset throws an exception. */
@@ -167,14 +169,16 @@ class HttpListenerTest extends HttpTest {
     }
   }
 
-  @Test
-  void a_server_whose_clients_wait_for_their_answers_serves_them_all() throws Exception {
+  @ParameterizedTest
+  @CsvSource({"Connection: close, 200", "Content-Length: none, 400"})
+  void a_server_whose_clients_wait_for_their_answers_serves_them_all(String header, int status)
+      throws Exception {
     List<Socket> others = new ArrayList<>();
     try (Socket last = queueBehind(others::add)) {
       for (Socket other : others) {
         try (other) {
-          get(other, "/", "Connection: close\r\n");
-          assertThat(rest(other)).endsWith("over http");
+          get(other, "/", header + "\r\n");
+          assertThat(rest(other)).startsWith("HTTP/1.1 " + status);
         }
       }
       assertThat(rest(last)).endsWith("over http");
@@ -192,7 +196,6 @@ class HttpListenerTest extends HttpTest {
     }
     Socket last = connectAgain();
     get(last, "/", "Connection: close\r\n");
-    connectAgain().close();
     socket.close();
     return last;
   }
