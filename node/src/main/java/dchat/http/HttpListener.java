@@ -109,7 +109,6 @@ final class HttpListener {
               backlog.onAccepted();
               return socket;
             })
-        .mapAsync(1, new Admission(system.executionContext())::admit)
         .mapAsyncUnordered(settings.getMaxConnections(), socket -> serve(socket, backlog))
         .to(Sink.ignore())
         .run(system);
