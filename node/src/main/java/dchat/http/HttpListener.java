@@ -104,11 +104,6 @@ final class HttpListener {
     settings.getSocketOptions().forEach(options::add);
     return Tcp.get(system)
         .bind(host, port, settings.getBacklog(), options, halfClose, Optional.empty())
-        .map(
-            socket -> {
-              backlog.onAccepted();
-              return socket;
-            })
         .mapAsyncUnordered(settings.getMaxConnections(), socket -> serve(socket, backlog))
         .to(Sink.ignore())
         .run(system);
@@ -116,6 +111,7 @@ final class HttpListener {
 
   /** Completes when the connection takes no more requests, and never fails. */
   private CompletionStage<Done> serve(Tcp.IncomingConnection socket, Backlog backlog) {
+    backlog.onAccepted();
     var connection = new Connection(new CompletableFuture<>(), new CompletableFuture<>());
     connections.add(connection);
     connection.responded().thenRun(() -> connections.remove(connection));
