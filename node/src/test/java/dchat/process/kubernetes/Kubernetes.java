@@ -140,7 +140,7 @@ final class Kubernetes implements AutoCloseable {
         exec 2>&1
         kubectl get pods
         for pod in $(kubectl get pods --no-headers | awk '$2 ~ /^0/ && $3 != "Completed" { print $1 }'); do
-          kubectl get events --field-selector involvedObject.name="$pod" | tail -n 4
+          kubectl get events --field-selector involvedObject.name="$pod" | tail -n 8
           kubectl logs "$pod" --tail=12 | sed 's/.*"formattedMessage"://'
         done | cut -c -300
         """;
