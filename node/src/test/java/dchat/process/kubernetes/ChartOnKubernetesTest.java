@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.process.Await;
 import dchat.process.NodeJar;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
@@ -33,6 +34,9 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("the pods would take the processor time of nodes beside them")
 class ChartOnKubernetesTest {
   private static final String NAMESPACE = "team";
+
+  /** A command in a pod starts a JVM, with the pod's small share of the processors. */
+  private static final String PATIENTLY = " --timeout 2m";
 
   @TempDir Path temp;
   private Kubernetes cluster;
@@ -110,7 +114,7 @@ class ChartOnKubernetesTest {
   }
 
   private void inviteAsTheNotesSay() {
-    String printed = cluster.run(find(notes, "(kubectl .* dchat invite.*)"));
+    String printed = cluster.run(find(notes, "(kubectl .* dchat invite.*)") + PATIENTLY);
     String more = People.invite(chat);
     people = People.register(chat, List.of(find(printed, "#invite=(\\w+)"), more, more));
   }
@@ -122,7 +126,8 @@ class ChartOnKubernetesTest {
   }
 
   private void administer() throws IOException {
-    assertThat(cluster.run("kubectl exec chat-0 -- dchat account list")).contains("ann", "carl");
+    assertThat(cluster.run("kubectl exec chat-0 -- dchat account list" + PATIENTLY))
+        .contains("ann", "carl");
     assertThat(cluster.run("kubectl exec chat-1 -- dchat inspect members"))
         .contains("chat-0", "chat-1", "chat-2");
     assertThat(cluster.run("kubectl logs chat-0").lines())
@@ -135,16 +140,25 @@ class ChartOnKubernetesTest {
         "%s cluster status --node https://localhost:9000 --ca %s/ca.crt --admin-token-file %2$s/token"
             .formatted(java("tui-client/target/dchat.jar", "-Djdk.net.hosts.file=" + hosts), temp);
     String follower = chat.leader().equals("chat-0") ? "chat-1" : "chat-0";
-    Process forward = cluster.shell("exec kubectl port-forward " + follower + " 9000").start();
+    // On a busy machine, a node may answer too late for one attempt.
+    awaitEqual(
+        "the status through a port-forward",
+        "3 of 3 voters up",
+        () -> forwarded(follower, status).replaceAll("(?s).*(. of . voters up).*", "$1"));
+  }
+
+  /** Runs a line with its own port-forward, because a client that gives up can end one. */
+  private String forwarded(String pod, String line) {
     try {
-      assertThat(forward.inputReader().readLine()).startsWith("Forwarding from");
-      // On a busy machine, a node may answer too late for one attempt.
-      awaitEqual(
-          "the status through a port-forward",
-          "3 of 3 voters up",
-          () -> cluster.attempt(status).output().replaceAll("(?s).*(. of . voters up).*", "$1"));
-    } finally {
-      forward.destroyForcibly();
+      Process forward = cluster.shell("exec kubectl port-forward " + pod + " 9000").start();
+      try {
+        assertThat(forward.inputReader().readLine()).startsWith("Forwarding from");
+        return cluster.attempt(line).output();
+      } finally {
+        forward.destroyForcibly().onExit().join();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
@@ -171,7 +185,15 @@ class ChartOnKubernetesTest {
     cluster.run("kubectl set resources statefulset/chat --limits=memory=256Mi");
     String end = ".status.containerStatuses[0].lastState.terminated";
     chat.awaitValue("pod/chat-2", end + ".exitCode", "2");
-    assertThat(chat.get("pod/chat-2", end + ".message")).contains("256 MiB", "at least 512 MiB");
+    // The message is missing for a moment while the kubelet removes an earlier container.
+    String message =
+        Await.value(
+            "the pod says why it has ended",
+            Kubernetes.TIMEOUT,
+            () ->
+                Optional.of(chat.get("pod/chat-2", end + ".message"))
+                    .filter(said -> said.contains("MiB")));
+    assertThat(message).contains("256 MiB", "at least 512 MiB");
     people.awaitMore();
     assertThat(chat.containers()).startsWith(others.toArray(String[]::new));
   }
