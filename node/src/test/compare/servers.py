@@ -116,8 +116,10 @@ class DChat(Server):
     def __init__(self, label, folder, port, jar, java_options):
         super().__init__(label, folder, port)
         home = subprocess.check_output([CHECKOUT / "dchat", "java-home"], text=True).strip()
-        options = [f"@{CHECKOUT}/node/jvm.options", "--enable-native-access=ALL-UNNAMED", *java_options]
-        self._java = [f"{home}/bin/java", *options, "-jar", jar]
+        options = [f"@{CHECKOUT}/node/jvm.options", "--enable-native-access=ALL-UNNAMED"]
+        # With more than two jars, the readers' connections are frozen for longer than the default.
+        options.append("-Ddchat.http.idle-timeout=1h")
+        self._java = [f"{home}/bin/java", *options, *java_options, "-jar", jar]
 
     def command(self, member):
         peers = ",".join(f"n{each}={HOST}:{port + 5}" for each, port in enumerate(self.ports) if each != member)
