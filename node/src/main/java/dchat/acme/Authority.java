@@ -17,6 +17,8 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Authorization;
@@ -40,10 +42,17 @@ public final class Authority implements AutoCloseable {
   /** For a validation, or for the certificate. */
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
+  /** Longer than all waits of an order. acme4j would wait for ever for the rest of a response. */
+  private static final Duration LIFETIME = Duration.ofMinutes(10);
+
   private final URI directory;
+  private final Duration lifetime;
   private final String route;
   private final HttpClient http;
   private final Session session;
+
+  /** Ends all requests when it completes: with true after the lifetime, with false when closed. */
+  private final CompletableFuture<Boolean> expired = new CompletableFuture<>();
 
   /** An order has failed, for the reason in the message. */
   static final class Refused extends Exception {
@@ -68,11 +77,16 @@ public final class Authority implements AutoCloseable {
   }
 
   /**
-   * Connects to nothing yet.
+   * Connects to nothing yet. Serves one order, and closes itself after {@link #LIFETIME}.
    *
    * @param ca the certificates to trust; empty for those that Java trusts
    */
   public Authority(URI directory, Optional<Path> ca, OutboundProxy proxy) {
+    this(directory, ca, proxy, LIFETIME);
+  }
+
+  Authority(URI directory, Optional<Path> ca, OutboundProxy proxy, Duration lifetime) {
+    this.lifetime = lifetime;
     route = proxy.route(directory);
     this.directory = directory;
     HttpClient.Builder builder =
@@ -80,6 +94,9 @@ public final class Authority implements AutoCloseable {
     ca.ifPresent(
         file -> builder.sslContext(Credentials.clientContext(file, InstantSource.system())));
     http = builder.build();
+    expired
+        .completeOnTimeout(true, lifetime.toMillis(), TimeUnit.MILLISECONDS)
+        .thenRun(http::shutdownNow);
     session =
         new Session(
             directory,
@@ -174,6 +191,9 @@ public final class Authority implements AutoCloseable {
         failure instanceof AcmeNetworkException
             ? "can't be reached: " + failure.getCause()
             : "has refused the order: " + failure.getMessage();
+    if (expired.getNow(false)) {
+      what = "didn't finish the order within " + lifetime.toSeconds() + " s";
+    }
     return new Refused(
         "the CA at %s%s %s".formatted(directory.getAuthority(), route, what),
         failure instanceof AcmeRateLimitedException limit
@@ -183,6 +203,6 @@ public final class Authority implements AutoCloseable {
 
   @Override
   public void close() {
-    http.shutdownNow();
+    expired.complete(false);
   }
 }

@@ -37,6 +37,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -53,6 +55,9 @@ public final class NodeClient implements AutoCloseable {
    * latest.
    */
   private static final Duration ANSWER = Duration.ofSeconds(8);
+
+  /** Before JDK 26, a request's timeout ends with the response's headers. */
+  private static final Duration WHOLE_ANSWER = ANSWER.plusSeconds(2);
 
   private static final int MAX_HOPS = 5;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -242,7 +247,8 @@ public final class NodeClient implements AutoCloseable {
   private CompletableFuture<HttpResponse<String>> send(
       HttpRequest.Builder request, Optional<AdminToken> token) {
     token.ifPresent(given -> request.setHeader("Authorization", "Bearer " + given.text()));
-    return http.sendAsync(request.timeout(ANSWER).build(), BodyHandlers.ofString());
+    return http.sendAsync(request.timeout(ANSWER).build(), BodyHandlers.ofString())
+        .orTimeout(WHOLE_ANSWER.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** A node that is looking for its cluster doesn't watch the token's file yet. */
@@ -356,6 +362,7 @@ public final class NodeClient implements AutoCloseable {
             : failure;
     return switch (cause) {
       case HttpTimeoutException silent -> "doesn't answer";
+      case TimeoutException stalled -> "doesn't finish its answer";
       case SSLException untrusted -> untrusted(untrusted);
       case ConnectException refused -> "can't be reached";
       case IOException broken -> "closed the connection";

@@ -25,6 +25,10 @@ public final class FakeNode implements AutoCloseable {
       return new Answer(status, Map.of(), body);
     }
 
+    /** Begins and never ends, as if the power had failed. */
+    public static final Answer STALLED =
+        new Answer(200, Map.of("Content-Type", "application/json"), "{");
+
     /** Refuses a request without the admin token and names its file, as on the same machine. */
     static Answer tokenIn(Path file) {
       return json(401, "{\"code\":\"admin-token-required\",\"adminTokenFile\":\"" + file + "\"}");
@@ -62,9 +66,13 @@ public final class FakeNode implements AutoCloseable {
     Answer next = answers.size() > 1 ? answers.poll() : answers.peek();
     next.headers().forEach((name, value) -> exchange.getResponseHeaders().add(name, value));
     byte[] bytes = next.body().getBytes(StandardCharsets.UTF_8);
-    exchange.sendResponseHeaders(next.status(), bytes.length);
+    boolean stalls = next.equals(Answer.STALLED);
+    exchange.sendResponseHeaders(next.status(), bytes.length + (stalls ? 1 : 0));
     exchange.getResponseBody().write(bytes);
-    exchange.close();
+    exchange.getResponseBody().flush();
+    if (!stalls) {
+      exchange.close();
+    }
   }
 
   @Override

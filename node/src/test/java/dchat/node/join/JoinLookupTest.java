@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -53,6 +54,16 @@ class JoinLookupTest {
             new FakeNode(stranger, cluster("dchat", member("node0", 10000, "voter")))) {
       assertThat(find(lost.url(), later.url()).point().term()).isEqualTo(7);
       assertThat(lost.requests).hasSize(2);
+    }
+  }
+
+  @Test
+  @Tag("thorough")
+  void it_leaves_a_node_that_falls_silent_within_its_response() throws Exception {
+    try (FakeNode dead = new FakeNode(Answer.STALLED);
+        FakeNode alive = new FakeNode(cluster("dchat", member("node0", 10000, "voter")))) {
+      assertThat(find(dead.url(), alive.url()).point().term()).isEqualTo(7);
+      assertThat(dead.requests).isNotEmpty();
     }
   }
 

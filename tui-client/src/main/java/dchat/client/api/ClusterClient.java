@@ -25,11 +25,11 @@ import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
 import dchat.client.api.transport.Request;
 import dchat.client.api.transport.Routes;
+import dchat.client.api.transport.TextBody;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
 import java.util.List;
@@ -367,7 +367,7 @@ public final class ClusterClient implements AutoCloseable {
   public boolean isReady(URI node) {
     try {
       HttpRequest request = get(node, "/ready").timeout(settings.attemptTimeout()).build();
-      return http().send(request, BodyHandlers.discarding()).statusCode() == 200;
+      return http().send(request, TextBody.of(request)).statusCode() == 200;
     } catch (IOException e) {
       return false;
     } catch (InterruptedException e) {

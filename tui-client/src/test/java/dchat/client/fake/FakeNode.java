@@ -197,6 +197,22 @@ public final class FakeNode implements AutoCloseable {
         });
   }
 
+  /** Begins each response to these paths and never ends it, as if the power had failed. */
+  public void stallAt(String... paths) {
+    for (String path : paths) {
+      server.removeContext(path);
+      server.createContext(
+          path,
+          exchange -> {
+            record(exchange);
+            exchange.sendResponseHeaders(200, 100);
+            exchange.getResponseBody().write('{');
+            exchange.getResponseBody().flush();
+            awaitStop();
+          });
+    }
+  }
+
   private void record(HttpExchange exchange) throws IOException {
     String body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
     lastAuthorization = authorization(exchange);

@@ -4,11 +4,11 @@ import dchat.client.api.ClusterClient;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Problem;
+import dchat.client.api.transport.TextBody;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -46,10 +46,7 @@ public final class StateRequest {
 
   private CompletableFuture<Survey> ask(URI node, String path, Duration patience) {
     long asked = System.nanoTime();
-    HttpRequest request = get(node, path, patience).build();
-    return cluster
-        .http()
-        .sendAsync(request, BodyHandlers.ofString())
+    return send(get(node, path, patience).build())
         .thenCompose(response -> withToken(node, path, response, patience))
         .thenApply(
             response -> understand(node, response, Duration.ofNanos(System.nanoTime() - asked)))
@@ -67,7 +64,7 @@ public final class StateRequest {
     cluster.chats().learn(node, response);
     HttpRequest.Builder again = get(node, path, patience);
     if (!knew && cluster.sessionAt(node).isPresent()) {
-      return cluster.http().sendAsync(again.build(), BodyHandlers.ofString());
+      return send(again.build());
     }
     Problem.of(response.statusCode(), response.body())
         .adminTokenFile()
@@ -77,8 +74,12 @@ public final class StateRequest {
         .of(node)
         .filter(token -> response.statusCode() == 401 || response.statusCode() == 403)
         .map(token -> again.setHeader("Authorization", "Bearer " + token).build())
-        .map(request -> cluster.http().sendAsync(request, BodyHandlers.ofString()))
+        .map(this::send)
         .orElse(CompletableFuture.completedFuture(response));
+  }
+
+  private CompletableFuture<HttpResponse<String>> send(HttpRequest request) {
+    return cluster.http().sendAsync(request, TextBody.of(request));
   }
 
   private HttpRequest.Builder get(URI node, String path, Duration patience) {
@@ -108,8 +109,8 @@ public final class StateRequest {
   public String obstacle(URI node) {
     try {
       Duration patience = cluster.settings().attemptTimeout();
-      HttpResponse<String> first =
-          cluster.http().send(get(node, PATH, patience).build(), BodyHandlers.ofString());
+      HttpRequest request = get(node, PATH, patience).build();
+      HttpResponse<String> first = cluster.http().send(request, TextBody.of(request));
       int status = withToken(node, PATH, first, patience).join().statusCode();
       return status == 401 && cluster.adminTokens().of(node).isPresent()
           ? "doesn't accept this admin token"

@@ -6,7 +6,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -33,7 +32,7 @@ public final class ChatIds {
   public Optional<String> ask(URI node) throws IOException, InterruptedException {
     HttpRequest request =
         HttpRequest.newBuilder(node.resolve("/v1/cluster")).timeout(patience).GET().build();
-    return learn(node, http.get().send(request, BodyHandlers.discarding()));
+    return learn(node, http.get().send(request, TextBody.of(request)));
   }
 
   public Optional<String> learn(URI node, HttpResponse<?> response) {

@@ -14,7 +14,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -242,7 +241,7 @@ public final class Delivery {
   private Answer send(URI node, HttpRequest attempt) throws IOException, InterruptedException {
     boolean mayLeave = !request.is(Request.Trait.ONCE) && request.patience().isEmpty() && !hasLeft;
     CompletableFuture<HttpResponse<String>> response =
-        http.sendAsync(attempt, BodyHandlers.ofString());
+        http.sendAsync(attempt, TextBody.of(attempt));
     var better = new CompletableFuture<URI>();
     Optional<Thread> watch =
         Optional.of(node)
