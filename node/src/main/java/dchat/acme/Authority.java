@@ -42,8 +42,8 @@ public final class Authority implements AutoCloseable {
   /** For a validation, or for the certificate. */
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
-  /** Longer than all waits of an order. acme4j would wait for ever for the rest of a response. */
-  private static final Duration LIFETIME = Duration.ofMinutes(10);
+  /** Longer than all of an order's timeouts combined. */
+  static final Duration LONGEST_ORDER = Duration.ofMinutes(10);
 
   private final URI directory;
   private final Duration lifetime;
@@ -77,15 +77,12 @@ public final class Authority implements AutoCloseable {
   }
 
   /**
-   * Connects to nothing yet. Serves one order, and closes itself after {@link #LIFETIME}.
+   * Connects to nothing yet.
    *
    * @param ca the certificates to trust; empty for those that Java trusts
+   * @param lifetime when to close itself. acme4j would wait for ever for the rest of a response
    */
-  public Authority(URI directory, Optional<Path> ca, OutboundProxy proxy) {
-    this(directory, ca, proxy, LIFETIME);
-  }
-
-  Authority(URI directory, Optional<Path> ca, OutboundProxy proxy, Duration lifetime) {
+  public Authority(URI directory, Optional<Path> ca, OutboundProxy proxy, Duration lifetime) {
     this.lifetime = lifetime;
     route = proxy.route(directory);
     this.directory = directory;

@@ -167,7 +167,9 @@ public final class Renewal {
   private Orders order(Orders begun, List<String> wanted) throws IOException, InterruptedException {
     folder.save(begun);
     LOG.info("ordering a certificate for {} from {}", wanted, settings.directory());
-    try (var authority = new Authority(settings.directory(), settings.ca(), settings.proxy())) {
+    try (var authority =
+        new Authority(
+            settings.directory(), settings.ca(), settings.proxy(), Authority.LONGEST_ORDER)) {
       install(
           authority.order(
               folder.accountKey(), wanted, challenges::publish, () -> folder.save(begun.issuing())),

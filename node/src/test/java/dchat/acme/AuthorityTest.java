@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dchat.node.join.FakeNode;
 import dchat.service.OutboundProxy;
+import java.security.KeyPair;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -12,14 +13,13 @@ import org.junit.jupiter.api.Test;
 class AuthorityTest {
   @Test
   void an_order_fails_if_the_ca_falls_silent_within_a_response() throws Exception {
+    KeyPair account = AcmeFolder.newKey();
     try (var silent = new FakeNode(FakeNode.Answer.STALLED);
         var authority =
             new Authority(
                 silent.url(), Optional.empty(), OutboundProxy.NONE, Duration.ofSeconds(2))) {
       assertThatThrownBy(
-              () ->
-                  authority.order(
-                      AcmeFolder.newKey(), List.of("chat.test"), (token, text) -> {}, () -> {}))
+              () -> authority.order(account, List.of("chat.test"), (token, text) -> {}, () -> {}))
           .isInstanceOf(Authority.Refused.class)
           .hasMessageContaining("didn't finish the order within 2 s");
     }

@@ -240,7 +240,8 @@ class ThroughProxyTest {
       socks.log();
       print("socks", () -> socks.serverFor(URI.create("https://login.test")));
       try (var acme =
-          new dchat.acme.Authority(URI.create("https://ca.test/dir"), Optional.of(ca), proxy)) {
+          new dchat.acme.Authority(
+              URI.create("https://ca.test/dir"), Optional.of(ca), proxy, Duration.ofMinutes(5))) {
         print("ca", acme::terms);
       }
       var system = ActorSystem.create(Behaviors.empty(), "calls");

@@ -247,8 +247,11 @@ public final class NodeClient implements AutoCloseable {
   private CompletableFuture<HttpResponse<String>> send(
       HttpRequest.Builder request, Optional<AdminToken> token) {
     token.ifPresent(given -> request.setHeader("Authorization", "Bearer " + given.text()));
-    return http.sendAsync(request.timeout(ANSWER).build(), BodyHandlers.ofString())
-        .orTimeout(WHOLE_ANSWER.toMillis(), TimeUnit.MILLISECONDS);
+    var exchange = http.sendAsync(request.timeout(ANSWER).build(), BodyHandlers.ofString());
+    return exchange
+        .copy()
+        .orTimeout(WHOLE_ANSWER.toMillis(), TimeUnit.MILLISECONDS)
+        .whenComplete((response, failure) -> exchange.cancel(true));
   }
 
   /** A node that is looking for its cluster doesn't watch the token's file yet. */

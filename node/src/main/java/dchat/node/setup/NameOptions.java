@@ -11,6 +11,7 @@ import dchat.tls.TlsFiles;
 import java.net.IDN;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Locale;
 import java.util.Optional;
@@ -176,7 +177,7 @@ final class NameOptions {
   private static void requireConsent(URI directory, Optional<Path> ca, UnaryOperator<String> ask) {
     String terms;
     var proxy = OutboundProxy.from(ConfigFactory.load().getConfig("dchat.http"));
-    try (var authority = new Authority(directory, ca, proxy)) {
+    try (var authority = new Authority(directory, ca, proxy, Duration.ofSeconds(30))) {
       terms =
           "the terms of service of %s%s"
               .formatted(

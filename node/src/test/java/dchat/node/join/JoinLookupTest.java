@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class JoinLookupTest {
@@ -59,6 +60,7 @@ class JoinLookupTest {
 
   @Test
   @Tag("thorough")
+  @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void it_leaves_a_node_that_falls_silent_within_its_response() throws Exception {
     try (FakeNode dead = new FakeNode(Answer.STALLED);
         FakeNode alive = new FakeNode(cluster("dchat", member("node0", 10000, "voter")))) {

@@ -36,7 +36,7 @@ class ChartOnKubernetesTest {
   private static final String NAMESPACE = "team";
 
   /** A command in a pod starts a JVM, with the pod's small share of the processors. */
-  private static final String PATIENTLY = " --timeout 2m";
+  private static final String LONG_TIMEOUT = " --timeout 2m";
 
   @TempDir Path temp;
   private Kubernetes cluster;
@@ -114,7 +114,7 @@ class ChartOnKubernetesTest {
   }
 
   private void inviteAsTheNotesSay() {
-    String printed = cluster.run(find(notes, "(kubectl .* dchat invite.*)") + PATIENTLY);
+    String printed = cluster.run(find(notes, "(kubectl .* dchat invite.*)") + LONG_TIMEOUT);
     String more = People.invite(chat);
     people = People.register(chat, List.of(find(printed, "#invite=(\\w+)"), more, more));
   }
@@ -126,7 +126,7 @@ class ChartOnKubernetesTest {
   }
 
   private void administer() throws IOException {
-    assertThat(cluster.run("kubectl exec chat-0 -- dchat account list" + PATIENTLY))
+    assertThat(cluster.run("kubectl exec chat-0 -- dchat account list" + LONG_TIMEOUT))
         .contains("ann", "carl");
     assertThat(cluster.run("kubectl exec chat-1 -- dchat inspect members"))
         .contains("chat-0", "chat-1", "chat-2");
@@ -152,8 +152,8 @@ class ChartOnKubernetesTest {
     try {
       Process forward = cluster.shell("exec kubectl port-forward " + pod + " 9000").start();
       try {
-        assertThat(forward.inputReader().readLine()).startsWith("Forwarding from");
-        return cluster.attempt(line).output();
+        String first = String.valueOf(forward.inputReader().readLine());
+        return first.startsWith("Forwarding from") ? cluster.attempt(line).output() : first;
       } finally {
         forward.destroyForcibly().onExit().join();
       }
@@ -188,11 +188,11 @@ class ChartOnKubernetesTest {
     // The message is missing for a moment while the kubelet removes an earlier container.
     String message =
         Await.value(
-            "the pod says why it has ended",
+            "the pod reports its termination message",
             Kubernetes.TIMEOUT,
             () ->
                 Optional.of(chat.get("pod/chat-2", end + ".message"))
-                    .filter(said -> said.contains("MiB")));
+                    .filter(text -> text.contains("MiB")));
     assertThat(message).contains("256 MiB", "at least 512 MiB");
     people.awaitMore();
     assertThat(chat.containers()).startsWith(others.toArray(String[]::new));

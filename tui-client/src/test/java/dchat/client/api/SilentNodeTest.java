@@ -62,8 +62,11 @@ class SilentNodeTest {
   @Test
   void a_request_that_must_not_be_repeated_has_an_unknown_outcome() {
     Request once = Request.command("POST", "/chat").with(Request.Trait.ONCE);
+    // On a busy machine, the first connection may time out.
+    cluster.node(1).stallAt("/chat");
 
     assertThat(client.deliver(once, LONG, progress -> {})).isInstanceOf(Outcome.Unknown.class);
+    assertThat(cluster.nodes()).flatMap(FakeNode::requests).hasSizeLessThan(2);
   }
 
   @Test

@@ -205,6 +205,7 @@ public final class FakeNode implements AutoCloseable {
           path,
           exchange -> {
             record(exchange);
+            exchange.getResponseHeaders().add("X-DChat-Node", id);
             exchange.sendResponseHeaders(200, 100);
             exchange.getResponseBody().write('{');
             exchange.getResponseBody().flush();

@@ -14,8 +14,8 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads a body as text, and gives up if the node falls silent within it. Before JDK 26, a request's
- * timeout ends with the response's headers, so the JDK's own handler would wait for ever.
+ * Reads a body as text, and gives up if the node stops sending. Before JDK 26, a request's timeout
+ * ends with the response's headers, so the JDK's own handler would wait for ever.
  */
 public final class TextBody implements BodySubscriber<String> {
   private final BodySubscriber<String> text;
