@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,7 +82,7 @@ class LostDataTest {
 
     Await.until(
         "the damage is reported",
-        Duration.ofSeconds(30),
+        ProcessCluster.TIMEOUT,
         () -> node.trouble().filter(trouble -> trouble.endsWith(REPLACE_IT)).isPresent());
     assertThat(node.isReady()).isFalse();
   }

@@ -17,7 +17,8 @@ class OwnersAreWarnedTest {
 
   @RegisterExtension
   static final ProcessCluster CLUSTER =
-      new ProcessCluster(3, "dchat.http.not-leader=forward", "dchat.node.warn-of-absence-after=6s");
+      new ProcessCluster(
+          3, "dchat.http.not-leader=forward", "dchat.node.warn-of-absence-after=12s");
 
   private ApiClient olga;
 

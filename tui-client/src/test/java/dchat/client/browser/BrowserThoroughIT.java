@@ -221,6 +221,15 @@ class BrowserThoroughIT {
   @Test
   void a_reader_stays_at_the_end_of_a_busy_room_whose_history_arrives_late() {
     Page page = readerBeside("rush");
+    // After a slow probe, the page would repeat the held request at another node.
+    page.evaluate(
+        """
+        () => {
+          const real = window.fetch;
+          window.fetch = (url, options) =>
+            String(url).endsWith('/health') ? Promise.resolve(new Response()) : real(url, options);
+        }
+        """);
     List<Route> requests = new ArrayList<>();
     page.route("**/rooms/rush/messages*", requests::add);
     page.navigate(demo.page("rush").toString());

@@ -236,7 +236,7 @@ class RealClusterIT {
   void bench_measures_writes_reads_and_deliveries() throws IOException {
     JsonNode json =
         bench(
-            "--clients=4 --warmup=1s --duration=2s --reads=20% --linearizable=10% --subscribers=3");
+            "--clients=4 --warmup=1s --duration=2s --reads=30% --linearizable=30% --subscribers=3");
     assertThat(json.path("errors").asInt()).as("%s", json).isZero();
     assertThat(json.path("writes_per_second").asDouble()).isPositive();
     assertThat(json.path("reads_per_second").asDouble()).isPositive();
