@@ -41,7 +41,7 @@ export function read(text) {
 /** Returns all emoji, or only the usual reactions if no node answers. @returns {Promise<Emoji[]>} */
 export function emojis() {
   const version = import.meta.url.split('/').at(-3);
-  return (loading ??= fetch(`/web/emoji.txt?${version}`)
+  return (loading ??= fetch(`/web/emoji.txt?${version}`, { signal: AbortSignal.timeout(30_000) })
     .then((answer) => (answer.ok ? answer.text() : Promise.reject(answer.status)))
     .then(read)
     .catch(() => {

@@ -26,6 +26,9 @@ const SLICE = 4 * 128 * 1024;
 /** How long a slice may take over a slow connection. */
 const LONGEST = 60_000;
 
+/** How long a download may receive nothing. Probes can't detect that behind a load balancer, where another node answers them. */
+const LONGEST_PAUSE = 30_000;
+
 const DAY = 24 * 3600_000;
 
 /** Contents of files that this page has sent or shown, the latest last. @type {Map<string, Blob>} */
@@ -154,8 +157,13 @@ export async function download(nodes, file, token) {
   for (let tries = 0; tries < 3 * nodes.all.length; tries++) {
     const node = nodes.after(nodes.current, tries % nodes.all.length);
     const done = await turn();
-    const { signal, end } = nodes.watch(node);
-    const { ok, data, passing } = await sendTo(node, api.file(file.id), token, signal, 'blob');
+    const { signal, stop, end } = nodes.watch(node);
+    let limit = setTimeout(stop, LONGEST_PAUSE);
+    const { ok, data, passing } = await sendTo(node, api.file(file.id), token, signal, () => {
+      clearTimeout(limit);
+      limit = setTimeout(stop, LONGEST_PAUSE);
+    });
+    clearTimeout(limit);
     end();
     done();
     if (ok) remember(file.id, data);

@@ -147,6 +147,14 @@ final class ChatWindow {
     eventually(TIMEOUT, () -> assertThat(place(id)).as(id).matches(Place::isVisible, "visible"));
   }
 
+  /** Waits until the message's picture is decoded and has this width. */
+  void awaitPicture(String id, int width) {
+    String script = "return document.querySelector(arguments[0])?.naturalWidth ?? 0";
+    eventually(
+        TIMEOUT,
+        () -> assertThat(session.run(script, message(id) + " img").asInt()).isEqualTo(width));
+  }
+
   List<String> texts(String selector) {
     String script = "return [...document.querySelectorAll(arguments[0])].map((e) => e.textContent)";
     return session.run(script, selector).valueStream().map(JsonNode::asText).toList();

@@ -10,8 +10,12 @@ import static org.assertj.core.api.Assertions.within;
 
 import dchat.client.browser.ChatWindow.Place;
 import dchat.client.demo.DemoNode;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import javax.imageio.ImageIO;
 
 /** A person reads one room and writes in another, with the steps in which engines differ. */
 final class EngineScenario {
@@ -53,7 +57,7 @@ final class EngineScenario {
     talk = name + "-talk";
   }
 
-  void play() throws InterruptedException {
+  void play() throws InterruptedException, IOException {
     chat.register(writer);
     chat.register(reader);
     long firstUnread = fillNews();
@@ -68,6 +72,7 @@ final class EngineScenario {
     sendsAReplyToTheRoomToo();
     keepsTheDraftOnReload();
     failsOver(home);
+    showsAPicture();
     // The reload has sent any read marker that the page was holding back.
     keepsTheMentionUnread(firstUnread);
     window.assertNoErrors();
@@ -205,6 +210,13 @@ final class EngineScenario {
     awaitEachMessageOnce();
     window.awaitTexts(".outgoing");
     assertThat(chat.texts(reader, talk)).as("the stored messages").isEqualTo(said);
+  }
+
+  private void showsAPicture() throws IOException {
+    var png = new ByteArrayOutputStream();
+    ImageIO.write(new BufferedImage(64, 32, BufferedImage.TYPE_INT_RGB), "png", png);
+    chat.share(writer, talk, id("picture"), "chart.png", png.toByteArray());
+    window.awaitPicture(id("picture"), 64);
   }
 
   private void awaitDraft(String text) {

@@ -50,6 +50,14 @@ final class JsonClient implements AutoCloseable {
                 .build()));
   }
 
+  void put(URI url, String token, byte[] content) {
+    answer(
+        request(url, token)
+            .header("Prefer", "forward")
+            .PUT(BodyPublishers.ofByteArray(content))
+            .build());
+  }
+
   /** Posts a plain text, as a script does to a webhook. */
   void post(URI url, String text) {
     answer(request(url, "").POST(BodyPublishers.ofString(text)).build());

@@ -77,6 +77,12 @@ final class SmallChat implements AutoCloseable {
         .asLong();
   }
 
+  /** Posts a file, which gets the message's id. */
+  void share(String account, String room, String id, String name, byte[] content) {
+    http.put(url("/v1/files/" + id + "?name=" + name), tokens.get(account), content);
+    send(account, "PUT", room + "/messages/" + id, Map.of("text", name, "files", List.of(id)));
+  }
+
   void edit(String account, String room, String id, String text) {
     send(account, "PATCH", room + "/messages/" + id, Map.of("text", text));
   }
