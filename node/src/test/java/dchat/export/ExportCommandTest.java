@@ -280,7 +280,7 @@ class ExportCommandTest {
 
   @Tag("thorough")
   @ParameterizedTest
-  @ValueSource(strings = {"4f279f9", "3020de5", "224c263"})
+  @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf"})
   void the_backups_of_earlier_releases_are_exported_like_their_restored_chats(String version)
       throws IOException {
     Path old = Path.of("src/test/resources/compat/" + version + ".backup");

@@ -2,8 +2,10 @@ package dchat.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.chat.command.AttentionCommand.FireReminder;
 import dchat.compat.PromisedInterface;
 import dchat.http.web.OpenApiEndpoint;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -56,13 +58,19 @@ class PromisedApiTest extends HttpTest {
   @Test
   void every_event_is_still_sent() throws Exception {
     Set<String> types = PromisedInterface.names("events");
-    types.removeAll(sendEventsWithoutExamples());
+    var chat = new PopulatedChat(start());
+    Person owner = chat.person("olga");
+    types.removeAll(sendEventsWithoutExamples(owner));
+    types.remove(typeInThread(chat.person("bob"), owner));
     assertThat(types).allSatisfy(type -> assertThat(ExamplesTest.event(type)).exists());
   }
 
-  /** Causes the events {@code session}, {@code preferences}, {@code access} and {@code end}. */
-  private Set<String> sendEventsWithoutExamples() throws Exception {
-    Person owner = new PopulatedChat(start()).person("olga");
+  /**
+   * Causes the events {@code session}, {@code preferences}, {@code reminder}, {@code access} and
+   * {@code end}.
+   */
+  private Set<String> sendEventsWithoutExamples(Person owner) {
+    fireReminder(owner);
     assertThat(owner.put("/v1/rooms/general/star", "").status()).isBetween(200, 201);
     assertThat(owner.patch("/v1/policy", "{\"retention\":\"90d\"}").status()).isEqualTo(200);
     return owner
@@ -71,8 +79,30 @@ class PromisedApiTest extends HttpTest {
         .lines()
         .filter(line -> line.startsWith("event: "))
         .map(line -> line.substring("event: ".length()))
-        .filter(Set.of("session", "preferences", "access", "end")::contains)
+        .filter(Set.of("session", "preferences", "reminder", "access", "end")::contains)
         .collect(Collectors.toSet());
+  }
+
+  private void fireReminder(Person person) {
+    Instant due = Instant.ofEpochMilli(node.nowMillis).plusSeconds(60);
+    String reminder = "{\"remindAt\":\"" + due + "\"}";
+    assertThat(person.write("/v1/rooms/general", "m", "hello").status()).isEqualTo(201);
+    assertThat(person.put("/v1/rooms/general/messages/m/saved", reminder).status())
+        .isBetween(200, 201);
+    node.nowMillis = due.toEpochMilli();
+    node.logMillis = due.toEpochMilli();
+    node.apply(new FireReminder().encoded());
+  }
+
+  /** Returns the type of the event that the reader receives. Only open streams get it. */
+  private String typeInThread(Person writer, Person reader) throws Exception {
+    try (EventReader stream =
+        node.events("/v1/events", "Authorization", "Bearer " + reader.token())) {
+      assertThat(stream.nextChange().type()).isEqualTo("snapshot");
+      assertThat(writer.put("/v1/rooms/general/typing", "{\"thread\":\"m\"}").status())
+          .isEqualTo(204);
+      return stream.nextChange().type();
+    }
   }
 
   private static Map<String, Object> at(Map<String, Object> parent, String key) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import dchat.chat.file.FileHealth;
 import dchat.compat.PromisedInterface;
+import dchat.export.ExportCommand;
 import dchat.http.api.HttpMeter;
 import dchat.node.inspect.InspectCommand;
 import dchat.node.recover.RecoverCommand;
@@ -43,7 +44,9 @@ class PromisedNodeTest {
             "restore",
             new CommandLine(new RestoreCommand(System.out)),
             "recover",
-            new CommandLine(new RecoverCommand(System.out)));
+            new CommandLine(new RecoverCommand(System.out)),
+            "export",
+            new CommandLine(new ExportCommand(System.out, System.err)));
     Map<String, Set<String>> promised = PromisedInterface.groups("commands");
     commands.forEach(
         (name, command) ->

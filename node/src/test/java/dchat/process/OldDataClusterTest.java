@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,13 +19,23 @@ import org.junit.jupiter.params.provider.FieldSource;
 @Timeout(300)
 @Tag("thorough")
 class OldDataClusterTest {
-  private static final List<String> VERSIONS = OldData.VERSIONS;
+  private static final List<String> OLDER_VERSIONS =
+      OldData.VERSIONS.subList(0, OldData.VERSIONS.size() - 1);
 
   @RegisterExtension final ProcessCluster cluster = new ProcessCluster(3).inThisJvm();
 
+  @Test
+  void a_cluster_continues_with_the_data_of_the_last_release() throws Exception {
+    continueWithDataOf(OldData.VERSIONS.getLast());
+  }
+
   @ParameterizedTest
-  @FieldSource("VERSIONS")
+  @FieldSource("OLDER_VERSIONS")
   void a_cluster_continues_with_the_data_of_an_older_version(String version) throws Exception {
+    continueWithDataOf(version);
+  }
+
+  private void continueWithDataOf(String version) throws Exception {
     NodeProcess first = cluster.nodes().getFirst();
     List<Message> before =
         OldData.unpack(version, first.data().getParent()).stream()

@@ -21,18 +21,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Restores the backups that versions 0.2.0 to 0.4.0 have made of their {@link OldData}. */
+/** Restores the backups that versions 0.2.0 to 0.5.0 have made of their {@link OldData}. */
 @Tag("thorough")
 class OldBackupTest {
   /** A restore empties or changes these. */
   private static final String CHANGED =
       "'chat_session', 'chat_invitation', 'chat_reset', 'chat_hook_call', 'chat_push',"
-          + " 'chat_account', 'chat_conversation'";
+          + " 'chat_account', 'chat_conversation', 'chat_two_factor'";
 
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"4f279f9", "3020de5", "224c263"})
+  @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf"})
   void an_old_backup_becomes_the_same_chat_as_an_upgraded_folder(String version) throws Exception {
     List<OldData.Seen> seen = OldData.unpack(version, folder);
     Path upgraded = folder.resolve("node1");
@@ -58,6 +58,7 @@ class OldBackupTest {
               + " AND name LIKE 'chat_%' AND name NOT IN ("
               + CHANGED
               + ") UNION VALUES ('SELECT id, name FROM chat_account'),"
+              + " ('SELECT account, secret, used_step FROM chat_two_factor'),"
               + " ('SELECT id, kind, state, name, topic, owner FROM chat_conversation')";
       for (var table : expected.rows(tables)) {
         String query = (String) table.get("query");
@@ -71,6 +72,7 @@ class OldBackupTest {
                   "SELECT * FROM chat_session WHERE account NOT IN (SELECT account FROM chat_role"
                       + " WHERE role = 'bot')"))
           .isEmpty();
+      assertThat(actual.rows("SELECT * FROM chat_two_factor WHERE recovery <> ''")).isEmpty();
     }
     try (var chat = new SingleNode(restored, Map.of("dchat.node.cluster-name", "new"))) {
       String token = chat.register("newcomer");

@@ -21,10 +21,10 @@ class PromisedCommandsTest {
 
   /** The launcher runs these with the node's program, whose tests check them. */
   private static final Set<String> OF_THE_NODE =
-      Set.of("setup", "node", "inspect", "restore", "recover");
+      Set.of("setup", "node", "inspect", "restore", "recover", "export");
 
   @ParameterizedTest
-  @ValueSource(strings = {"4f279f9", "3020de5", "224c263"})
+  @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf"})
   void every_command_and_option_still_exists(String commit) throws IOException {
     Path release = PROMISED.resolve(commit + ".interface.json");
     JsonNode commands = new ObjectMapper().readTree(release.toFile()).required("commands");
