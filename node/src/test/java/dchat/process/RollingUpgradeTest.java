@@ -20,8 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Upgrades a cluster to this version under load, node by node: from the last release, {@code
@@ -51,10 +49,18 @@ class RollingUpgradeTest {
   @RegisterExtension
   final ProcessCluster large = new ProcessCluster(3, ApiClient.ADMIN_TOKEN_SETTING);
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void a_rolling_upgrade_loses_no_message_and_disturbs_no_client(boolean leaderFirst)
-      throws Exception {
+  /** The leader is upgraded last, as the manual recommends. */
+  @Test
+  void a_rolling_upgrade_loses_no_message_and_disturbs_no_client() throws Exception {
+    upgradeFromLastRelease(/* leaderFirst= */ false);
+  }
+
+  @Test
+  void a_rolling_upgrade_may_start_with_the_leader() throws Exception {
+    upgradeFromLastRelease(/* leaderFirst= */ true);
+  }
+
+  private void upgradeFromLastRelease(boolean leaderFirst) throws Exception {
     assumeTrue(Files.isRegularFile(OldJar.PREVIOUS), "no last release: -Ddchat.previous.jar=FILE");
     List<NodeProcess> members = cluster.nodes().subList(0, 3);
     String peers =
