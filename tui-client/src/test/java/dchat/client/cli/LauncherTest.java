@@ -47,6 +47,8 @@ class LauncherTest {
   @BeforeEach
   void install() throws IOException {
     Files.copy(Path.of("..", "dchat"), home.resolve("dchat"));
+    Path search = Files.createDirectories(home.resolve("conf/package")).resolve("java-search.sh");
+    Files.copy(Path.of("../conf/package/java-search.sh"), search);
     Files.createFile(home.resolve("pom.xml"));
     Files.createDirectories(home.resolve("node/src/shared"));
     for (String module : List.of("node", "tui-client")) {

@@ -25,6 +25,8 @@ class PackagedLauncherTest {
   void install() throws IOException {
     launcher = Files.createDirectories(folder.resolve("my dchat/bin")).resolve("dchat");
     Files.copy(Path.of("../conf/package/dchat"), launcher);
+    Files.copy(
+        Path.of("../conf/package/java-search.sh"), folder.resolve("my dchat/java-search.sh"));
     Files.createSymbolicLink(folder.resolve("link"), Path.of("my dchat/bin/dchat"));
     // Before macOS 12.3, readlink has no -f.
     script("tools/readlink", "[ $# = 1 ] && PATH=/usr/bin:/bin exec readlink \"$1\"");
@@ -90,13 +92,7 @@ class PackagedLauncherTest {
   }
 
   private void script(String path, String body) throws IOException {
-    Path file = folder.resolve(path);
-    Files.createDirectories(file.getParent());
-    // Another test's child process could inherit a file that this JVM has open for writing, and
-    // the script would then fail to start.
-    String write = "printf '#!/bin/sh\\n%s\\n' \"$1\" > \"$0\" && chmod +x \"$0\"";
-    Process writer = new ProcessBuilder("sh", "-c", write, file.toString(), body).start();
-    assertThat(writer.onExit().join().exitValue()).isZero();
+    Scripts.write(folder.resolve(path), body);
   }
 
   private String node(Map<String, String> environment) throws IOException {
