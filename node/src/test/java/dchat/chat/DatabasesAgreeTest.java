@@ -43,13 +43,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** SQLite and PostgreSQL hold the same tables and return the same results. */
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @Tag("computing")
 @Tag("thorough")
 class DatabasesAgreeTest {

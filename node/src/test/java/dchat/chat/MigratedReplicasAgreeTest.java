@@ -53,8 +53,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -62,7 +60,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  * In a rolling upgrade, each replica migrates at another index of the log. Wherever that is, it
  * must get the same results and tables as a replica that has always run this version.
  */
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("computing")
 @Tag("thorough")

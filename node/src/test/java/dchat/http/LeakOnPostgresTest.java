@@ -7,11 +7,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Plays the histories of {@link LeakTest} on PostgreSQL. */
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @ResourceLock(LeakFixture.LOG)
 @Tag("thorough")
 class LeakOnPostgresTest {

@@ -4,11 +4,8 @@ import dchat.storage.NodeData;
 import dchat.storage.Postgres;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs {@link OffboardingTest} on PostgreSQL. */
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @Tag("thorough")
 class OffboardingOnPostgresTest extends OffboardingTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();

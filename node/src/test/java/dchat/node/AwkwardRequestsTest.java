@@ -45,8 +45,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * No request stops the cluster or fails a node. Sends NUL, lone surrogates, and the longest and too
@@ -57,7 +55,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Timeout(1_200)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @Order(1)
 class AwkwardRequestsTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();

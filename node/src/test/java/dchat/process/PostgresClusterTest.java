@@ -13,19 +13,17 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Three nodes that store everything in PostgreSQL, each in a separate database. */
 @Tag("processes")
 @Tag("thorough")
-@ResourceLock(Postgres.SERVER)
 class PostgresClusterTest {
   /** A node may first fail to write its journal or to apply entries. */
   private static final Predicate<String> SERVER_DOWN =
       Pattern.compile("can't .*: can't use PostgreSQL database .* Connection refused")
           .asMatchPredicate();
 
-  @RegisterExtension static final Postgres POSTGRES = new Postgres();
+  @RegisterExtension static final Postgres POSTGRES = new Postgres().withOwnServer();
 
   @RegisterExtension
   final ProcessCluster cluster =

@@ -16,8 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Version 0.3.0 can't get past an alert with NUL in its title on PostgreSQL. Needs the packaged
@@ -26,7 +24,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @Tag("processes")
 @Tag("thorough")
 @Timeout(600)
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 class StuckClusterUpgradeTest {
   private static final Path OLD = Path.of(System.getProperty("dchat.old.jar", ""));
   private static final String ADMIN_TOKEN = "the-admin-token-of-a-stuck-cluster";

@@ -10,13 +10,10 @@ import java.sql.SQLException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Locks the leader's tables while clients write, first on SQLite and then on PostgreSQL. */
 @Tag("processes")
 @Tag("thorough")
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 class TablesHangTest {
   /** On a busy machine, a stray election or SQLite's own timeout may come first. */
   private static final int MAX_ATTEMPTS = 5;

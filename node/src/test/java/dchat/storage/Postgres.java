@@ -15,16 +15,18 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * started here, the class is skipped and the reason is printed.
  */
 public final class Postgres implements BeforeAllCallback, AfterAllCallback {
-  /**
-   * A lock: shared by tests that use the server, exclusive for those that reconfigure or crash it.
-   */
-  public static final String SERVER = "the PostgreSQL server";
-
   private static final ExtensionContext.Namespace RUN = ExtensionContext.Namespace.create("dchat");
   private static final Identity OWNER = new Identity("node0", "test");
 
   private final Map<String, PostgresData> open = new HashMap<>();
+  private boolean shared = true;
   private PostgresServer server;
+
+  /** Starts a separate server, for a class that crashes or reconfigures it. */
+  public Postgres withOwnServer() {
+    shared = false;
+    return this;
+  }
 
   @Override
   public void beforeAll(ExtensionContext context) {
@@ -34,12 +36,13 @@ public final class Postgres implements BeforeAllCallback, AfterAllCallback {
               System.out.println("skipping tests on PostgreSQL: " + why);
               Assumptions.abort(why);
             });
+    ExtensionContext owner = shared ? context.getRoot() : context;
+    // A store also returns its parent's values, so the keys must differ.
     server =
-        context
-            .getRoot()
+        owner
             .getStore(RUN)
             .getOrComputeIfAbsent(
-                PostgresServer.class, key -> PostgresServer.create(), PostgresServer.class);
+                owner.getUniqueId(), key -> PostgresServer.create(), PostgresServer.class);
   }
 
   @Override

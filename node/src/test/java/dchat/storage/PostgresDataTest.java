@@ -20,17 +20,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node requires of a PostgreSQL database. */
-@ResourceLock(Postgres.SERVER)
 @Tag("thorough")
 class PostgresDataTest {
   private static final Identity NODE0 = new Identity("node0", "test");
 
-  @RegisterExtension static final Postgres POSTGRES = new Postgres();
+  @RegisterExtension static final Postgres POSTGRES = new Postgres().withOwnServer();
 
   private PostgresSettings database;
 

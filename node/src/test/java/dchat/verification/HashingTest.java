@@ -25,8 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 class HashingTest {
 
@@ -52,7 +50,6 @@ class HashingTest {
 
   @Nested
   @Tag("thorough")
-  @ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
   class OnPostgres {
     @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

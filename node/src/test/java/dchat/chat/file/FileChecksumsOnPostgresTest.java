@@ -5,11 +5,8 @@ import dchat.storage.DiskDamage;
 import dchat.storage.Postgres;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs {@link FileChecksumsTest} on PostgreSQL. */
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @Tag("thorough")
 class FileChecksumsOnPostgresTest extends FileChecksumsTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();

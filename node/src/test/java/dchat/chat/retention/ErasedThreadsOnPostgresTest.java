@@ -5,11 +5,8 @@ import dchat.storage.Postgres;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs {@link ErasedThreadsTest} on PostgreSQL. */
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @Tag("thorough")
 class ErasedThreadsOnPostgresTest extends ErasedThreadsTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();

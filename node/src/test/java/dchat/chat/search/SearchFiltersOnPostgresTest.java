@@ -7,11 +7,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs {@link SearchFiltersTest} on PostgreSQL. */
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @Tag("thorough")
 class SearchFiltersOnPostgresTest extends SearchFiltersTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();

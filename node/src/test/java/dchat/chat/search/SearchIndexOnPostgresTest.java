@@ -8,11 +8,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs {@link SearchIndexTest} on PostgreSQL. */
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @Tag("thorough")
 class SearchIndexOnPostgresTest extends SearchIndexTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();

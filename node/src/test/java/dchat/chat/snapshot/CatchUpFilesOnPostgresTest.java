@@ -4,11 +4,8 @@ import dchat.chat.ChatFixture;
 import dchat.storage.Postgres;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Runs {@link CatchUpFilesTest} on PostgreSQL. */
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @Tag("thorough")
 class CatchUpFilesOnPostgresTest extends CatchUpFilesTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();

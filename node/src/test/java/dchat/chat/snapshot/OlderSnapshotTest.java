@@ -17,8 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceAccessMode;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,7 +24,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The snapshot of an earlier version gives the same tables as its upgraded folder. A backup
  * contains such a snapshot.
  */
-@ResourceLock(value = Postgres.SERVER, mode = ResourceAccessMode.READ)
 @Tag("thorough")
 class OlderSnapshotTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
