@@ -13,7 +13,6 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,16 +23,11 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class ReplicasAgreeTest {
   private static final int USUAL_SEEDS = 14;
-  private static final int QUICK_SEEDS = 3;
 
   @TempDir Path folder;
 
   static LongStream seeds() {
-    return Agreement.seeds(QUICK_SEEDS);
-  }
-
-  static LongStream moreSeeds() {
-    return LongStream.rangeClosed(QUICK_SEEDS + 1, USUAL_SEEDS);
+    return Agreement.seeds(USUAL_SEEDS);
   }
 
   @ParameterizedTest
@@ -46,13 +40,6 @@ class ReplicasAgreeTest {
     } catch (AssertionError | RuntimeException e) {
       throw new AssertionError("seed " + seed, e);
     }
-  }
-
-  @Tag("thorough")
-  @ParameterizedTest
-  @MethodSource("moreSeeds")
-  void the_same_holds_for_more_logs(long seed) throws Exception {
-    replicas_that_applied_the_same_log_hold_equal_tables(seed);
   }
 
   @Test

@@ -17,8 +17,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 /** In random histories, everybody gets the texts that they may read, and nobody gets any other. */
 @ResourceLock(LeakFixture.LOG)
 class LeakTest {
-  private static final int QUICK_SEEDS = 3;
-
   private LeakFixture nodes;
 
   @BeforeEach
@@ -32,15 +30,10 @@ class LeakTest {
   }
 
   @Test
-  void a_few_histories() throws Exception {
-    new LeakSearch(nodes::play).run(1, QUICK_SEEDS);
-  }
-
-  @Test
   @Tag("thorough")
   @Tag("computing")
   void many_histories() throws Exception {
-    new LeakSearch(nodes::play).run(1 + QUICK_SEEDS, 30);
+    new LeakSearch(nodes::play).run(1, 33);
   }
 
   /** A message waits for its webhook, and is edited after its room has become private. */

@@ -54,13 +54,7 @@ class WebLogicTest extends HttpTest {
   /** {@code -Ddchat.web.seeds=1-5000} runs other seeds. A single seed also prints its steps. */
   @Test
   void the_simulated_page_keeps_its_invariants() throws Exception {
-    simulate(System.getProperty("dchat.web.seeds", "1-20"));
-  }
-
-  @Tag("thorough")
-  @Test
-  void the_simulated_page_keeps_its_invariants_with_more_seeds() throws Exception {
-    simulate("21-200");
+    simulate(System.getProperty("dchat.web.seeds", "1-200"));
   }
 
   @Tag("thorough")

@@ -34,11 +34,6 @@ class LeaderKilledTest {
     cluster.startAll();
   }
 
-  @Test
-  void every_acknowledged_message_is_on_all_nodes_once_and_in_the_same_order() throws Exception {
-    assertThat(killAndRestartLeaderUnderLoad()).hasSizeGreaterThanOrEqualTo(300);
-  }
-
   /** Returns the messages, after checking that all nodes have every acknowledged one. */
   private static List<Message> killAndRestartLeaderUnderLoad() throws Exception {
     try (Load load = new Load(cluster)) {
@@ -67,9 +62,9 @@ class LeaderKilledTest {
   }
 
   @Test
-  void nothing_is_lost_if_all_nodes_are_killed_after_one_has_installed_a_snapshot()
-      throws Exception {
+  void nothing_is_lost_if_the_leader_is_killed_and_then_all_nodes() throws Exception {
     List<Message> messages = killAndRestartLeaderUnderLoad();
+    assertThat(messages).hasSizeGreaterThanOrEqualTo(300);
     try (Load load = new Load(cluster)) {
       load.awaitMore(100);
       cluster.nodes().forEach(NodeProcess::kill);

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,7 @@ class QuietHoursTest {
       String typed = spans.stream().map(Span::toString).collect(Collectors.joining(", "));
       var quiet = new QuietHours(change.zone(), HoursSyntax.parse(typed).toString(), List.of());
       long at = Instant.parse(change.at()).getEpochSecond() / 60;
+      Map<String, WeeklyHours> parsed = new HashMap<>();
       List<Instant> wrong = new ArrayList<>();
       for (long minute = at - DAY; minute < at + DAY + DAY / 2; minute++) {
         long local = minute + (minute < at ? change.before() : change.after());
@@ -64,7 +67,7 @@ class QuietHoursTest {
         boolean expected =
             spans.stream().anyMatch(span -> span.covers(weekday, (int) (local % DAY)));
         Instant time = Instant.ofEpochSecond(minute * 60 + seed % 2 * 59);
-        if (quiet.silences(1, time) != expected) {
+        if (quiet.silences(1, time, parsed) != expected) {
           wrong.add(time);
         }
       }
