@@ -561,10 +561,13 @@
                     <filename name="**/*.java" />
                     <different targetdir="${project.build.directory}/formatter/checked" />
                   </fileset>
-                  <pathconvert property="sources.lines" refid="sources" pathsep="${line.separator}" />
+                  <pathconvert property="sources.lines" refid="sources" pathsep="${line.separator}">
+                    <!-- The formatter splits its list at spaces, which the checkout's path may contain. -->
+                    <map from="${project.basedir}${file.separator}" to="" />
+                  </pathconvert>
                   <!-- The formatter refuses an empty list. -->
                   <echo file="${project.build.directory}/formatter/Placeholder.java">class Placeholder {}${line.separator}</echo>
-                  <echo file="${project.build.directory}/formatter/sources.txt">${project.build.directory}/formatter/Placeholder.java${line.separator}${sources.lines}</echo>
+                  <echo file="${project.build.directory}/formatter/sources.txt">target/formatter/Placeholder.java${line.separator}${sources.lines}</echo>
                 </target>
               </configuration>
             </execution>
@@ -615,7 +618,6 @@
                   <argument>${project.build.directory}/formatter/formatter.jar</argument>
                   <argument>${formatter.mode}</argument>
                   <argument>${formatter.dry-run}</argument>
-                  <!-- After an at-sign a file of names; its path has no space, or the build says so. -->
                   <argument>@${project.build.directory}/formatter/sources.txt</argument>
                 </arguments>
               </configuration>

@@ -48,7 +48,9 @@ class WebLogicTest extends HttpTest {
   void the_browser_clients_logic_passes_its_tests() throws Exception {
     copyScripts(TESTS);
     copyPackage("preact", "dist/preact.module.js", "preact.js");
-    assertThat(node("--test")).contains("# fail 0").doesNotContain("# pass 0");
+    assertThat(node("--test", "--test-reporter=tap"))
+        .contains("# fail 0")
+        .doesNotContain("# pass 0");
   }
 
   /** {@code -Ddchat.web.seeds=1-5000} runs other seeds. A single seed also prints its steps. */
