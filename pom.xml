@@ -69,9 +69,7 @@
          there is no such revision, it skips none. -->
     <formatter.trusted>origin/HEAD</formatter.trusted>
     <!-- A JUnit tag expression. The profiles at the end select other tests. -->
-    <tests.selected>!thorough</tests.selected>
-    <!-- Whether tests create a JVM cache first. It pays off after a dozen starts of a node. -->
-    <tests.train>false</tests.train>
+    <tests.selected>!gate &amp; !extended</tests.selected>
     <!-- Whether a test's output is shown only if it fails. -->
     <tests.quiet>true</tests.quiet>
     <!-- The timeout of each test that has no @Timeout. It interrupts the test. -->
@@ -732,11 +730,10 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn verify -Pthorough runs the tests that mvn verify leaves out because they take long. -->
+      <!-- The tests that mvn verify leaves out. .ci/run narrows them with -Dtests.selected. -->
       <id>thorough</id>
       <properties>
-        <tests.selected>thorough</tests.selected>
-        <tests.train>true</tests.train>
+        <tests.selected>gate | extended</tests.selected>
         <!-- Several of these run a cluster in the tests' JVM. -->
         <tests.at-once>4</tests.at-once>
         <!-- The optimizing compiler pays off for thousands of simulated minutes. -->

@@ -381,9 +381,6 @@
             </goals>
             <configuration>
               <groups>processes &amp; (${tests.selected})</groups>
-              <systemPropertyVariables>
-                <dchat.test.train>${tests.train}</dchat.test.train>
-              </systemPropertyVariables>
               <properties>
                 <configurationParameters>${junit.with-processes}</configurationParameters>
               </properties>
@@ -540,9 +537,13 @@
             <configuration>
               <excludedGroups>
                 <group>processes</group>
-                <group>thorough</group>
+                <group>search</group>
+                <group>extended</group>
                 <group>heavy</group>
               </excludedGroups>
+              <excludedTestClasses>
+                <class>*Postgres*</class>
+              </excludedTestClasses>
               <!-- Surefire's argLine and groups are meant for its own executions. -->
               <parseSurefireConfig>false</parseSurefireConfig>
               <parseSurefireArgLine>false</parseSurefireArgLine>

@@ -13,52 +13,21 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  step:
-    name: ${{ matrix.step }}
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    strategy:
-      fail-fast: false
-      matrix:
-        step: [lint, quick, kubernetes, simulation, node, clusters, clients]
-    # .ci/run installs Debian's packages as root; Ubuntu's Chromium and Firefox are snaps. Tests create network
-    # namespaces and mount file systems, and need an init process that reaps the nodes they kill.
-    container:
-      image: debian:12
-      options: --privileged --init --shm-size=2g
-    env:
-      LANG: C.UTF-8
+  # One job, because the limit on node starts applies to the whole gate.
+  gate:
+    uses: ./.github/workflows/run.yml
+
+  # The README's two commands.
+  macos:
+    runs-on: macos-15
+    timeout-minutes: 30
     steps:
-      # Without Git, the checkout would have no history.
-      - name: Install the basic tools
-        run: |
-          apt-get -qq update
-          DEBIAN_FRONTEND=noninteractive apt-get -qq install -y --no-install-recommends \
-            binutils bzip2 ca-certificates curl e2fsprogs git maven openssl procps unzip xz-utils
-          git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v4
         with:
-          # The upgrade tests build earlier releases, and the linter compares with one.
-          fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v4
         with:
           distribution: temurin
-          java-version: 25
-      - uses: actions/setup-node@v4
-        with:
-          node-version: 20
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-      - name: Run the step
-        # Firefox refuses to run as root in a home folder that belongs to the runner's user.
-        run: HOME=/root .ci/run ${{ matrix.step }}
-      - if: failure()
-        uses: actions/upload-artifact@v4
-        with:
-          name: logs-${{ matrix.step }}
-          path: |
-            target/ci/*.log
-            */target/surefire-reports
-          retention-days: 14
+          java-version: 21
+      - run: mvn -B --no-transfer-progress verify
+      - run: ./dchat demo < /dev/null

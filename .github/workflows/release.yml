@@ -9,7 +9,14 @@ permissions:
   contents: read
 
 jobs:
+  gate:
+    uses: ./.github/workflows/run.yml
+
+  extended:
+    uses: ./.github/workflows/extended.yml
+
   build:
+    needs: [gate, extended]
     runs-on: ${{ matrix.runner }}
     timeout-minutes: 30
     strategy:

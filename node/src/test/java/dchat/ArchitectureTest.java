@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 
 /** Holds the layers of the code, which docs/develop/architecture.md describes. */
 @AnalyzeClasses(packages = "dchat", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("gate")
 class ArchitectureTest {
 
   /** Highest first. A package may only use those below it. */

@@ -16,18 +16,34 @@ import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
 
 /**
  * Appends what {@code .ci/run} summarizes to the file {@code -Dtests.record=FILE}. Surefire's
  * reports lack the reason why a whole class was skipped.
  *
  * <p>A line has three fields, separated by tabs: {@code class} with its name and seconds, {@code
- * skipped} or {@code failed} with the test and the reason, or {@code successful} with the test.
+ * skipped} or {@code failed} with the test and the reason, {@code successful} with the test and its
+ * seconds, or {@code node} with the process id of a node that a test has started.
  */
 public final class RunRecord implements TestExecutionListener {
   private final Optional<Path> file =
       Optional.ofNullable(System.getProperty("tests.record")).map(Path::of);
   private final Map<TestIdentifier, Long> startNanos = new ConcurrentHashMap<>();
+  private Optional<NodeStarts> nodeStarts = Optional.empty();
+
+  @Override
+  public void testPlanExecutionStarted(TestPlan plan) {
+    if (file.isPresent()) {
+      nodeStarts =
+          Optional.of(new NodeStarts(node -> append("node", Long.toString(node.pid()), "")));
+    }
+  }
+
+  @Override
+  public void testPlanExecutionFinished(TestPlan plan) {
+    nodeStarts.ifPresent(NodeStarts::close);
+  }
 
   @Override
   public void executionSkipped(TestIdentifier test, String reason) {
@@ -36,21 +52,19 @@ public final class RunRecord implements TestExecutionListener {
 
   @Override
   public void executionStarted(TestIdentifier test) {
-    if (test.getSource().orElse(null) instanceof ClassSource) {
-      startNanos.put(test, System.nanoTime());
-    }
+    startNanos.put(test, System.nanoTime());
   }
 
   @Override
   public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-    Long start = startNanos.remove(test);
-    if (start != null) {
-      append("class", name(test), Duration.ofNanos(System.nanoTime() - start).toSeconds());
+    long seconds = Duration.ofNanos(System.nanoTime() - startNanos.remove(test)).toSeconds();
+    if (test.getSource().orElse(null) instanceof ClassSource) {
+      append("class", name(test), seconds);
     }
     switch (result.getStatus()) {
       case SUCCESSFUL -> {
         if (test.isTest()) {
-          append("successful", name(test), "");
+          append("successful", name(test), seconds);
         }
       }
       case ABORTED ->

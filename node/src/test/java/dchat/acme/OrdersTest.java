@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ class OrdersTest {
   private static final Duration RETRY = Duration.ofMinutes(15);
   private static final Instant START = Instant.parse("2027-01-04T00:00:00Z");
 
+  @Tag("gate")
   @Test
   void no_sequence_of_failures_and_crashes_exceeds_the_limits() {
     for (int seed = 0; seed < 200; seed++) {

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link ChatStateMachineTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class ChatStateMachineOnPostgresTest extends ChatStateMachineTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

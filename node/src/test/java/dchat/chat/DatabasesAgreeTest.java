@@ -47,8 +47,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** SQLite and PostgreSQL hold the same tables and return the same results. */
-@Tag("computing")
-@Tag("thorough")
+@Tag("gate")
+@Tag("search")
 class DatabasesAgreeTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

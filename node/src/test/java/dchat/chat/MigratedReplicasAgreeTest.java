@@ -61,8 +61,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * must get the same results and tables as a replica that has always run this version.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("computing")
-@Tag("thorough")
+@Tag("gate")
+@Tag("heavy")
 class MigratedReplicasAgreeTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

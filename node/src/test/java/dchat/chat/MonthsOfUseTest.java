@@ -29,7 +29,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,10 +37,9 @@ import org.junit.jupiter.api.io.TempDir;
  * People use a chat for months, and old messages are erased. Once that has begun, the tables must
  * not grow any more. What grows on purpose is listed here with its limit.
  */
-@Tag("computing")
 @Tag("benchmark")
-@Tag("thorough")
-@Order(1)
+@Tag("extended")
+@Tag("load")
 class MonthsOfUseTest {
   private static final long HOUR = Duration.ofHours(1).toMillis();
   private static final int ACTIONS_PER_HOUR = Integer.getInteger("dchat.months.actions", 12);

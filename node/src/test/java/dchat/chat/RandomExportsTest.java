@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Exports the chats of random logs. {@code -Ddchat.export.seeds=100} tries more of them. */
-@Tag("thorough")
+@Tag("gate")
+@Tag("heavy")
 class RandomExportsTest {
   private static final int SEEDS = Integer.getInteger("dchat.export.seeds", 6);
   private static final int ENTRIES = 700;

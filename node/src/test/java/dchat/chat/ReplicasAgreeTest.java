@@ -13,6 +13,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * The same log gives the same results and tables, regardless of batches, restarts and snapshots.
  */
+@Tag("gate")
 class ReplicasAgreeTest {
   private static final int USUAL_SEEDS = 14;
 
@@ -30,6 +32,7 @@ class ReplicasAgreeTest {
     return Agreement.seeds(USUAL_SEEDS);
   }
 
+  @Tag("search")
   @ParameterizedTest
   @MethodSource("seeds")
   void replicas_that_applied_the_same_log_hold_equal_tables(long seed) throws Exception {

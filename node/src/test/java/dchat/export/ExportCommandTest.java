@@ -49,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
 class ExportCommandTest {
   private static final Conversation GENERAL = new Conversation.InRoom("general");
 
@@ -278,7 +279,6 @@ class ExportCommandTest {
     assertThat(export.count("changed/moved-times")).isEqualTo(300);
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf"})
   void the_backups_of_earlier_releases_are_exported_like_their_restored_chats(String version)

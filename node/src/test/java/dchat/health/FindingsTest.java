@@ -32,9 +32,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the leaders of a simulated cluster propose, by a manual clock. */
+@Tag("gate")
 class FindingsTest {
   private static final Periods PERIODS = new Periods(Duration.ofMinutes(5));
   private static final long GIB = 1L << 30;

@@ -24,6 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * If health says that nodes may fail, then any of them may fail, and can catch up afterwards. The
  * model tries every failure, and every order of the lengths of the remaining logs.
  */
+@Tag("gate")
 class ToleranceTest {
   private static final int SEEDS = Integer.getInteger("dchat.health.seeds", 300);
   private static final Periods PERIODS = new Periods(Duration.ofMinutes(5));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.chat.command.RetentionCommand.CleanUp;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -12,6 +13,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * In random histories, somebody whose access has ended has no credential that reads, and the admin
  * token can always get an owner back in.
  */
+@Tag("gate")
+@Tag("search")
 class AccessModelTest extends SsoTest {
   private static final int QUICK_SEEDS = 2;
 

@@ -14,14 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Registering, signing in and deleting accounts, over HTTP. */
-@Order(1)
 class AccountsTest extends HttpTest {
   @BeforeEach
   void open() throws Exception {
@@ -234,6 +233,7 @@ class AccountsTest extends HttpTest {
     assertThat(node.asked.size()).isGreaterThan(before);
   }
 
+  @Tag("gate")
   @Test
   void too_many_wrong_passwords_are_rate_limited() throws Exception {
     try (var strict =
@@ -253,6 +253,7 @@ class AccountsTest extends HttpTest {
     }
   }
 
+  @Tag("gate")
   @Test
   void correct_passwords_during_an_outage_do_not_count_as_attempts() throws Exception {
     try (var strict =
@@ -319,6 +320,7 @@ class AccountsTest extends HttpTest {
     }
   }
 
+  @Tag("gate")
   @Test
   void the_log_has_neither_passwords_nor_tokens() {
     Person ann = Person.registered(node, "ann");

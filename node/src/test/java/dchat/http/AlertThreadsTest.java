@@ -15,9 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Senders of webhooks name an alert, and its messages form a thread. */
+@Tag("gate")
 class AlertThreadsTest extends HttpTest {
   private static final String OPS = "/v1/rooms/ops/messages";
   private static final long MINUTE = 60_000;

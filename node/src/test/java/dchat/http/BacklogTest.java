@@ -12,9 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which waiting connections a node gives up. */
+@Tag("gate")
 class BacklogTest {
   private static final int CAPACITY = 50;
   private static final long PERIOD = Backlog.PERIOD.toNanos();

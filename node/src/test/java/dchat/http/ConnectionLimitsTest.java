@@ -14,9 +14,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Other clients and probes can still connect when one address has used up its connections. */
+@Tag("gate")
 class ConnectionLimitsTest extends HttpTest {
   private static final String ME = "127.0.0.1";
   private static final String ANOTHER = "127.0.0.2";

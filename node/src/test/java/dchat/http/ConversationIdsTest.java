@@ -15,11 +15,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A message or marker with a {@code conversationId} is stored in that conversation or nowhere. */
+@Tag("gate")
 class ConversationIdsTest extends HttpTest {
   private static final int UPGRADING = LogCommand.VERIFIED_REPLICAS;
   private static final int UPGRADED = LogCommand.RULES_OF_0_5_0;

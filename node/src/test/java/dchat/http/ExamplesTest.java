@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Timeout;
  * <p>With {@code -Ddchat.examples.write=true}, the examples are written again.
  */
 @Timeout(60)
+@Tag("gate")
 class ExamplesTest extends HttpTest {
   private static final Path FOLDER = Path.of("src/test/examples");
   private static final boolean WRITES = Boolean.getBoolean("dchat.examples.write");

@@ -32,7 +32,8 @@ import org.junit.jupiter.api.Timeout;
  */
 @Timeout(1_200)
 @Tag("benchmark")
-@Tag("thorough")
+@Tag("extended")
+@Tag("load")
 class FirstScreenTest extends HttpTest {
   private static final Optional<Path> KEPT =
       Optional.ofNullable(System.getProperty("dchat.many.folder")).map(Path::of);

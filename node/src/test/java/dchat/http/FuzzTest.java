@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unusual names, ids and texts are either valid or refused before they reach the log. */
 @Timeout(120)
-@Tag("thorough")
+@Tag("gate")
 class FuzzTest extends HttpTest {
   private static final int REQUESTS = 150;
   private static final List<String> PIECES =

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Programs post at the address of a webhook, as they do at Slack's. */
@@ -266,6 +267,7 @@ class HooksTest extends HttpTest {
     assertThat(messages("ops")).containsExactly("alerts: hello", "builds: hello");
   }
 
+  @Tag("gate")
   @Test
   void an_alert_with_any_title_arrives_and_can_fire_again() {
     String path = add("alerts");

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The pages about the API show what {@code openapi.yaml} describes and what a node sends. To update
  * them: {@code mvn test -pl node -Dtest=HttpApiDocumentTest -Ddchat.docs.write=true}.
  */
+@Tag("gate")
 class HttpApiDocumentTest extends HttpTest {
   private final DescribedAnswers description = new DescribedAnswers();
 

@@ -122,14 +122,14 @@ class HttpListenerTest extends HttpTest {
     assertThat(rest(socket)).isEmpty();
   }
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   void a_connection_without_a_handshake_is_closed() throws Exception {
     connect(SHORT, keysOf(new Authority("the CA")), System::nanoTime);
     assertThat(rest(socket)).doesNotContain("HTTP");
   }
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   void an_idle_connection_is_closed_although_the_client_ignores_the_end_of_tls() throws Exception {
     var ca = new Authority("the CA");

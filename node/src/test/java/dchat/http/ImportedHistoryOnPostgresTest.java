@@ -5,7 +5,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link ImportedHistoryTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class ImportedHistoryOnPostgresTest extends ImportedHistoryTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

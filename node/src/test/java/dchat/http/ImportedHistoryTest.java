@@ -10,9 +10,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Importing threads, direct messages, memberships and archived rooms, over HTTP. */
+@Tag("gate")
 class ImportedHistoryTest extends HttpTest {
   private static final String OPS = "/v1/rooms/ops/messages";
   private static final String BOB = "{'id':'slack.U2','user':'bob','account':'bob'}";

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.http.HttpFixture.Reply;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Many people register from one address. No limit refills while a test runs. */
+@Tag("gate")
 class InvitedOfficeTest extends HttpTest {
   private PopulatedChat chat;
 

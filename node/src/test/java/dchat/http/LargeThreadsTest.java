@@ -16,8 +16,9 @@ import org.junit.jupiter.api.Timeout;
  * long each page takes over HTTP.
  */
 @Tag("benchmark")
-@Tag("thorough")
 @Timeout(300)
+@Tag("extended")
+@Tag("load")
 class LargeThreadsTest extends HttpTest {
   private static final int COUNT = Boolean.getBoolean("dchat.benchmark") ? 10_000 : 400;
   private static final int BATCH = 200;

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * that found it before, to save time, and prints the seed that finds it now.
  */
 @ResourceLock(LeakFixture.LOG)
-@Tag("thorough")
-@Tag("computing")
+@Tag("extended")
+@Tag("seeds")
 class LeakMutantTest {
   private static final String CHAT = "src/main/java/dchat/chat/";
   private static final long MAX_SEEDS = 100;

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Plays the histories of {@link LeakTest} on PostgreSQL. */
 @ResourceLock(LeakFixture.LOG)
-@Tag("thorough")
+@Tag("gate")
 class LeakOnPostgresTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** In random histories, everybody gets the texts that they may read, and nobody gets any other. */
 @ResourceLock(LeakFixture.LOG)
+@Tag("gate")
 class LeakTest {
   private LeakFixture nodes;
 
@@ -29,9 +30,8 @@ class LeakTest {
     nodes.close();
   }
 
+  @Tag("search")
   @Test
-  @Tag("thorough")
-  @Tag("computing")
   void many_histories() throws Exception {
     new LeakSearch(nodes::play).run(1, 33);
   }

@@ -10,9 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Messages so long that a page has fewer of them than were requested. */
+@Tag("gate")
 class LongHistoryTest extends HttpTest {
   private static final int LONG_LINES = 100;
   private static final int LINES = 120;

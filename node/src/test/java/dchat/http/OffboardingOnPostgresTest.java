@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link OffboardingTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class OffboardingOnPostgresTest extends OffboardingTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -9,9 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a person holds, and what becomes of it when their access ends. Ann is an owner. */
+@Tag("gate")
 class OffboardingTest extends SsoTest {
   private static final Duration CHECK = Duration.ofMinutes(21);
   private static final String TOKEN = "t".repeat(32);

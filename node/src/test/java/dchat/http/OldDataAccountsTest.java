@@ -13,9 +13,11 @@ import dchat.storage.DataFolder;
 import dchat.storage.Identity;
 import java.time.Instant;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The two-factor secrets, reminders and quiet hours of version 0.5.0 still work. */
+@Tag("gate")
 class OldDataAccountsTest extends HttpTest {
   private static final String VERSION = "68bc6cf";
 

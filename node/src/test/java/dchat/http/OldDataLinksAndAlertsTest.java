@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The single sign-on links and alert threads of version 0.4.0 still work. */
-@Tag("thorough")
+@Tag("gate")
 class OldDataLinksAndAlertsTest extends HttpTest {
   private static final Instant NOW = OldData.writtenAt(OldData.SSO_AND_ALERTS);
 

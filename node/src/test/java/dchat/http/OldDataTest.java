@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Data folders of older versions open whole: readers see what they saw then, and no more. */
-@Tag("thorough")
+@Tag("gate")
 class OldDataTest {
   @TempDir Path folder;
 

@@ -120,7 +120,7 @@ class OneAddressTest extends HttpTest {
     assertProblem(send("DELETE", MEMBER, "", FORWARD), 503, "no-quorum");
   }
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   void a_leader_that_fails_during_the_change_leaves_the_outcome_unknown() throws Exception {
     startBoth("propose-timeout = 1 s");
@@ -128,7 +128,7 @@ class OneAddressTest extends HttpTest {
     assertProblem(send("DELETE", MEMBER, "", FORWARD), 504, "outcome-unknown");
   }
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   void a_leader_that_answers_no_calls_gets_no_change_and_has_no_report() throws Exception {
     startBoth();

@@ -27,9 +27,11 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A program on this machine gets messages of a room, and its answers appear there. */
+@Tag("gate")
 class OutgoingHooksTest extends HttpTest {
   private static final Duration SOON = Duration.ofSeconds(20);
 

@@ -58,7 +58,7 @@ class PrivateRoomsTest extends HttpTest {
           "/v1/deleted-rooms",
           "/v1/policy");
 
-  @Tag("thorough")
+  @Tag("gate")
   @ParameterizedTest
   @ValueSource(longs = {2, 3})
   @ResourceLock("dchat.audit")
@@ -66,6 +66,7 @@ class PrivateRoomsTest extends HttpTest {
     nobody_learns_of_a_room_they_do_not_belong_to(seed);
   }
 
+  @Tag("gate")
   @ParameterizedTest
   @ValueSource(longs = 1)
   @ResourceLock("dchat.audit")

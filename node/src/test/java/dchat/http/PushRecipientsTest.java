@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * Push notifications follow the activity, the levels and the pause of an account. Each case has a
  * conversation of its own, because a conversation has only one notification at a time.
  */
+@Tag("gate")
 class PushRecipientsTest extends HttpTest {
   private static final Duration SOON = Duration.ofSeconds(30);
 
@@ -258,7 +259,6 @@ class PushRecipientsTest extends HttpTest {
 
   /** Waits for the leader to record its progress, which it does every five seconds. */
   @Test
-  @Tag("thorough")
   void the_next_leader_does_not_catch_up_on_a_pause_that_was_ended_early() {
     pauseUntil(node.nowMillis + Duration.ofMinutes(30).toMillis());
     say("ann", room("during"), "@bob look");

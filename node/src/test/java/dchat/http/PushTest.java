@@ -29,9 +29,11 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Who gets which notifications while the chat is closed. */
+@Tag("gate")
 class PushTest extends HttpTest {
   private static final Duration SOON = Duration.ofSeconds(20);
 

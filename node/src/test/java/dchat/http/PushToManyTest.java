@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 
 /** Prints how long the notifications of one {@code @channel} take. */
 @Tag("benchmark")
-@Tag("thorough")
+@Tag("extended")
+@Tag("load")
 class PushToManyTest extends HttpTest {
   private static final int PEOPLE = Integer.getInteger("dchat.many.people", 100);
 

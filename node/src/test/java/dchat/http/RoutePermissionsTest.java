@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /**
  * Calls every route as every kind of user. {@code AdminRoutesTest} has the administrators' routes.
  */
+@Tag("gate")
 class RoutePermissionsTest extends HttpTest {
   /**
    * Rita owns the room, Olga the chat, and Mona is a moderator. "out" has signed out, and the
@@ -261,7 +262,6 @@ class RoutePermissionsTest extends HttpTest {
     node.nowMillis += 60_000;
   }
 
-  @Tag("thorough")
   @Test
   void access_depends_on_role_room_and_restrictions() {
     List<String> unexpected = new ArrayList<>();

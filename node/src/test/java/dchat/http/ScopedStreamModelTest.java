@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * resumed, while people act at random.
  */
 @Timeout(120)
-@Tag("thorough")
+@Tag("gate")
 class ScopedStreamModelTest extends HttpTest {
   private static final int STEPS = 150;
   private static final int STEPS_PER_RESUMPTION = 25;

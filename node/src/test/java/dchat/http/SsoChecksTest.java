@@ -11,9 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A provider that says no ends access. A provider that doesn't answer ends nothing. */
+@Tag("gate")
 class SsoChecksTest extends SsoTest {
   private static final Duration CHECK = Duration.ofMinutes(21);
 

@@ -12,9 +12,11 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What missing, unreadable and required groups do to roles and access. */
+@Tag("gate")
 class SsoGroupChecksTest extends SsoTest {
   private static final Duration CHECK = Duration.ofMinutes(21);
 

@@ -6,9 +6,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.sso.FakeProvider;
 import java.time.Duration;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Links stay checkable: each has a refresh token, and follows a provider that moves. */
+@Tag("gate")
 class SsoLinksTest extends SsoTest {
   private static final Duration CHECK = Duration.ofMinutes(21);
 

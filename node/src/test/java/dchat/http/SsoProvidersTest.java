@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * read in the named sources. "Assumed" marks an answer that no source gives. An outage that the
  * source doesn't describe is a gateway's 502 or 503.
  */
+@Tag("gate")
 class SsoProvidersTest extends SsoTest {
   /** With a check every 20 minutes, these rounds end well within the promised hour. */
   private static final int MINUTES = 11;

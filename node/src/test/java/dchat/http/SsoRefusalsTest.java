@@ -13,9 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Wrong answers are refused before anything is proposed, and the log says why. */
+@Tag("gate")
 class SsoRefusalsTest extends SsoTest {
 
   @BeforeEach

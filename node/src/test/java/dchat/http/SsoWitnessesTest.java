@@ -12,11 +12,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rejection counts against a person only while the provider accepts other people. */
+@Tag("gate")
 class SsoWitnessesTest extends SsoTest {
   private static final Duration CHECK = Duration.ofMinutes(21);
 

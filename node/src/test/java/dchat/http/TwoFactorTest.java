@@ -25,9 +25,11 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Ann has an account with a password, and an authenticator app. */
+@Tag("gate")
 class TwoFactorTest extends SsoTest {
   private static final String TOTP = "/v1/accounts/me/totp";
   private static final String KEY = "Idempotency-Key";

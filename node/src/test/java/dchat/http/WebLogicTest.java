@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs what can be tested of the browser client without a browser, in Node.js. */
 @Order(1)
+@Tag("gate")
 class WebLogicTest extends HttpTest {
   private static final Path SCRIPTS = Path.of("src/main/resources/dchat/web");
   private static final Path TESTS = Path.of("src/test/web");
@@ -54,12 +55,12 @@ class WebLogicTest extends HttpTest {
   }
 
   /** {@code -Ddchat.web.seeds=1-5000} runs other seeds. A single seed also prints its steps. */
+  @Tag("search")
   @Test
   void the_simulated_page_keeps_its_invariants() throws Exception {
     simulate(System.getProperty("dchat.web.seeds", "1-200"));
   }
 
-  @Tag("thorough")
   @Test
   void the_simulated_node_answers_like_a_real_one() throws Exception {
     copyScripts(TESTS);
@@ -81,7 +82,6 @@ class WebLogicTest extends HttpTest {
   }
 
   /** Checks the scripts that begin with {@code // @ts-check}. */
-  @Tag("thorough")
   @Test
   void types_are_right() throws Exception {
     copyPackage("preact", "src/index.d.ts", "preact.d.ts");

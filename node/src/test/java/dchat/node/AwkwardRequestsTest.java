@@ -51,7 +51,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * long values in each field of otherwise valid requests. {@code -Ddchat.seed=N} chooses other
  * values, and {@code -Ddchat.routes=REGEX} only some routes.
  */
-@Tag("thorough")
+@Tag("gate")
 @Timeout(1_200)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)

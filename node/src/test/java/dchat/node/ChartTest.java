@@ -33,7 +33,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Renders the chart and the Kustomize folders with the real programs, without a cluster. */
-@Tag("thorough")
+@Tag("gate")
 class ChartTest {
   private static final String CHART = Manifests.FOLDER.resolve("chart").toString();
   private static final String EVERYTHING =

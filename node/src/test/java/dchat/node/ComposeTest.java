@@ -88,7 +88,7 @@ class ComposeTest {
     assertThat(published).hasSize(3);
   }
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   @SuppressWarnings("unchecked")
   void the_health_check_succeeds_once_the_node_is_ready(@TempDir Path data) throws IOException {

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  * A leader keeps sending to a peer that restarts, so its first messages arrive when the peer's
  * actor system listens but the RaftActor doesn't exist yet.
  */
-@Tag("thorough")
+@Tag("gate")
 class EarlyPeerTest {
   /** Pekko's default is a minute, and later messages would be lost only after that. */
   private static final Duration ADVERTISEMENT_INTERVAL = Duration.ofMillis(20);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs the image's {@code dchat} with files in place of a control group. The only program on its
  * path is a {@code java} that prints its arguments.
  */
+@Tag("gate")
 class ImageLauncherTest {
   private static final long MIB = 1 << 20;
 

@@ -22,7 +22,7 @@ class InitialMembersTest {
   private final List<Integer> ports = FreePorts.take(3);
   private final HttpClient http = HttpClient.newHttpClient();
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   void later_starts_ignore_other_nodes_that_were_added_to_the_configuration() {
     String added = "127.0.0.1:" + ports.get(2);

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Checks what a run on Kubernetes doesn't show: limits that it never reaches, and policies that it
  * doesn't enforce. Reads the manifests that are generated from the chart, so it needs no Helm.
  */
+@Tag("gate")
 class KubernetesTest {
   private static final Map<String, String> NODE =
       Map.of("app.kubernetes.io/name", "dchat", "app.kubernetes.io/component", "node");

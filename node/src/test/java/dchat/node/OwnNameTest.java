@@ -17,10 +17,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** When a node has a public name, and what it says if it has none. */
+@Tag("gate")
 class OwnNameTest {
   private static final String COMMON = "chat.example.org";
   private static final String OWN = "n1.chat.example.org";

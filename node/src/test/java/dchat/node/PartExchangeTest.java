@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes fetch parts of files from each other. Messages are delivered in the sender's thread. */
-@Tag("thorough")
+@Tag("gate")
 class PartExchangeTest {
   private static final byte[] RIGHT = {1, 2, 3};
   private static final byte[] WRONG = {1, 2, 4};

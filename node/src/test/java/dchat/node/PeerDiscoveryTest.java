@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Uses real actor systems that connect over loopback, as nodes do. */
-@Tag("thorough")
+@Tag("gate")
 class PeerDiscoveryTest {
   private static final Duration INTERVAL = Duration.ofMillis(50);
 

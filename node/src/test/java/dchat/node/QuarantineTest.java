@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose messages another one ignores would be cut off until somebody restarts it. */
-@Tag("thorough")
+@Tag("gate")
 @Timeout(120)
 class QuarantineTest {
   @TempDir Path data;

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process that waits for a part that never ends would stay there, without serving anybody. */
-@Tag("thorough")
+@Tag("gate")
 @Timeout(120)
 class StuckPartTest {
   private static final CountDownLatch END = new CountDownLatch(1);

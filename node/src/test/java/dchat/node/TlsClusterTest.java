@@ -43,7 +43,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Complete nodes that use TLS with real sockets and real keys. */
 @ResourceLock(CapturedLog.TLS)
-@Tag("thorough")
+@Tag("gate")
 class TlsClusterTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three presence systems in one process. Node a leads. Reports are exchanged without a network. */
-@Tag("thorough")
+@Tag("gate")
 @Order(1)
 class PresenceSystemTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

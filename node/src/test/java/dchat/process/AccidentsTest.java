@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,8 +31,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Timeout(600)
 @Tag("processes")
-@Tag("thorough")
-@Order(1)
+@Tag("extended")
+@Tag("disks")
 class AccidentsTest {
   private static final String TOKEN = "the-admin-token-of-all-nodes-in-this-test";
   private static final Pattern RECOVER =

@@ -36,7 +36,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Accounts, sessions and bans on real nodes, some of which are killed. */
 @Timeout(300)
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("operations")
 class AccountsProcessTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String PASSWORD = "a pass phrase that nobody guesses";

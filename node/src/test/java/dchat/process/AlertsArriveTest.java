@@ -21,7 +21,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Alerts fire and are resolved while nodes are killed. */
 @Timeout(300)
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("operations")
 class AlertsArriveTest {
   private static final int ALERTS = 12;
   private static final ObjectMapper JSON = new ObjectMapper();

@@ -33,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs a real nginx with the configuration of {@code conf/balanced} in front of three nodes. */
 @Tag("processes")
 @Timeout(180)
-@Tag("thorough")
+@Tag("extended")
+@Tag("network")
 class BehindNginxTest {
   private static final int LINES = 12;
 

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the bot of the manual, exactly as the page shows it. */
 @Timeout(300)
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("operations")
 class BotPageTest {
   private static final String MESSAGES = "/v1/rooms/general/messages";
 

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A node with 40 MiB of messages on a disk of 120 MiB can install a snapshot. */
 @Timeout(600)
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("disks")
 class CatchUpOnSmallDiskTest {
   private static final int MIB = 1 << 20;
   private static final String TEXT_OF_12_KB = "€".repeat(4_000);

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Wrong bytes on one disk reach no client, no backup and no other node. */
 @Timeout(600)
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("disks")
 class DamagedFilesTest {
   private static final int PART = SharedFile.PART_BYTES;
 

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Damages the journals of running nodes. */
 @Timeout(600)
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("disks")
 class DamagedJournalTest {
   @RegisterExtension
   final ProcessCluster cluster = new ProcessCluster(3, ApiClient.ADMIN_TOKEN_SETTING);

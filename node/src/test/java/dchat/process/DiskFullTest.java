@@ -23,7 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Fills the leader's disk under load. Nothing is lost, and the node recovers by itself. */
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("disks")
 class DiskFullTest {
   private static final Path HISTORIES = Path.of("target", "histories");
   private static final int MEGABYTES = 24;

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Freezes the leader's file system while clients write. */
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("disks")
 class DiskHangsTest {
   private static final int MEGABYTES = 64;
 

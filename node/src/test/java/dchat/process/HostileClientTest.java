@@ -37,8 +37,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("benchmark")
 @Tag("processes")
-@Tag("thorough")
 @Timeout(300)
+@Tag("extended")
+@Tag("load")
 class HostileClientTest {
   private static final boolean BENCHMARK = Boolean.getBoolean("dchat.benchmark");
   private static final List<String> ATTACKS =

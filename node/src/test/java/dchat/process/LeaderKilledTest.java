@@ -21,7 +21,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Acknowledged messages survive when nodes are killed. */
 @Tag("processes")
-@Tag("thorough")
+@Tag("gate")
 class LeaderKilledTest {
   /** Compacts so often that a node that missed a hundred messages needs a snapshot. */
   @RegisterExtension

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * killed, paused and restarted. {@code -Ddchat.soak.minutes=10} continues for ten minutes.
  */
 @Tag("processes")
-@Tag("thorough")
+@Tag("gate")
 class LinearizabilityTest {
   private static final int CLIENTS = 6;
 

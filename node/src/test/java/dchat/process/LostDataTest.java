@@ -14,7 +14,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a node does when its files are deleted or damaged. */
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("disks")
 class LostDataTest {
   private static final String REPLACE_IT =
       "damaged; remove this node, empty its data folder and add it again";

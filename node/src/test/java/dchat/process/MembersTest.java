@@ -6,7 +6,6 @@ import dchat.process.NodeProcess.Message;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -18,8 +17,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("processes")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("thorough")
-@Order(1)
+@Tag("extended")
+@Tag("operations")
 class MembersTest {
   /**
    * Three nodes form the cluster, and two more can join. A node that joins late needs a snapshot.

@@ -17,7 +17,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -29,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("processes")
 @Timeout(300)
-@Order(1)
-@Tag("thorough")
+@Tag("extended")
+@Tag("network")
 class MultiHostTest {
   private static final int SIZE = 3;
   private static final Duration LONG_CUT = Duration.ofSeconds(60);

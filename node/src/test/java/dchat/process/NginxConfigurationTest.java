@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs nginx with the configuration of {@code conf/balanced} in front of three simple servers. */
+@Tag("gate")
 class NginxConfigurationTest {
   private final List<HttpServer> nodes = new ArrayList<>();
   private final List<Process> running = new ArrayList<>();

@@ -26,8 +26,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * -Ddchat.old.jar}.
  */
 @Tag("processes")
-@Tag("thorough")
 @EnabledIfSystemProperty(named = "dchat.soak.minutes", matches = "[0-9]+")
+@Tag("extended")
+@Tag("upgrades")
 class NoFalseAlarmTest {
 
   private static final int MESSAGES_BETWEEN_FAULTS = 1_500;

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,9 +11,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.condition.OS;
 
 /**
- * Starts the packaged node from {@code mvn package}. With {@code -Ddchat.test.train=true}, a
- * training run creates a JVM cache first. It takes as long as a dozen starts and halves the time of
- * each.
+ * Starts the packaged node from {@code mvn package}. Uses the JVM cache that {@code .ci/run} or
+ * {@code ./dchat} has trained for this jar, which halves the time of each start.
  */
 public final class NodeJar {
   /**
@@ -30,9 +28,6 @@ public final class NodeJar {
   private static final Path TARGET = Path.of("target").toAbsolutePath();
   private static final Path JAR = TARGET.resolve("dchat-node.jar");
   private static final Path CACHE = TARGET.resolve("dchat-node.aot");
-
-  /** The log of a failed training run. The cache is optional, so the run isn't repeated. */
-  private static final Path FAILED = TARGET.resolve("training-failed.log");
 
   /** The first release that makes such a cache in one step (JEP 514). */
   private static final int CACHES_FROM = 25;
@@ -67,49 +62,13 @@ public final class NodeJar {
     return JAR;
   }
 
-  /** Returns the option that uses the cache, or none if the JVM has no such caches. */
+  /** Returns the options that use the cache, or none if there is no cache for this jar and JVM. */
   private static List<String> aotCache() {
-    if (!Boolean.getBoolean("dchat.test.train") || Runtime.version().feature() < CACHES_FROM) {
-      return List.of();
-    }
-    synchronized (NodeJar.class) {
-      if (!isCurrent(CACHE) && !isCurrent(FAILED)) {
-        train();
-      }
-      return isCurrent(CACHE) ? List.of("-XX:AOTCache=" + CACHE) : List.of();
-    }
-  }
-
-  private static boolean isCurrent(Path file) {
-    return Files.exists(file) && timeOf(file).compareTo(timeOf(path())) >= 0;
-  }
-
-  private static void train() {
-    Path log = TARGET.resolve("training.log");
-    try {
-      Process training =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "--enable-native-access=ALL-UNNAMED",
-                  "-XX:TieredStopAtLevel=1",
-                  "@" + Path.of("training.options").toAbsolutePath(),
-                  "-XX:AOTCacheOutput=" + CACHE,
-                  "-cp",
-                  JAR.toString(),
-                  "dchat.node.TrainingRun")
-              .redirectErrorStream(true)
-              .redirectOutput(log.toFile())
-              .start();
-      if (training.waitFor() != 0) {
-        Files.deleteIfExists(CACHE);
-        Files.move(log, FAILED, StandardCopyOption.REPLACE_EXISTING);
-        System.err.println("The training run failed, so nodes start without a cache: " + FAILED);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
+    boolean fits =
+        Runtime.version().feature() >= CACHES_FROM
+            && Files.exists(CACHE)
+            && timeOf(CACHE).compareTo(timeOf(path())) >= 0;
+    return fits ? List.of("-XX:AOTCache=" + CACHE, "-Xlog:aot*=off,cds*=off") : List.of();
   }
 
   private static FileTime timeOf(Path file) {

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Starts and stops of a node's process. */
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("operations")
 class NodeLifecycleTest {
   @RegisterExtension final ProcessCluster cluster = new ProcessCluster(3);
 

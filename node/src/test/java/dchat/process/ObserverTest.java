@@ -11,7 +11,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** An observer joins, serves clients, and is removed automatically after it has gone. */
 @Tag("processes")
 @Timeout(300)
-@Tag("thorough")
+@Tag("extended")
+@Tag("operations")
 class ObserverTest {
   @RegisterExtension
   final ProcessCluster cluster =

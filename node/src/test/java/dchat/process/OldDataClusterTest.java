@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 /** Nodes of this version continue the chat of an older one, at new addresses. */
 @Tag("processes")
 @Timeout(300)
-@Tag("thorough")
+@Tag("gate")
 class OldDataClusterTest {
   private static final List<String> OLDER_VERSIONS =
       OldData.VERSIONS.subList(0, OldData.VERSIONS.size() - 1);
@@ -29,6 +29,8 @@ class OldDataClusterTest {
     continueWithDataOf(OldData.VERSIONS.getLast());
   }
 
+  @Tag("extended")
+  @Tag("upgrades")
   @ParameterizedTest
   @FieldSource("OLDER_VERSIONS")
   void a_cluster_continues_with_the_data_of_an_older_version(String version) throws Exception {

@@ -12,7 +12,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** An owner learns once that a node is away, whoever leads, and once that it is back. */
 @Timeout(300)
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("operations")
 class OwnersAreWarnedTest {
 
   @RegisterExtension

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Three nodes that store everything in PostgreSQL, each in a separate database. */
 @Tag("processes")
-@Tag("thorough")
+@Tag("gate")
 class PostgresClusterTest {
   /** A node may first fail to write its journal or to apply entries. */
   private static final Predicate<String> SERVER_DOWN =

@@ -14,7 +14,6 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -29,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("processes")
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Order(1)
-@Tag("thorough")
+@Tag("extended")
+@Tag("network")
 class PresenceProcessTest {
   private static final int SIZE = 3;
   private static final int PRESENCE_PORT = 11_000;

@@ -23,7 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Notifications for closed browsers arrive although the leader is killed. */
 @Timeout(300)
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("operations")
 class PushProcessTest {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final FakePushService SERVICE = service();

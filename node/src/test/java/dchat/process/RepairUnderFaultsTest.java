@@ -38,8 +38,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * moments.
  */
 @Tag("processes")
-@Tag("thorough")
 @Timeout(600)
+@Tag("extended")
+@Tag("disks")
 class RepairUnderFaultsTest {
   private static final int KILLS = Integer.getInteger("dchat.repair.kills", 3);
   private static final long SEED = Long.getLong("dchat.repair.seed", 1);

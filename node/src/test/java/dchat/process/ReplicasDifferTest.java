@@ -25,7 +25,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * others have joined it, so its configuration doesn't name any node that it could heal from.
  */
 @Tag("processes")
-@Tag("thorough")
+@Tag("gate")
 @Timeout(600)
 class ReplicasDifferTest {
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  */
 @Tag("processes")
 @Timeout(600)
-@Tag("thorough")
+@Tag("gate")
 class RollingUpgradeTest {
   /** Far more than SQLite's cache, so that a migration writes to the disk before it commits. */
   private static final int OLD_MESSAGES = 30_000;
@@ -55,6 +55,8 @@ class RollingUpgradeTest {
     upgradeFromLastRelease(/* leaderFirst= */ false);
   }
 
+  @Tag("extended")
+  @Tag("upgrades")
   @Test
   void a_rolling_upgrade_may_start_with_the_leader() throws Exception {
     upgradeFromLastRelease(/* leaderFirst= */ true);
@@ -96,6 +98,8 @@ class RollingUpgradeTest {
     }
   }
 
+  @Tag("extended")
+  @Tag("upgrades")
   @Test
   void a_node_that_is_killed_while_it_migrates_ends_with_the_same_tables() throws Exception {
     OldJar.assumePresent(RollingUpgradeTest.class);

@@ -23,8 +23,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * the same answers from both, and from this version after it has migrated the old node's data.
  */
 @Tag("processes")
-@Tag("thorough")
 @Timeout(1800)
+@Tag("extended")
+@Tag("upgrades")
 class SameAnswersTest {
   private static final int USUAL_HISTORIES = 15;
   private static final long FIRST_SEED = Long.getLong("dchat.histories.first", 1);

@@ -22,8 +22,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * node of that version: {@code -Ddchat.old.jar=FILE}.
  */
 @Tag("processes")
-@Tag("thorough")
 @Timeout(600)
+@Tag("extended")
+@Tag("upgrades")
 class StuckClusterUpgradeTest {
   private static final Path OLD = Path.of(System.getProperty("dchat.old.jar", ""));
   private static final String ADMIN_TOKEN = "the-admin-token-of-a-stuck-cluster";

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Locks the leader's tables while clients write, first on SQLite and then on PostgreSQL. */
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("disks")
 class TablesHangTest {
   /** On a busy machine, a stray election or SQLite's own timeout may come first. */
   private static final int MAX_ATTEMPTS = 5;

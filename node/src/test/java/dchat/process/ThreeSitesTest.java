@@ -17,8 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the soak trial of {@code src/test/sites} briefly, without its aims for time. */
 @Tag("processes")
-@Tag("thorough")
 @Timeout(300)
+@Tag("extended")
+@Tag("network")
 class ThreeSitesTest {
   private static final String TRIAL =
       "python3 -B src/test/sites/sites.py --node target/dchat-node.jar --rtt 80 --loss 1"

@@ -19,8 +19,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * mistake, as a bug of that version may leave them.
  */
 @Tag("processes")
-@Tag("thorough")
 @Timeout(600)
+@Tag("extended")
+@Tag("upgrades")
 class UpgradedReplicasDifferTest {
   @RegisterExtension
   final ProcessCluster cluster = new ProcessCluster(3, ApiClient.ADMIN_TOKEN_SETTING);

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** People don't lose a file when nodes are killed while they send it. */
 @Timeout(300)
 @Tag("processes")
-@Tag("thorough")
+@Tag("extended")
+@Tag("operations")
 class UploadTest {
   private static final int MIB = 1 << 20;
 

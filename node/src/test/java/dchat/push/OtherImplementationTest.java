@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Lets an implementation by others read a notification: the npm package {@code http_ece}, and the
  * signatures of Node.js. Skipped where npm can't install it.
  */
+@Tag("gate")
 class OtherImplementationTest {
   private static final String SCRIPT =
       """

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
  * Runs replicas with a node's configuration and real sockets while all threads that serve the
  * leader's clients are blocked.
  */
-@Tag("thorough")
+@Tag("gate")
 class BusyClientThreadsTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -13,12 +13,14 @@ import dchat.raft.log.JournalEvent;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** One id at two addresses: a copy of a machine, or a node that has moved. */
 @ResourceLock(LogLines.LOGGER)
 @Order(1)
+@Tag("gate")
 class CopiesTest extends ReplicaTest {
   private static final Duration HEARTBEAT = Duration.ofMillis(100);
   private static final String ELSEWHERE = "elsewhere:1";

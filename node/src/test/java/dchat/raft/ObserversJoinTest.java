@@ -39,7 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
  * real; the observers confirm everything at once.
  */
 @Tag("benchmark")
-@Tag("thorough")
+@Tag("extended")
+@Tag("load")
 class ObserversJoinTest {
   private static final boolean BENCHMARK = Boolean.getBoolean("dchat.benchmark");
   private static final int OBSERVERS = 8;

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -94,6 +95,7 @@ class SlowLineElectionTest extends ReplicaTest {
     assertThat(replica.settle().timing().orElseThrow().electionTimeoutMin()).hasMillis(1_600);
   }
 
+  @Tag("gate")
   @Test
   void a_heartbeat_that_waits_behind_the_parts_of_a_file_is_no_stall() {
     var replica = follower();

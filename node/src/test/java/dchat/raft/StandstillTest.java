@@ -9,11 +9,13 @@ import dchat.raft.cluster.RaftStatus;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A leader whose peers answer, while nothing is committed. */
 @Order(1)
+@Tag("gate")
 class StandstillTest extends ReplicaTest {
   private static final Duration HEARTBEAT = Duration.ofMillis(100);
 

@@ -11,8 +11,10 @@ import java.net.NetworkInterface;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
 class BansTest {
   private static final Moderation EVERYBODY_IS_BANNED =
       new Moderation(

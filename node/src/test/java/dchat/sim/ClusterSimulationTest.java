@@ -19,6 +19,7 @@ class ClusterSimulationTest {
   /** {@link MoreSeedsTest} continues after these. */
   static final long DEFAULT_RUNS = 15;
 
+  @Tag("search")
   @Test
   void every_seed_is_safe_and_recovers() {
     LongSummaryStatistics simulatedNanos = new LongSummaryStatistics();
@@ -39,7 +40,7 @@ class ClusterSimulationTest {
         simulatedNanos.getSum() / real);
   }
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   void the_same_seed_gives_the_same_trace() {
     try (SimulatedSystem world = SimulatedSystem.start()) {
@@ -57,7 +58,7 @@ class ClusterSimulationTest {
   }
 
   /** Each of these once found a bug. */
-  @Tag("thorough")
+  @Tag("gate")
   @ParameterizedTest
   @ValueSource(longs = {702, 711, 1178, 1533, 1606, 1816, 3165, 4464, 4729, 9255, 20693})
   void seeds_that_once_failed_pass(long seed) {

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
  * compactions. Then a row is damaged, and the node crashes somewhere in the rewrite.
  */
 @Tag("simulation")
+@Tag("gate")
 class JournalRepairTest {
   private static final Membership BOOTSTRAP = ReplicaFixture.membershipOf(A, B);
   private static final Duration LIMIT = Duration.ofMinutes(1);

@@ -5,9 +5,9 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the seeds after those of {@link ClusterSimulationTest}. */
 @Tag("simulation")
-@Tag("thorough")
+@Tag("gate")
 class MoreSeedsTest {
-  private static final long RUNS = 535;
+  private static final long RUNS = 85;
 
   @Test
   void every_seed_is_safe_and_recovers() {

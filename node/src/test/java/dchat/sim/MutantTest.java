@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * seed that found it before, to save time, and prints a line if that has changed.
  */
 @Tag("simulation")
-@Tag("thorough")
+@Tag("extended")
+@Tag("seeds")
 class MutantTest {
   private static final String RAFT = "src/main/java/dchat/raft/";
   private static final String VERIFICATION = "src/main/java/dchat/verification/";

@@ -9,9 +9,11 @@ import org.junit.jupiter.api.Test;
 
 /** Verification and repair under damage, absences and all other faults. See {@link Seeds}. */
 @Tag("simulation")
+@Tag("gate")
 class RepairSimulationTest {
-  private static final int DEFAULT_RUNS = 20;
+  private static final int DEFAULT_RUNS = 100;
 
+  @Tag("search")
   @Test
   void every_seed_keeps_correct_data_and_its_quorum_and_heals() {
     List<RepairRun.Summary> runs = new ArrayList<>();
@@ -26,7 +28,6 @@ class RepairSimulationTest {
         runs.stream().filter(run -> run.unnoticedSpreads() > 0).count());
   }
 
-  @Tag("thorough")
   @Test
   void the_same_seed_takes_the_same_course() {
     try (SimulatedSystem world = SimulatedSystem.start()) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A leader whose tables or journal are slow or hang. All times are virtual. */
 @Tag("simulation")
+@Tag("gate")
 class SlowLeaderTest {
   private static final Duration TARGET = Duration.ofSeconds(5);
   private static final Duration LONG = Duration.ofSeconds(30);

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What users can expect on slow lines. All times are virtual, so the results are repeatable. */
 @Tag("simulation")
+@Tag("gate")
 class SlowLinesTest {
   private static final SimulatedSystem WORLD = SimulatedSystem.start();
   private static final Line LOOPBACK = Line.of(0, 10_000);
@@ -131,7 +132,6 @@ class SlowLinesTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void an_hour_at_150_ms_with_jitter_and_packet_loss_has_no_election() {
     try (Sites sites = settled(Line.of(150, 20).withNoise(Duration.ofMillis(20), 0.01))) {

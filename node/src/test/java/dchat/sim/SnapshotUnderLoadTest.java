@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * sizes and rates, including the log's default limits, are divided by {@code SCALE}.
  */
 @Tag("simulation")
-@Tag("thorough")
+@Tag("gate")
 class SnapshotUnderLoadTest {
   private static final int SCALE = Boolean.getBoolean("dchat.benchmark") ? 1 : 16;
   private static final int MIB = (1 << 20) / SCALE;

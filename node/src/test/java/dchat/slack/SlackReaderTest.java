@@ -124,7 +124,7 @@ class SlackReaderTest {
   }
 
   /** A conversion in quadratic time would take hours. */
-  @Tag("thorough")
+  @Tag("gate")
   @ParameterizedTest
   @ValueSource(strings = {"*a _b <http://x ", "[a](http://", "<a", ":a", "a\n", "a ", "`a\n", " "})
   void a_long_text_is_converted_to_its_end(String piece) {

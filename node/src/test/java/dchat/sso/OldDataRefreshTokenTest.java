@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The leader needs the stored refresh tokens to check people's access after an upgrade. */
-@Tag("thorough")
+@Tag("gate")
+@Tag("heavy")
 class OldDataRefreshTokenTest {
   @TempDir Path folder;
 

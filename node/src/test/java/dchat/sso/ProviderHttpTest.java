@@ -28,10 +28,12 @@ import java.util.Base64;
 import java.util.Optional;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connections to a provider on loopback. */
+@Tag("gate")
 class ProviderHttpTest {
   private static final Duration LONG = Duration.ofSeconds(60);
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
 class DataFolderTest {
   private static final Identity NODE0 = new Identity("node0", "dchat");
 
@@ -98,7 +99,6 @@ class DataFolderTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void the_write_ahead_log_shrinks_after_a_long_snapshot() throws Exception {
     try (DataFolder data = DataFolder.open(temp, NODE0)) {
@@ -301,7 +301,6 @@ class DataFolderTest {
     }
   }
 
-  @Tag("thorough")
   @Test
   void a_folder_that_another_process_has_open_is_refused_until_that_process_dies()
       throws Exception {

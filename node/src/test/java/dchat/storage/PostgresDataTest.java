@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a node requires of a PostgreSQL database. */
-@Tag("thorough")
+@Tag("gate")
 class PostgresDataTest {
   private static final Identity NODE0 = new Identity("node0", "test");
 

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
 class SetAsideTest {
   private static final Identity NODE0 = new Identity("node0", "dchat");
   private static final Instant NOW = Instant.parse("2026-01-02T03:04:05Z");
@@ -35,7 +36,6 @@ class SetAsideTest {
     assertThat(AdminToken.keptIn(folder).text()).isEqualTo(token);
   }
 
-  @Tag("thorough")
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3, 4})
   void the_next_start_finishes_what_a_crash_has_interrupted(int moved, @TempDir Path live)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a repair keeps outside the node's databases: its stage, and copies of disputed tables. */
-@Tag("thorough")
+@Tag("gate")
 class StoredStageTest {
   private static final Identity NODE0 = new Identity("node0", "dchat");
 

@@ -12,6 +12,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class CertificateAuthorityTest {
     assertThat(life(read(authority.certificate()))).isGreaterThan(Duration.ofDays(3000));
   }
 
+  @Tag("gate")
   @Test
   void openssl_finds_nothing_wrong_in_strict_mode() throws Exception {
     OpenSsl.require();

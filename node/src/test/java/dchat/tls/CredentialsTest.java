@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 @ResourceLock(CapturedLog.TLS)
-@Tag("thorough")
+@Tag("gate")
 class CredentialsTest {
   private static final String HOST = "127.0.0.1";
 

@@ -9,10 +9,12 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks that a node accepts the certificates of the script {@code make-test-ca}. */
+@Tag("gate")
 class MakeTestCaTest {
   private static final Path SCRIPT = Path.of("..", "conf", "tls", "make-test-ca");
 

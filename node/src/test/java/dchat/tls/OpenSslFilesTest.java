@@ -9,10 +9,12 @@ import java.nio.file.StandardCopyOption;
 import java.time.InstantSource;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Loads keys and certificates as people make them with openssl, or get them from others. */
+@Tag("gate")
 class OpenSslFilesTest {
   private static final String HOST = "chat.example.org";
 

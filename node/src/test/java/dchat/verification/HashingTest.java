@@ -49,7 +49,8 @@ class HashingTest {
   }
 
   @Nested
-  @Tag("thorough")
+  @Tag("gate")
+  @Tag("heavy")
   class OnPostgres {
     @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -10,6 +10,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.junit.AnalyzeClasses;
+import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.lang.ArchRule;
 import dchat.client.api.Call;
@@ -18,6 +19,7 @@ import java.util.List;
 
 /** Checks the layers of the client. */
 @AnalyzeClasses(packages = "dchat.client", importOptions = ImportOption.DoNotIncludeTests.class)
+@ArchTag("gate")
 class ArchitectureTest {
   private static final String TUI = "dchat.client.tui";
 

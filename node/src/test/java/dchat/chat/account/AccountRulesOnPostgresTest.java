@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link AccountRulesTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class AccountRulesOnPostgresTest extends AccountRulesTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

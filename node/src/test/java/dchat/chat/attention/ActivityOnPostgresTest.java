@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link ActivityPropertyTest} with a follower on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class ActivityOnPostgresTest extends ActivityPropertyTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

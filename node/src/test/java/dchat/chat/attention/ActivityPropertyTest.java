@@ -32,6 +32,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * that applies each entry alone and on one that applies them in batches. More seeds: {@code
  * -Ddchat.activity.seeds=500}.
  */
+@Tag("gate")
 class ActivityPropertyTest {
   private static final int ROUNDS = 12;
   private static final int STEPS = 15;

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link HiddenEventsTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class HiddenEventsOnPostgresTest extends HiddenEventsTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

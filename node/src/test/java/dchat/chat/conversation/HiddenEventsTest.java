@@ -19,10 +19,12 @@ import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a reader gets who can't see most of the messages. */
+@Tag("gate")
 class HiddenEventsTest {
   private static final int MANY = 5_000;
 

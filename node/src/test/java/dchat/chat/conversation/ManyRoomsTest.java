@@ -36,7 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(600)
 @Tag("benchmark")
-@Tag("thorough")
+@Tag("extended")
+@Tag("load")
 class ManyRoomsTest {
   private static final int ROOMS = Integer.getInteger("dchat.many.rooms", 20);
   private static final int MESSAGES = Integer.getInteger("dchat.many.messages", 2_000);

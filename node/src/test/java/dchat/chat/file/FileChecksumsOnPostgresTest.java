@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link FileChecksumsTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class FileChecksumsOnPostgresTest extends FileChecksumsTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -33,6 +33,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checksums of files: how they are stored, and what happens to a part that doesn't match. */
 @Timeout(120)
+@Tag("gate")
 class FileChecksumsTest {
   static final byte[] CONTENT = random(SharedFile.PART_BYTES);
   private static final byte[] END = random(9);

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link FileRulesTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class FileRulesOnPostgresTest extends FileRulesTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -332,6 +332,7 @@ class FileRulesTest {
     assertThat(node.rows("chat_file_part")).isEmpty();
   }
 
+  @Tag("gate")
   @Test
   @Tag("heavy")
   void snapshots_and_backups_contain_files() throws Exception {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link MessageChangesTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class MessageChangesOnPostgresTest extends MessageChangesTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link PrivatePeriodTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class PrivatePeriodOnPostgresTest extends PrivatePeriodTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link NewsQueriesTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class NewsQueriesOnPostgresTest extends NewsQueriesTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -35,10 +35,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Searches the bytes of SQLite's files for what was erased. */
+@Tag("gate")
 class ErasedBytesTest {
   /** The search index stores only how a word differs from the previous one, so this is the end. */
   private static final String SECRET = "qzsecret";

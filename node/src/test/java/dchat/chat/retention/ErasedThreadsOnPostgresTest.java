@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link ErasedThreadsTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class ErasedThreadsOnPostgresTest extends ErasedThreadsTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Retention and erasure in threads. A message's text is also its id. */
+@Tag("gate")
 class ErasedThreadsTest {
   private static final long HOUR = 60L * 60_000;
   private static final long DAY = 24 * HOUR;

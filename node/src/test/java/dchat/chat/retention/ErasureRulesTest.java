@@ -210,6 +210,7 @@ class ErasureRulesTest {
     }
   }
 
+  @Tag("gate")
   @Test
   @Tag("heavy")
   void changes_at_the_beginning_of_a_room_do_not_stop_the_erasure() {

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link OldImportsTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class OldImportsOnPostgresTest extends OldImportsTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("thorough")
+@Tag("gate")
+@Tag("heavy")
 class DamagedSearchIndexTest {
   private static final Duration SOON = Duration.ofSeconds(30);
   private static final int MESSAGES = 2_000;

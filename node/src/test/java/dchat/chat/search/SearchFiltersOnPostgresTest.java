@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link SearchFiltersTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class SearchFiltersOnPostgresTest extends SearchFiltersTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

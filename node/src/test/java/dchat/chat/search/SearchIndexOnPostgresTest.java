@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link SearchIndexTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class SearchIndexOnPostgresTest extends SearchIndexTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

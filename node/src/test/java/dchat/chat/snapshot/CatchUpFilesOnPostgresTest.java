@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link CatchUpFilesTest} on PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class CatchUpFilesOnPostgresTest extends CatchUpFilesTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

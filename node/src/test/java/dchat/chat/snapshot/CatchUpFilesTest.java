@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A follower that was away gets a snapshot with only the parts of files that it lacks. */
+@Tag("gate")
 class CatchUpFilesTest {
   private static final byte[] LABEL = {1};
 
@@ -180,7 +181,7 @@ class CatchUpFilesTest {
     assertThat(bytesOnDisk(follower)).containsExactly("", "", "c");
   }
 
-  @Tag("thorough")
+  @Tag("heavy")
   @Test
   void thousands_of_kept_and_erased_parts_cost_no_transfer() throws Exception {
     int kept = Integer.getInteger("dchat.kept.parts", 5_000);

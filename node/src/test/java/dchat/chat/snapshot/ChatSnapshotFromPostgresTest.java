@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Transfers snapshots from PostgreSQL to SQLite. */
-@Tag("thorough")
+@Tag("gate")
 class ChatSnapshotFromPostgresTest extends ChatSnapshotTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

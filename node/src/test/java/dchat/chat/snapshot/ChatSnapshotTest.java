@@ -13,10 +13,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Transfers the state of one replica to another. */
+@Tag("gate")
 class ChatSnapshotTest {
   private static final byte[] LABEL = {1, 2, 3};
 

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Transfers snapshots from SQLite to PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class ChatSnapshotToPostgresTest extends ChatSnapshotTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

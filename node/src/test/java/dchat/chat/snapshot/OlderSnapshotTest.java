@@ -24,7 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The snapshot of an earlier version gives the same tables as its upgraded folder. A backup
  * contains such a snapshot.
  */
-@Tag("thorough")
+@Tag("gate")
+@Tag("heavy")
 class OlderSnapshotTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -16,9 +16,11 @@ import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
 class SnapshotTablesTest {
   private static final int PARTS = 20;
   private static final int PART_BYTES = 100_000;

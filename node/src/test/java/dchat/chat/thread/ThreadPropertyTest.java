@@ -29,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * on a replica that applies each entry alone and on one that applies them in batches. More seeds:
  * {@code -Ddchat.thread.seeds=500}.
  */
+@Tag("gate")
 class ThreadPropertyTest {
   private static final int ROUNDS = 10;
   private static final int STEPS = 20;

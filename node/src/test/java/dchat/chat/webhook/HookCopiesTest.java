@@ -28,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Which requests to a webhook are copies. The seeded tests send random states of one service, and
  * require that the room ends in the last one.
  */
+@Tag("gate")
 class HookCopiesTest {
   private static final int SEEDS = Integer.getInteger("dchat.hooks.seeds", 150);
   private static final List<String> URLS = List.of("a", "b", "c");
@@ -159,7 +160,7 @@ class HookCopiesTest {
   }
 
   /** Each URL gets the states in order, at any speed. It may miss any but the last. */
-  @Tag("thorough")
+  @Tag("heavy")
   @Test
   void a_sender_that_posts_to_all_urls_ends_in_its_last_state() {
     for (int seed = 0; seed < 3 * SEEDS; seed++) {
@@ -208,7 +209,7 @@ class HookCopiesTest {
     }
   }
 
-  @Tag("thorough")
+  @Tag("heavy")
   @Test
   void a_sender_with_keys_posts_every_state_once_whenever_and_wherever_copies_arrive() {
     for (int seed = 0; seed < SEEDS; seed++) {

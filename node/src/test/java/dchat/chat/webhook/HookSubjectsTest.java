@@ -24,7 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Entries of 0.3.0 with alerts whose subject a database or a snapshot can't take. */
-@Tag("thorough")
+@Tag("gate")
+@Tag("heavy")
 class HookSubjectsTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -9,8 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
 class WebFilesTest {
   /** A second on a slow mobile connection (1 Mbit/s). */
   private static final int MAX_BYTES = 125_000;

@@ -29,7 +29,7 @@ class InspectCommandTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   void a_data_folder_in_use_can_be_inspected_and_shows_no_secrets() {
     try (DataFolder data = DataFolder.open(folder, new Identity("node0", "test"))) {

@@ -59,7 +59,7 @@ class JoinLookupTest {
   }
 
   @Test
-  @Tag("thorough")
+  @Tag("gate")
   @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
   void it_leaves_a_node_that_falls_silent_within_its_response() throws Exception {
     try (FakeNode dead = new FakeNode(Answer.STALLED);

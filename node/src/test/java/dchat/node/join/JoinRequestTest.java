@@ -31,10 +31,12 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
+@Tag("gate")
 class JoinRequestTest {
   private static final ActorTestKit KIT = ActorTestKit.create();
   private static final Duration TIMEOUT = Duration.ofSeconds(20);

@@ -50,7 +50,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.ExitCode;
 
 /** Recovers the folder of a node that was started alone. */
-@Tag("thorough")
+@Tag("gate")
 class RecoverCommandTest {
   private static final String PLAN = "a".repeat(SharedFile.PART_BYTES) + "the end";
 

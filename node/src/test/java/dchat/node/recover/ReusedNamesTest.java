@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Dan has written to Bob and Carl. Then Bob has left, and another Bob has registered. */
+@Tag("gate")
 class ReusedNamesTest {
   @TempDir private Path folder;
   private ChatFixture node;

@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The unfinished folder of a restore contains password hashes, so it must not stay. */
 @Timeout(120)
+@Tag("gate")
 class InterruptedRestoreTest {
   @TempDir Path folder;
 

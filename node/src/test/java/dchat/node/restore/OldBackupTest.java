@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restores the backups that versions 0.2.0 to 0.5.0 have made of their {@link OldData}. */
-@Tag("thorough")
+@Tag("gate")
 class OldBackupTest {
   /** A restore empties or changes these. */
   private static final String CHANGED =

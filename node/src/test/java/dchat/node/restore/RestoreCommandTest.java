@@ -58,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backs up a running node and starts a new cluster from the backup. */
 @Timeout(120)
+@Tag("gate")
 class RestoreCommandTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final String ANN =
@@ -157,7 +158,6 @@ class RestoreCommandTest {
     return printed.toString(StandardCharsets.UTF_8) + code;
   }
 
-  @Tag("thorough")
   @Test
   void a_new_cluster_starts_with_the_messages_and_accounts_of_a_backup() throws Exception {
     URI old = start("node0", "old", folder.resolve("old"), Optional.empty());

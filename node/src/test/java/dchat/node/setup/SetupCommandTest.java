@@ -42,6 +42,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Sets up the first node of a cluster and the next one, and makes some mistakes. */
 @ResourceLock(value = CapturedLog.TLS, mode = ResourceAccessMode.READ)
+@Tag("gate")
 class SetupCommandTest {
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -244,7 +245,6 @@ class SetupCommandTest {
     assertRefused("one", "isn't an address of this machine", "--nat");
   }
 
-  @Tag("thorough")
   @Test
   void the_next_machine_joins_a_closed_and_encrypted_cluster() throws Exception {
     List<Integer> ports = FreePorts.take(4);

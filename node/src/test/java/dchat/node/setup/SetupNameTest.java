@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Gives a chat one name for all its machines. */
 @ResourceLock(value = CapturedLog.TLS, mode = ResourceAccessMode.READ)
+@Tag("gate")
 class SetupNameTest {
   private static final String NAME = "chat.example.org";
 

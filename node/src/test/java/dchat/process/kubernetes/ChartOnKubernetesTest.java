@@ -28,10 +28,10 @@ import org.junit.jupiter.api.parallel.Isolated;
  * test, because starting pods takes most of its time. Needs {@code -Ddchat.image.tar=FILE}.
  */
 @Tag("processes")
-@Tag("pods")
-@Tag("thorough")
 @Timeout(1800)
 @Isolated("the pods would take the processor time of nodes beside them")
+@Tag("extended")
+@Tag("kubernetes")
 class ChartOnKubernetesTest {
   private static final String NAMESPACE = "team";
 

@@ -22,11 +22,11 @@ import org.junit.jupiter.api.parallel.Isolated;
  * image {@code dchat-node:0.3.0}.
  */
 @Tag("processes")
-@Tag("pods")
-@Tag("thorough")
 @Timeout(2400)
 @Isolated("the pods would take the processor time of nodes beside them")
 @EnabledIfSystemProperty(named = "dchat.old.image.tar", matches = ".+")
+@Tag("extended")
+@Tag("kubernetes")
 class KustomizeOnKubernetesTest {
   private static final String NAMESPACE = "dchat";
   private static final String OLD_VERSION = "3020de52";

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the tests of the journal with PostgreSQL. */
-@Tag("thorough")
+@Tag("gate")
 class JournalOnPostgresTest extends JournalOnSqliteTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -39,6 +39,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -47,6 +48,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * Tests the journal with a node's configuration. After a restart, it contains everything durable.
  */
 @ResourceLock("the journal's log")
+@Tag("gate")
 class JournalOnSqliteTest {
   private final Membership bootstrap = ReplicaFixture.membershipOf(A, B);
 

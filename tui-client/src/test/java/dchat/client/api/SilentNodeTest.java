@@ -15,11 +15,13 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The first node falls silent after the headers of a response. Nothing waits for it for ever. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Tag("gate")
 class SilentNodeTest {
   private static final Duration LONG = Duration.ofSeconds(100);
   private static final Duration ATTEMPT = Duration.ofMillis(500);

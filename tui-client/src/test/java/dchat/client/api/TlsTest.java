@@ -23,10 +23,12 @@ import java.util.concurrent.Executors;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Connects to nodes with a trusted, an untrusted and no certificate. */
+@Tag("gate")
 class TlsTest {
   /** Long enough for a handshake on a busy machine. */
   private static final Duration HANDSHAKE = Duration.ofSeconds(2);

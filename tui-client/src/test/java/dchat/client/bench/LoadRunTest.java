@@ -20,10 +20,12 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.HistogramLogReader;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs complete benchmarks against a fake cluster until the test has seen enough. */
+@Tag("gate")
 class LoadRunTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

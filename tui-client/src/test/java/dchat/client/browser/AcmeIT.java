@@ -42,9 +42,10 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Nodes get and renew their certificates at Pebble, the test CA of Let's Encrypt. They run with
  * only the classes and Java modules that the package has, or from {@code -Ddchat.package=DIR}.
  */
-@Tag("thorough")
 @Timeout(900)
 @Isolated("Chromium aborts its requests when a network interface comes or goes")
+@Tag("extended")
+@Tag("network")
 class AcmeIT {
   private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
   private static final String JAVA = Path.of(System.getProperty("java.home"), "bin/java") + "";

@@ -38,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
  * A small team's bad day: five mistakes and accidents in the administration, each undone by the
  * people themselves. Pictures and a record are written to {@code target/bad-day}.
  */
-@Tag("thorough")
+@Tag("extended")
+@Tag("browser")
 class BrowserBadDayIT {
   private static final Path RECORDS = Path.of("target", "bad-day");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What everybody does in the browser, on one real node. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("thorough")
+@Tag("gate")
 class BrowserBasicsIT {
   private DemoInBrowser demo;
 

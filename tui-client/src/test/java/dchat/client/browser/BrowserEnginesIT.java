@@ -14,8 +14,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Plays {@link EngineScenario} in Firefox and WebKit, one after the other, on one cluster. */
-@Tag("thorough")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("extended")
+@Tag("browser")
 class BrowserEnginesIT {
   private SmallChat chat;
 

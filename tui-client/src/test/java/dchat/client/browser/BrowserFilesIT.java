@@ -30,14 +30,13 @@ import java.util.Random;
 import java.util.regex.Pattern;
 import javax.imageio.ImageIO;
 import org.assertj.core.api.Assertions;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sending files and pictures in a browser. */
-@Tag("thorough")
-@Order(1)
+@Tag("extended")
+@Tag("browser")
 class BrowserFilesIT {
   /** Pastes a picture, as after taking a screenshot. */
   static final String PASTE =

@@ -30,7 +30,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,8 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
  * invitation to a mention that reaches them while the chat is closed. Pictures and a record are
  * written to {@code target/first-minutes}.
  */
-@Tag("thorough")
-@Order(1)
+@Tag("extended")
+@Tag("browser")
 class BrowserFirstMinutesIT {
   private static final Path RECORDS = Path.of("target", "first-minutes");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

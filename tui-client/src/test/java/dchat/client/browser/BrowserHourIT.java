@@ -33,7 +33,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,8 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
  * An hour of five people: Ann with a laptop, Ben and Cleo on their phones, Dan in a terminal and
  * Eva at a computer that others use, too. Pictures and a record are written to {@code target/hour}.
  */
-@Tag("thorough")
-@Order(1)
+@Tag("extended")
+@Tag("browser")
 class BrowserHourIT {
   private static final Path RECORDS = Path.of("target", "hour");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

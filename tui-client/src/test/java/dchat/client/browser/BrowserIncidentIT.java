@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -40,8 +39,8 @@ import org.junit.jupiter.api.io.TempDir;
  * the leader is killed twice: Omar on a laptop, Maya on a phone and Olivia in a terminal. At night,
  * Maya's phone loses its network. Pictures are written to {@code target/incident}.
  */
-@Tag("thorough")
-@Order(1)
+@Tag("extended")
+@Tag("browser")
 class BrowserIncidentIT {
   private static final Path PICTURES = Path.of("target", "incident");
   private static final String ROOM = "incidents";

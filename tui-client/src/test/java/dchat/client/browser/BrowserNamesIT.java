@@ -12,7 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** People in a browser have the names that others know them by. */
-@Tag("thorough")
+@Tag("extended")
+@Tag("browser")
 class BrowserNamesIT {
 
   @Test

@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Accounts in a browser: recovering one, and what moderators do with those of others. */
-@Tag("thorough")
+@Tag("extended")
+@Tag("browser")
 class BrowserPeopleIT {
 
   @Test

@@ -23,13 +23,16 @@ import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Takes the pictures of the documents. With {@code -Ddchat.pictures.write=true} they replace those
  * in {@code node/docs/pictures}.
  */
-@Tag("thorough")
+@Tag("extended")
+@Tag("browser")
+@EnabledIf(value = "isRequested", disabledReason = "runs only with -Ddchat.pictures=true")
 class BrowserPicturesIT {
   private static final Path FOLDER =
       Boolean.getBoolean("dchat.pictures.write")
@@ -60,6 +63,10 @@ class BrowserPicturesIT {
           new String[] {"bob", "lunch?"});
 
   private DemoInBrowser demo;
+
+  static boolean isRequested() {
+    return Screenshots.WANTED;
+  }
 
   @Test
   void take_the_pictures_of_the_documents(@TempDir Path data) throws Exception {

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Changes of rooms, how to undo them, and direct messages in groups, in a browser. */
-@Tag("thorough")
+@Tag("extended")
+@Tag("browser")
 class BrowserRoomsIT {
 
   @Test

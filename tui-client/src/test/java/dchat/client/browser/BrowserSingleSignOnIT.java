@@ -28,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Single sign-on against a provider that others have written, while a node and the provider fail.
  */
-@Tag("thorough")
+@Tag("extended")
+@Tag("browser")
 class BrowserSingleSignOnIT {
   private static final Path RECORDS = Path.of("target", "single-sign-on");
   private static final String CONTINUE = "Continue with Acme";

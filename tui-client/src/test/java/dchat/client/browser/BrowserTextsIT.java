@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What people type in a browser belongs to them and to the conversation in which they type it,
  * whatever happens meanwhile.
  */
-@Tag("thorough")
+@Tag("gate")
 class BrowserTextsIT {
 
   private static DemoInBrowser demo;

@@ -33,7 +33,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,8 +41,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Long conversations and large rooms in a browser. The measurements are written to {@code
  * target/browser}. The benchmarks have their full size only with {@code -Ddchat.benchmark=true}.
  */
-@Tag("thorough")
-@Order(1)
+@Tag("extended")
+@Tag("browser")
 class BrowserThoroughIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Path RECORDS = Path.of("target", "browser");

@@ -55,10 +55,11 @@ import org.junit.jupiter.api.parallel.Isolated;
  * server that it has led them to fails. One of each kind writes, and one only reads. The profile
  * {@code benchmark} tries every fault on a leader and on a follower.
  */
-@Tag("thorough")
 @Tag("benchmark")
 @Timeout(1200)
 @Isolated("Chromium aborts its requests when a network interface comes or goes")
+@Tag("extended")
+@Tag("network")
 class OneNameIT {
   private static final boolean IS_BENCHMARK = Boolean.getBoolean("dchat.benchmark");
   private static final String TOKEN = "the-admin-token-of-this-test";

@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +153,7 @@ class CommandLineTest {
     assertThat(err.toString()).contains(cluster.urls().getFirst().getPort() + " refused");
   }
 
+  @Tag("gate")
   @Test
   void bench_without_a_leader_exits_with_5() {
     cluster.holdElection();
@@ -160,6 +162,7 @@ class CommandLineTest {
     assertThat(cluster.log()).isEmpty();
   }
 
+  @Tag("gate")
   @Test
   void bench_explains_why_it_cannot_measure_a_closed_chat() {
     cluster.nodes().forEach(node -> node.requireToken("secret"));

@@ -132,7 +132,7 @@ class LauncherTest {
     assertThat(dchat("chat")).isEqualTo("dchat.jar chat\n");
   }
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   void the_java_runtime_of_a_release_has_all_modules_that_the_client_uses() throws Exception {
     List<String> included =

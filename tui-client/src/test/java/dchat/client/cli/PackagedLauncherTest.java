@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the launcher of the packages, with scripts in place of Java and of the system's tools. */
 @EnabledOnOs(OS.LINUX)
+@Tag("gate")
 class PackagedLauncherTest {
   @TempDir private Path folder;
   private Path launcher;

@@ -17,12 +17,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks the notices in the packaged jars, and the tools in {@code conf/package}. */
+@Tag("gate")
 class PackagingIT {
   private static final Path CLIENT = Path.of("target/dchat.jar");
   private static final Path NODE = Path.of("../node/target/dchat-node.jar");

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** Scripts made for earlier releases still find every command and option. */
-@Tag("thorough")
+@Tag("gate")
 class PromisedCommandsTest {
   private static final Path PROMISED = Path.of("../node/src/test/resources/compat");
 

@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the client with clusters of real nodes. */
-@Tag("thorough")
+@Tag("gate")
 class RealClusterIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
@@ -232,6 +232,8 @@ class RealClusterIT {
     }
   }
 
+  @Tag("extended")
+  @Tag("load")
   @Test
   void bench_measures_writes_reads_and_deliveries() throws IOException {
     JsonNode json =
@@ -246,6 +248,8 @@ class RealClusterIT {
     assertThat(json.path("node_cpu_us_per_message").asLong()).isPositive();
   }
 
+  @Tag("extended")
+  @Tag("load")
   @Test
   void bench_measures_the_gap_and_checks_deliveries_after_it_killed_the_leader()
       throws IOException {

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * terminal and cluster and mostly waits for them.
  */
 @Execution(ExecutionMode.CONCURRENT)
-@Tag("thorough")
+@Tag("gate")
 class RealTerminalTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 

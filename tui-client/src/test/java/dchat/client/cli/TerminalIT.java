@@ -49,6 +49,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,6 +100,7 @@ class TerminalIT {
     return out.toString();
   }
 
+  @Tag("gate")
   @Test
   void a_new_password_signs_other_devices_out_and_no_message_is_lost() {
     assumeTrue(Tmux.isInstalled(), "tmux is not installed");
@@ -170,6 +172,7 @@ class TerminalIT {
     terminal.awaitText("you are signed in as bob");
   }
 
+  @Tag("gate")
   @Test
   void the_plain_chat_prints_a_thread_and_replies_there_until_it_is_closed(@TempDir Path state)
       throws Exception {
@@ -231,6 +234,7 @@ class TerminalIT {
     }
   }
 
+  @Tag("gate")
   @Test
   void the_plain_chat_moves_its_read_markers_when_a_signal_ends_it(@TempDir Path state)
       throws Exception {

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the client as on Windows: under that name, and without {@code sh}. */
-@Tag("thorough")
+@Tag("gate")
 class WindowsConsoleTest {
   @TempDir private Path state;
 

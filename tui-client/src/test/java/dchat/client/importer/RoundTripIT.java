@@ -41,8 +41,9 @@ import org.junit.jupiter.api.io.TempDir;
  * Takes a random chat through a backup, an export and an import into a new cluster, and compares
  * what each person can read. {@code -Ddchat.export.seed=2} tries another chat.
  */
-@Tag("thorough")
 @Timeout(600)
+@Tag("extended")
+@Tag("upgrades")
 class RoundTripIT {
   private static final int SEED = Integer.getInteger("dchat.export.seed", 1);
   private static final int STEPS = 400;

@@ -105,7 +105,7 @@ class PlainChatTest {
         .toList();
   }
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   void without_a_node_the_exit_code_says_that_nothing_was_changed() throws Exception {
     cluster.nodes().forEach(FakeNode::stop);

@@ -23,7 +23,7 @@ class FileNameTest {
     assertThat(FileName.valid("x".repeat(5_000) + ".tar.gz")).hasSize(200).endsWith("x.gz");
   }
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   void every_name_gives_a_valid_one_and_one_line() {
     var random = new Random(5);

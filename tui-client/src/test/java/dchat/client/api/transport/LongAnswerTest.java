@@ -20,8 +20,10 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
 class LongAnswerTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration LONG = Duration.ofSeconds(60);

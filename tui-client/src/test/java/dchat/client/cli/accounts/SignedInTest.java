@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands for scripts that use the name and session saved by the chat. */
-@Tag("thorough")
+@Tag("gate")
 class SignedInTest {
   private static final String TOKEN = "the-session-of-ann";
 

@@ -156,7 +156,7 @@ class BackupCommandTest {
     assertThat(half).hasContent("half of it");
   }
 
-  @Tag("thorough")
+  @Tag("gate")
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void an_interrupted_backup_leaves_nothing_behind(boolean killed) throws Exception {
@@ -202,6 +202,7 @@ class BackupCommandTest {
     assertThat(err.toString()).contains("couldn't be compared with a majority of the nodes");
   }
 
+  @Tag("gate")
   @Test
   void a_log_gets_no_escape_codes_even_from_a_terminal() throws Exception {
     assumeTrue(Tmux.isInstalled(), "tmux is not installed");

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs a few seeds of the {@link Simulation} with a real node's answers and events. */
-@Tag("thorough")
+@Tag("extended")
+@Tag("seeds")
 class SimulationIT {
   @Test
   void the_invariants_hold_with_a_real_node(@TempDir Path data) throws Exception {

@@ -14,11 +14,13 @@ import org.junit.jupiter.api.Test;
  * first test, and {@code -Ddchat.trace=true} prints each step.
  */
 class SimulationTest {
+  @Tag("search")
   @Test
   void the_invariants_hold() {
     run(seeds("0-3"), SimulationTest::simulate);
   }
 
+  @Tag("gate")
   @Test
   void they_hold_for_seeds_that_once_failed() {
     run(
@@ -33,7 +35,7 @@ class SimulationTest {
         });
   }
 
-  @Tag("thorough")
+  @Tag("gate")
   @Test
   void they_hold_for_more_seeds() {
     run(LongStream.range(4, 100), SimulationTest::simulate);
