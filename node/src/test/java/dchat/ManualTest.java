@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -65,6 +66,7 @@ class ManualTest {
     assertThat(pages(MANUAL)).filteredOn(page -> !listed.contains(page)).isEmpty();
   }
 
+  @Tag("gate")
   @Test
   @EnabledOnOs(OS.LINUX)
   void the_packaged_manual_is_complete_and_its_links_resolve(@TempDir Path copy) throws Exception {

@@ -1,5 +1,6 @@
 package dchat.testing;
 
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Executors;
@@ -35,7 +36,9 @@ final class NodeStarts implements AutoCloseable {
   private static boolean isNode(ProcessHandle process) {
     ProcessHandle.Info info = process.info();
     return info.command().orElse("").endsWith("/java")
-        && info.commandLine().orElse("").contains("dchat-node.jar");
+        && info.commandLine().orElse("").contains("dchat-node.jar")
+        // The launchers' tests have a stand-in of that name, which exits at once.
+        && info.totalCpuDuration().orElse(Duration.ZERO).toSeconds() >= 1;
   }
 
   @Override

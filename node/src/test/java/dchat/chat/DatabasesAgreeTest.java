@@ -48,7 +48,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** SQLite and PostgreSQL hold the same tables and return the same results. */
 @Tag("gate")
-@Tag("search")
 class DatabasesAgreeTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 
@@ -58,6 +57,7 @@ class DatabasesAgreeTest {
     return Agreement.seeds(4);
   }
 
+  @Tag("search")
   @ParameterizedTest
   @MethodSource("seeds")
   void the_same_log_gives_the_same_results_tables_and_query_results(long seed) throws Exception {

@@ -107,6 +107,7 @@ class MigratedReplicasAgreeTest {
     return Agreement.seeds(THEMES.size());
   }
 
+  @Tag("search")
   @ParameterizedTest
   @MethodSource("seeds")
   void on_sqlite_the_index_of_the_migration_makes_no_difference(long seed, @TempDir Path folder)

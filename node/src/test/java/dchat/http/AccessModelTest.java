@@ -16,11 +16,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("gate")
 @Tag("search")
 class AccessModelTest extends SsoTest {
-  private static final int QUICK_SEEDS = 2;
+  private static final int USUAL_SEEDS = 2;
 
   static LongStream seeds() {
     long first = Long.getLong("dchat.access.first", 1);
-    return LongStream.range(first, first + Long.getLong("dchat.access.seeds", QUICK_SEEDS));
+    return LongStream.range(first, first + Long.getLong("dchat.access.seeds", USUAL_SEEDS));
   }
 
   @ParameterizedTest(name = "seed {0}")
