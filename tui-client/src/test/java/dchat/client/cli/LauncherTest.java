@@ -123,6 +123,19 @@ class LauncherTest {
   }
 
   @Test
+  void maven_runs_on_the_jdk_that_was_found() throws Exception {
+    Files.delete(home.resolve("tui-client/target/dchat.jar"));
+    Path maven = Files.writeString(home.resolve("mvn"), "#!/bin/sh\necho \"$JAVA_HOME\"; exit 1");
+    assertThat(maven.toFile().setExecutable(true)).isTrue();
+    var builder = new ProcessBuilder("bash", home.resolve("dchat").toString(), "demo");
+    builder.environment().remove("JAVA_HOME");
+    builder.environment().put("PATH", home + ":" + System.getenv("PATH"));
+    builder.environment().put("DCHAT_JAVA_HOME", System.getProperty("java.home"));
+    assertThat(builder.start().waitFor(60, TimeUnit.SECONDS)).isTrue();
+    assertThat(home.resolve("target/build.log")).hasContent(System.getProperty("java.home"));
+  }
+
+  @Test
   void an_invalid_cache_is_silently_ignored() throws Exception {
     for (String cache : List.of("node/target/dchat-node.aot", "tui-client/target/dchat.aot")) {
       Files.writeString(home.resolve(cache), "made for another folder, or by another JVM");
