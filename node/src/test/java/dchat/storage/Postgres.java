@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -69,14 +70,16 @@ public final class Postgres implements BeforeAllCallback, AfterAllCallback {
         open.computeIfAbsent(database, name -> PostgresData.open(server.database(name), OWNER));
     try (Connection connection = data.chat().writer().getConnection();
         Statement statement = connection.createStatement()) {
+      // TRUNCATE would create and sync new files for every table and index.
       statement.execute(
           "DO $$ DECLARE name text; BEGIN"
               + " FOR name IN SELECT tablename FROM pg_tables WHERE schemaname = current_schema()"
               + " AND (tablename LIKE 'chat%'"
               + " OR tablename IN ('installed_snapshot', 'received_part', 'released_part'))"
-              + " LOOP EXECUTE 'TRUNCATE ' || quote_ident(name); END LOOP; END $$");
-      statement.execute(
-          "TRUNCATE search.search_progress, search.search_line, search.search_message");
+              + " LOOP EXECUTE 'DELETE FROM ' || quote_ident(name); END LOOP; END $$");
+      for (String table : List.of("search_progress", "search_line", "search_message")) {
+        statement.execute("DELETE FROM search." + table);
+      }
       statement.execute("UPDATE search.search_done SET log_index = 0");
       statement.execute("INSERT INTO chat_applied VALUES (1, 0, 0, 0)");
       statement.execute(
