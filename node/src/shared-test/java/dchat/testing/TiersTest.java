@@ -34,15 +34,12 @@ class TiersTest {
       Set.of(
           "BrowserBasicsIT",
           "BrowserIT",
-          "BrowserTextsIT",
-          "ImportIT",
           "LeaderKilledTest",
           "LinearizabilityTest",
           "OldDataClusterTest",
           "PackagingIT",
           "PostgresClusterTest",
           "RealClusterIT",
-          "ReplicasDifferTest",
           "RollingUpgradeTest",
           "TerminalIT");
 

@@ -61,8 +61,9 @@ import org.junit.jupiter.params.provider.MethodSource;
  * must get the same results and tables as a replica that has always run this version.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("gate")
 @Tag("heavy")
+@Tag("extended")
+@Tag("upgrades")
 class MigratedReplicasAgreeTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 
@@ -107,7 +108,6 @@ class MigratedReplicasAgreeTest {
     return Agreement.seeds(THEMES.size());
   }
 
-  @Tag("search")
   @ParameterizedTest
   @MethodSource("seeds")
   void on_sqlite_the_index_of_the_migration_makes_no_difference(long seed, @TempDir Path folder)

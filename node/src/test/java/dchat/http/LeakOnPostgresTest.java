@@ -11,7 +11,8 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Plays the histories of {@link LeakTest} on PostgreSQL. */
 @ResourceLock(LeakFixture.LOG)
-@Tag("gate")
+@Tag("extended")
+@Tag("seeds")
 class LeakOnPostgresTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -36,7 +36,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -51,11 +50,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * long values in each field of otherwise valid requests. {@code -Ddchat.seed=N} chooses other
  * values, and {@code -Ddchat.routes=REGEX} only some routes.
  */
-@Tag("gate")
 @Timeout(1_200)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
-@Order(1)
+@Tag("extended")
+@Tag("operations")
 class AwkwardRequestsTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -33,7 +33,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Renders the chart and the Kustomize folders with the real programs, without a cluster. */
-@Tag("gate")
+@Tag("extended")
+@Tag("kubernetes")
 class ChartTest {
   private static final String CHART = Manifests.FOLDER.resolve("chart").toString();
   private static final String EVERYTHING =

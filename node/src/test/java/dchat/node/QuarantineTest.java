@@ -22,8 +22,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node whose messages another one ignores would be cut off until somebody restarts it. */
-@Tag("gate")
 @Timeout(120)
+@Tag("extended")
+@Tag("network")
 class QuarantineTest {
   @TempDir Path data;
   private final List<Integer> ports = FreePorts.take(3);

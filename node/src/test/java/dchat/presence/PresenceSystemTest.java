@@ -26,13 +26,12 @@ import org.apache.pekko.actor.BootstrapSetup;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three presence systems in one process. Node a leads. Reports are exchanged without a network. */
-@Tag("gate")
-@Order(1)
+@Tag("extended")
+@Tag("network")
 class PresenceSystemTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 

@@ -75,6 +75,8 @@ class LeaderKilledTest {
     }
   }
 
+  @Tag("extended")
+  @Tag("operations")
   @Test
   void a_leader_that_was_paused_during_an_election_follows_and_a_clean_restart_loses_nothing()
       throws Exception {

@@ -25,8 +25,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * others have joined it, so its configuration doesn't name any node that it could heal from.
  */
 @Tag("processes")
-@Tag("gate")
 @Timeout(600)
+@Tag("extended")
+@Tag("disks")
 class ReplicasDifferTest {
 
   @RegisterExtension

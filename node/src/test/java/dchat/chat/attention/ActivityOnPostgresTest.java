@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link ActivityPropertyTest} with a follower on PostgreSQL. */
-@Tag("gate")
+@Tag("extended")
+@Tag("seeds")
 class ActivityOnPostgresTest extends ActivityPropertyTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -6,7 +6,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link CatchUpFilesTest} on PostgreSQL. */
-@Tag("gate")
+@Tag("extended")
+@Tag("disks")
 class CatchUpFilesOnPostgresTest extends CatchUpFilesTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs {@link ThreadPropertyTest} with a follower on PostgreSQL. */
-@Tag("gate")
+@Tag("extended")
+@Tag("seeds")
 class ThreadsOnPostgresTest extends ThreadPropertyTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 

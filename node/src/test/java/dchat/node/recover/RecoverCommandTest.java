@@ -50,7 +50,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine.ExitCode;
 
 /** Recovers the folder of a node that was started alone. */
-@Tag("gate")
+@Tag("extended")
+@Tag("disks")
 class RecoverCommandTest {
   private static final String PLAN = "a".repeat(SharedFile.PART_BYTES) + "the end";
 

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * people themselves. Pictures and a record are written to {@code target/bad-day}.
  */
 @Tag("extended")
-@Tag("browser")
+@Tag("scenarios")
 class BrowserBadDayIT {
   private static final Path RECORDS = Path.of("target", "bad-day");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * written to {@code target/first-minutes}.
  */
 @Tag("extended")
-@Tag("browser")
+@Tag("scenarios")
 class BrowserFirstMinutesIT {
   private static final Path RECORDS = Path.of("target", "first-minutes");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Eva at a computer that others use, too. Pictures and a record are written to {@code target/hour}.
  */
 @Tag("extended")
-@Tag("browser")
+@Tag("scenarios")
 class BrowserHourIT {
   private static final Path RECORDS = Path.of("target", "hour");
   private static final Duration TIMEOUT = Duration.ofSeconds(60);

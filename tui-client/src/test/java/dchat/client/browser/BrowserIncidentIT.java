@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Maya's phone loses its network. Pictures are written to {@code target/incident}.
  */
 @Tag("extended")
-@Tag("browser")
+@Tag("scenarios")
 class BrowserIncidentIT {
   private static final Path PICTURES = Path.of("target", "incident");
   private static final String ROOM = "incidents";

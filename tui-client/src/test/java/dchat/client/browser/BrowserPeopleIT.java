@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Accounts in a browser: recovering one, and what moderators do with those of others. */
 @Tag("extended")
-@Tag("browser")
+@Tag("scenarios")
 class BrowserPeopleIT {
 
   @Test

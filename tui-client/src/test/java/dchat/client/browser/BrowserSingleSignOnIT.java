@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Single sign-on against a provider that others have written, while a node and the provider fail.
  */
 @Tag("extended")
-@Tag("browser")
+@Tag("scenarios")
 class BrowserSingleSignOnIT {
   private static final Path RECORDS = Path.of("target", "single-sign-on");
   private static final String CONTINUE = "Continue with Acme";

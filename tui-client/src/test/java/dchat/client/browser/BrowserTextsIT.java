@@ -31,7 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
  * What people type in a browser belongs to them and to the conversation in which they type it,
  * whatever happens meanwhile.
  */
-@Tag("gate")
+@Tag("extended")
+@Tag("browser")
 class BrowserTextsIT {
 
   private static DemoInBrowser demo;

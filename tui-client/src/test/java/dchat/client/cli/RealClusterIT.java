@@ -68,6 +68,8 @@ class RealClusterIT {
         .contains("nothing lost, nothing duplicated");
   }
 
+  @Tag("extended")
+  @Tag("operations")
   @Nested
   class OneCluster {
     private static DemoCluster cluster;
@@ -214,6 +216,8 @@ class RealClusterIT {
     return ids;
   }
 
+  @Tag("extended")
+  @Tag("operations")
   @Test
   void a_demo_that_is_killed_leaves_no_node_behind() throws Exception {
     List<String> command = Cli.command("demo", "--data", folder.toString());

@@ -45,7 +45,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Imports into one real node. {@code -Ddchat.import.seeds=300} tries more random exports. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Tag("gate")
+@Tag("extended")
+@Tag("upgrades")
 class ImportIT {
   private static final int SEEDS = Integer.getInteger("dchat.import.seeds", 24);
   private static final Duration TIMEOUT = Duration.ofSeconds(90);
