@@ -11,6 +11,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -65,8 +67,9 @@ class ImportCommandTest {
   void a_dry_run_shows_where_everything_goes_and_changes_nothing() {
     assertThat(run("--dry-run")).as("%s", err).isZero();
 
+    int day = Instant.ofEpochSecond(1355517523).atZone(ZoneId.systemDefault()).getDayOfMonth();
     assertThat(out.toString())
-        .contains("Slack: 1 room with 1 message, 14 Dec 2012")
+        .contains("Slack: 1 room with 1 message, " + day + " Dec 2012")
         .contains("1  ops = ops-imported")
         .contains("ann")
         .endsWith("Nothing was changed.\n");
