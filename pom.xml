@@ -86,6 +86,9 @@
     <jvm.flags>--enable-native-access=ALL-UNNAMED -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow</jvm.flags>
     <!-- Verifying the same bytecode again takes a quarter of a start. The training run verifies it. -->
     <jvm.unverified>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</jvm.unverified>
+    <!-- Tests run without the launchers and main methods, which set UTF-8 and this locale. -->
+    <tests.locale>en_US.UTF-8</tests.locale>
+    <jvm.locale>-Duser.language=en -Duser.country=US</jvm.locale>
     <!-- Set by the profile linux. -->
     <jvm.huge-pages />
     <!-- For tests, most of which are over before code worth optimizing gets hot. -->
@@ -410,7 +413,12 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.5</version>
           <configuration>
-            <argLine>${jvm.flags} ${jvm.short-lived} ${jvm.test-memory}</argLine>
+            <argLine>${jvm.flags} ${jvm.locale} ${jvm.short-lived} ${jvm.test-memory}</argLine>
+            <environmentVariables>
+              <LC_ALL>${tests.locale}</LC_ALL>
+              <!-- The language of the C library's error messages. -->
+              <LANGUAGE>en</LANGUAGE>
+            </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <forkedProcessTimeoutInSeconds>${tests.jvm-timeout-seconds}</forkedProcessTimeoutInSeconds>
             <systemPropertyVariables>
@@ -705,6 +713,7 @@
       </activation>
       <properties>
         <jvm.huge-pages>-XX:+UseTransparentHugePages</jvm.huge-pages>
+        <tests.locale>C.UTF-8</tests.locale>
       </properties>
     </profile>
     <profile>

@@ -370,7 +370,7 @@
             </goals>
             <configuration>
               <groups>simulation &amp; (${tests.selected})</groups>
-              <argLine>${jvm.flags} ${jvm.simulation} ${jvm.test-memory}</argLine>
+              <argLine>${jvm.flags} ${jvm.locale} ${jvm.simulation} ${jvm.test-memory}</argLine>
             </configuration>
           </execution>
           <execution>
@@ -547,7 +547,7 @@
               <!-- Surefire's argLine and groups are meant for its own executions. -->
               <parseSurefireConfig>false</parseSurefireConfig>
               <parseSurefireArgLine>false</parseSurefireArgLine>
-              <argLine>${jvm.flags} ${jvm.short-lived} -Xmx1g</argLine>
+              <argLine>${jvm.flags} ${jvm.locale} ${jvm.short-lived} -Xmx1g</argLine>
               <outputFormats>
                 <format>HTML</format>
                 <format>XML</format>

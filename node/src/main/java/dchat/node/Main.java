@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -131,6 +132,8 @@ final class Main implements Callable<Integer> {
   private Optional<String> logLevel;
 
   public static void main(String[] args) {
+    // Otherwise numbers in SQL, settings and messages would get local digits and separators.
+    Locale.setDefault(Locale.US);
     OutboundProxy.allowCredentials();
     System.exit(
         switch (args.length == 0 ? "" : args[0]) {

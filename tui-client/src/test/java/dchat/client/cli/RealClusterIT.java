@@ -23,6 +23,7 @@ import dchat.client.fake.RealNodes;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,13 +56,23 @@ class RealClusterIT {
     System.setProperty("dchat.home", Path.of("..").toAbsolutePath().normalize().toString());
   }
 
+  /** All other tests run in English. Arabic has other digits, which must not reach SQL or URLs. */
   @Test
-  void the_demo_loses_and_duplicates_nothing() {
-    StringWriter out = new StringWriter();
-    StringWriter err = new StringWriter();
-    int code = Main.run(new PrintWriter(out), new PrintWriter(err), "demo");
-    assertThat(code).as("%s%s", out, err).isZero();
-    assertThat(out.toString())
+  void the_demo_loses_and_duplicates_nothing_in_a_foreign_locale() throws Exception {
+    Path output = folder.resolve("output");
+    List<String> command = Cli.command("demo");
+    command.add(1, "-Ddchat.home=" + System.getProperty("dchat.home"));
+    var builder =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+    // The demo's nodes inherit this.
+    builder.environment().put("JAVA_TOOL_OPTIONS", "-Duser.language=ar -Duser.country=EG");
+    Process demo = builder.start();
+    try {
+      assertThat(demo.waitFor()).as(Files.readString(output)).isZero();
+    } finally {
+      demo.destroyForcibly();
+    }
+    assertThat(Files.readString(output))
         .contains(", the leader; 2 of 3 nodes left")
         .containsPattern("node0 +has all [0-9]+ messages, each once, in order")
         .containsPattern("stream +has all [0-9]+ messages, each once, in order")
