@@ -182,8 +182,13 @@ public final class WebBrowser implements AutoCloseable {
   private void watch(Page page) {
     page.setDefaultTimeout(LONGEST_MILLIS);
     page.onPageError(errors::add);
+    // If a page never appears, its test fails before it checks the errors.
+    page.onPageError(error -> System.err.println("page error: " + error));
     page.onConsoleMessage(
         message -> {
+          if (message.type().equals("error") && message.location().contains("/web/")) {
+            System.err.println(message.location() + ": " + message.text());
+          }
           // A node that can't be reached isn't an error of the page, nor one that has just started
           // and doesn't know yet which pages belong to its chat.
           if (message.type().equals("error")
