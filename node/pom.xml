@@ -480,7 +480,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Line and branch coverage of the tests' JVM: see docs/develop/mutation-testing.md. -->
+    <!-- Line and branch coverage of the tests' JVM: see docs/develop/testing.md. -->
     <profile>
       <id>coverage</id>
       <properties>
@@ -511,7 +511,7 @@
         </plugins>
       </build>
     </profile>
-    <!-- Mutation testing with PIT: see docs/develop/mutation-testing.md. -->
+    <!-- Mutation testing with PIT: see docs/develop/testing.md. -->
     <profile>
       <id>mutation</id>
       <properties>
