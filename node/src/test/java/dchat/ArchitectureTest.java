@@ -75,7 +75,8 @@ class ArchitectureTest {
           "dchat.tls",
           "dchat.audit",
           "dchat.slack",
-          "dchat.backup");
+          "dchat.backup",
+          "dchat.io");
 
   /** The state machine and its features are one layer, because they share each transaction. */
   static final List<String> CHAT =
@@ -179,7 +180,8 @@ class ArchitectureTest {
           .resideInAPackage("dchat.storage")
           .should()
           .dependOnClassesThat(
-              resideInAPackage("dchat..").and(not(resideInAPackage("dchat.storage.."))))
+              resideInAPackage("dchat..")
+                  .and(not(resideInAnyPackage("dchat.storage..", "dchat.io"))))
           .orShould()
           .dependOnClassesThat(resideInAPackage("org.apache.pekko.."));
 
@@ -241,11 +243,16 @@ class ArchitectureTest {
   static final ArchRule what_the_client_compiles_too_needs_only_jackson =
       classes()
           .that()
-          .resideInAnyPackage("dchat.audit", "dchat.slack", "dchat.backup")
+          .resideInAnyPackage("dchat.audit", "dchat.slack", "dchat.backup", "dchat.io")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
-              "dchat.audit", "dchat.slack", "dchat.backup", "java..", "com.fasterxml.jackson..");
+              "dchat.audit",
+              "dchat.slack",
+              "dchat.backup",
+              "dchat.io",
+              "java..",
+              "com.fasterxml.jackson..");
 
   @ArchTest
   static final ArchRule a_node_without_a_provider_loads_no_library_for_it =

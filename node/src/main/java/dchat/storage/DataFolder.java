@@ -1,5 +1,6 @@
 package dchat.storage;
 
+import dchat.io.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -328,14 +329,8 @@ public final class DataFolder implements NodeData {
    * does.
    */
   static void syncDirectory(Path root) {
-    for (Path directory : List.of(root, root.getParent() == null ? root : root.getParent())) {
-      try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-        channel.force(true);
-      } catch (IOException e) {
-        // Not every file system allows this, and SQLite syncs its own files.
-        continue;
-      }
-    }
+    DurableFile.syncFolder(root);
+    Optional.ofNullable(root.getParent()).ifPresent(DurableFile::syncFolder);
   }
 
   static String reason(IOException e) {

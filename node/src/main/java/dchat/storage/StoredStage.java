@@ -1,11 +1,6 @@
 package dchat.storage;
 
-import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
+import dchat.io.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -72,9 +67,7 @@ public final class StoredStage {
   private static void write(Path folder, Optional<String> stage) throws IOException {
     Path file = folder.resolve(FILE);
     if (stage.isPresent()) {
-      Path next = folder.resolve(FILE + ".new");
-      Files.writeString(next, stage.get(), CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
-      Files.move(next, file, ATOMIC_MOVE);
+      DurableFile.replace(file, stage.get());
     } else {
       Files.deleteIfExists(file);
     }

@@ -1,5 +1,6 @@
 package dchat.storage;
 
+import dchat.io.DurableFile;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
@@ -113,11 +114,7 @@ public final class WorkFolder implements AutoCloseable {
 
   private void published() {
     isPublished = true;
-    try (FileChannel parent = FileChannel.open(target.getParent(), StandardOpenOption.READ)) {
-      parent.force(true);
-    } catch (IOException e) {
-      // Not every file system supports this.
-    }
+    DurableFile.syncFolder(target.getParent());
   }
 
   private FileChannel openLock(Path folder) throws IOException {

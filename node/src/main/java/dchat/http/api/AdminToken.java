@@ -2,6 +2,7 @@ package dchat.http.api;
 
 import com.typesafe.config.Config;
 import dchat.chat.command.Sha256;
+import dchat.io.DurableFile;
 import dchat.service.Subnet;
 import dchat.service.Tokens;
 import java.io.IOException;
@@ -12,7 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.security.MessageDigest;
 import java.util.Optional;
@@ -148,7 +148,7 @@ public final class AdminToken {
     Path file = folder.toAbsolutePath().normalize().resolve(FILE);
     try {
       if (!Files.exists(file)) {
-        create(file);
+        DurableFile.replace(file, new Tokens().next() + "\n");
       }
       return created(file)
           .orElseThrow(
@@ -160,14 +160,6 @@ public final class AdminToken {
     } catch (IOException e) {
       throw new IllegalArgumentException("can't create or read the admin token: " + e, e);
     }
-  }
-
-  /** Writes to a temporary file and renames it, so that a crash can't leave an incomplete token. */
-  private static void create(Path file) throws IOException {
-    // Temporary files are created readable only by their owner.
-    Path whole = Files.createTempFile(file.getParent(), FILE, ".new");
-    Files.writeString(whole, new Tokens().next() + "\n");
-    Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   private static Optional<AdminToken> created(Path file) throws IOException {

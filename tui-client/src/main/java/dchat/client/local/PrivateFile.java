@@ -1,18 +1,15 @@
 package dchat.client.local;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dchat.io.DurableFile.mode;
 
+import dchat.io.DurableFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /** Writes files that only their owner can read, and that are complete at every moment. */
@@ -29,22 +26,12 @@ public final class PrivateFile {
    * because the new one is on disk before it replaces the old one.
    */
   public static void write(Path file, String text) throws IOException {
-    write(file, text.getBytes(UTF_8));
+    DurableFile.replace(file, text);
   }
 
   /** Replaces the file's content in the same way. */
   public static void write(Path file, byte[] content) throws IOException {
-    Path fresh = file.resolveSibling(file.getFileName() + ".new");
-    // Left by a client that was killed here. Only the lock's owner gets to this point.
-    Files.deleteIfExists(fresh);
-    try (FileChannel channel = create(fresh)) {
-      ByteBuffer bytes = ByteBuffer.wrap(content);
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.force(true);
-    }
-    Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    DurableFile.replace(file, content, temporary -> {});
   }
 
   /** Opens the file for writing and creates it if necessary. */
@@ -72,14 +59,5 @@ public final class PrivateFile {
       case NoSuchFileException gone -> gone.getFile() + ": no such file or folder";
       default -> String.valueOf(e.getMessage());
     };
-  }
-
-  private static FileAttribute<?>[] mode(Path where, String permissions) {
-    boolean posix = where.getFileSystem().supportedFileAttributeViews().contains("posix");
-    return posix
-        ? new FileAttribute<?>[] {
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
-        }
-        : new FileAttribute<?>[0];
   }
 }

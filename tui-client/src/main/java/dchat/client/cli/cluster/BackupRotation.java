@@ -8,12 +8,12 @@ import dchat.backup.UnusableBackup;
 import dchat.client.cli.common.Answers;
 import dchat.client.cli.common.PartialFile;
 import dchat.client.local.PrivateFile;
+import dchat.io.DurableFile;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -67,11 +67,7 @@ final class BackupRotation implements AutoCloseable {
       throw new UnusableBackup(file + " already exists. Try again in a second");
     }
     download.publishAs(file);
-    try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-      names.force(true);
-    } catch (IOException e) {
-      // Not every file system supports this.
-    }
+    DurableFile.syncFolder(folder);
     return file;
   }
 
