@@ -90,6 +90,6 @@ class HttpApiDocumentTest extends HttpTest {
         examples.append("`%s`\n\n```json\n%s\n```\n\n".formatted(type, data));
       }
     }
-    page.assertSection("events", examples.toString());
+    new ManualPage("reference/api.md").assertSection("events", examples.toString());
   }
 }
