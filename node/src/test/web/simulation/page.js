@@ -5,20 +5,17 @@
 
 import { Connection } from '../api/connection.js';
 import { Nodes } from '../api/nodes.js';
-import '../api/reach.js';
+import { Reach } from '../api/reach.js';
 import { Outbox } from '../composer/outbox.js';
 import { Markers } from '../messages/markers.js';
-import '../offline/copier.js';
 import { offline } from '../offline/offline.js';
 import { requests } from '../page/requests.js';
 import { counts } from '../reading/counts.js';
-import '../reminders/announce.js';
 import { effects } from '../state/effects.js';
 import { chatOf, firstModel } from '../state/model.js';
 import { MAIN, openThread } from '../state/panes.js';
 import { Keeper } from '../storage/keeper.js';
 import { IN_THREAD, viewOf } from '../threads/replies.js';
-import '../threads/thread-effects.js';
 import { READER } from './node.js';
 import { URLS } from './network.js';
 
@@ -61,7 +58,8 @@ export class Page {
     this.markers = new Markers(nodes);
     this.keeper = new Keeper(world, profile);
     this.copy = offline(world, profile);
-    this.run = effects({ ...world, markers: this.markers, outbox: new Outbox(nodes, world.model, this.dispatch) });
+    const outbox = new Outbox(nodes, world.model, this.dispatch);
+    this.run = effects({ ...world, markers: this.markers, outbox, reach: new Reach(world) });
     this.requests = requests(world);
     this.connection = new Connection(world, () => {
       this.run({ do: 'deliver' });

@@ -5,7 +5,7 @@
  *     node simulation/run.js 17        # also prints what the page of one seed does
  */
 
-import { COPY } from '../offline/offline.js';
+import { COPY } from '../offline/copier.js';
 import { firstModel } from '../state/model.js';
 import { MAIN } from '../state/panes.js';
 import { update } from '../state/update.js';

@@ -6,7 +6,7 @@ import { accounts } from './accounts/accounts.js';
 import { Connection } from './api/connection.js';
 import { effects } from './state/effects.js';
 import { titleOf } from './accounts/directory.js';
-import { download, forget, forgetUnused, photos, prepared, upload } from './files/files.js';
+import { download, forget, forgetUnused, prepared, upload } from './files/files.js';
 import { isComposing } from './page/input.js';
 import { Keeper, UNSAVED } from './storage/keeper.js';
 import { Markers } from './messages/markers.js';
@@ -19,7 +19,12 @@ import { pushes } from './notifications/push.js';
 import { keep, onKept, recall } from './storage/storage.js';
 import { onWritten, put, read, write } from './storage/store.js';
 import { update } from './state/update.js';
-import { later, lazyActions, loadTheRest } from './page/lazy.js';
+import { endVisit } from './accounts/visits.js';
+import { Reach } from './api/reach.js';
+import { Watcher } from './cluster/watcher.js';
+import { portrait } from './files/photos.js';
+import { moderationActions } from './moderation/moderation-actions.js';
+import { roomActions } from './rooms/room-actions.js';
 import { App } from './page/view.js';
 import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
 import { GENERAL, conversationOf, keyIn } from './state/conversation.js';
@@ -35,7 +40,7 @@ import { presentKey } from './rooms/renaming.js';
 /** @import { Key } from './state/conversation.js' */
 
 // This restores the address from before the visit to the provider, so it comes first.
-const returned = location.pathname === '/sign-in' && (await import('./accounts/visits.js')).endVisit();
+const returned = location.pathname === '/sign-in' && endVisit();
 const route = routeOf(location.hash);
 const demo = readDemo();
 const kept = recall('me', null);
@@ -68,13 +73,12 @@ const world = {
   markers: new Markers(nodes),
 };
 const keeper = new Keeper(world, { read, write });
-const run = effects(world);
+const run = effects({ ...world, reach: new Reach(world) });
 const copy = offline(world, { read, put });
 // No event tells that a direct conversation has another id, but the counts do.
 world.markers.onChanged = () => run({ do: 'unread', own: true });
-const watcher = later(() => import('./cluster/watcher.js').then(({ Watcher }) => new Watcher(world)));
-let watching = false;
-const { ask, read: load, change, submit, fail } = requests(world);
+const watcher = new Watcher(world);
+const { ask, read: load, change, submit } = requests(world);
 const push = pushes(world);
 const connection = new Connection(world, (later) => {
   run({ do: 'deliver' });
@@ -161,10 +165,8 @@ function attach(pane, chat, files) {
 
 const shared = {
   ...accounts(world),
-  ...lazyActions(() => import('./rooms/room-actions.js').then(({ roomActions }) => roomActions(world)),
-    ['createRoom', 'deleteRoom', 'renameRoom', 'unarchiveRoom', 'restoreRoom', 'setRoom'], fail),
-  ...lazyActions(() => import('./moderation/moderation-actions.js').then(({ moderationActions }) => moderationActions(world)),
-    ['restrict', 'lift'], fail),
+  ...roomActions(world),
+  ...moderationActions(world),
   ...push,
   ask,
   read: load,
@@ -204,7 +206,7 @@ const shared = {
   },
   /** Gives the reader's account a picture. @param {File} file */
   async setPicture(file) {
-    const content = await photos().then(({ portrait }) => portrait(file), () => null);
+    const content = await portrait(file);
     const ready = content ? await prepared(content) : `This browser can’t read ${file.name} as a picture.`;
     if (typeof ready === 'string') return actions.set({ problem: ready });
     const { ok, reason } = await upload(nodes, ready, () => model.me?.token, () => {});
@@ -225,7 +227,7 @@ const shared = {
     setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
   },
   member: () => Boolean(model.me?.token),
-  demo: (deed) => watcher().then((loaded) => loaded.askDemo(deed)),
+  demo: (deed) => watcher.askDemo(deed),
 };
 const actions = actionsIn(MAIN);
 acceptFiles((files, pane, thread = openThread(model)) => actionsIn(thread?.covers ? threadPane(thread.id) : pane).attachHere(files));
@@ -286,12 +288,8 @@ function paint() {
   const title = model.admin ? 'Administration' : titleOf(model, conversationOf(actions.current()));
   document.title = `${calls(model) ? `(${calls(model)}) ` : hasUnread(model) ? '· ' : ''}${title} – DChat`;
   showRoute();
-  if (model.started || model.copiedAt) loadTheRest();
   showBadge(model);
-  if (watching === (model.panel === 'cluster')) return;
-  watching = !watching;
-  // If it can't be loaded, the panel can't either, and says so.
-  watcher().then((loaded) => loaded.watch(watching), () => {});
+  watcher.watch(model.panel === 'cluster');
 }
 
 setInterval(() => {

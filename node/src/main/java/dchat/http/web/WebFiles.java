@@ -40,10 +40,11 @@ final class WebFiles {
           "messages/chat.css",
           "files/files.css",
           "page/frames.css",
-          "threads/threads.css");
-
-  /** The first screen doesn't need these. They are served together as {@code admin/admin.css}. */
-  private static final List<String> ADMIN_STYLES = List.of("admin/admin.css", "admin/health.css");
+          "threads/threads.css",
+          "page/panels.css",
+          "admin/admin.css",
+          "admin/health.css",
+          "cluster/cluster.css");
 
   private static final Pattern IMPORT = Pattern.compile("(?m)^(?:import|}) .*?from '(\\.[^']+)';$");
 
@@ -104,10 +105,6 @@ final class WebFiles {
     addWithImports("app.js", ANY_IMPORT, contents);
     for (String name : OTHERS) {
       contents.put(name, read(FOLDER + name));
-    }
-    contents.put("admin/admin.css", bytes(styles(ADMIN_STYLES)));
-    for (String name : List.of("page/panels.css", "cluster/cluster.css")) {
-      contents.put(name, bytes(styles(List.of(name))));
     }
     contents.keySet().stream().sorted().map(contents::get).forEach(all::update);
     String style = styles(STYLES);

@@ -10,13 +10,13 @@
 import { keep } from '../storage/storage.js';
 import { send } from '../api/client.js';
 import { api } from '../api/calls.js';
-import { lazyActions } from '../page/lazy.js';
+import { accountActions } from './account-actions.js';
 import { requests } from '../page/requests.js';
 
 /** @param {import('../page/requests.js').World & {markers: import('../messages/markers.js').Markers, restart: () => void}} world */
 export function accounts(world) {
   const { nodes, markers, model, dispatch, restart } = world;
-  const { ask, attempt, dialog, fail, key, notify, read } = requests(world);
+  const { ask, attempt, dialog, key, notify, read } = requests(world);
 
   /** @type {Identity['become']} */
   function become(me, next = model().dialog?.next) {
@@ -27,8 +27,7 @@ export function accounts(world) {
   }
 
   return {
-    ...lazyActions(() => import('./account-actions.js').then(({ accountActions }) => accountActions(world, become)),
-      ['signIn', 'register', 'choosePassword', 'changePassword', 'deleteAccount', 'visitProvider', 'returnFromProvider', 'showCode', 'approveCode', 'changeTwoFactor', 'confirmTwoFactor'], fail),
+    ...accountActions(world, become),
 
     talkAsGuest: ({ name }) => become({ name }),
 

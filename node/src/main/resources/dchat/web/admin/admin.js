@@ -9,7 +9,6 @@
  */
 
 import { Component, h } from '../preact.js';
-import { styles } from '../page/lazy.js';
 import { Groups } from '../moderation/groups.js';
 import { Dialog } from '../page/dialog-frame.js';
 import { badge, icon } from '../page/icons.js';
@@ -64,8 +63,6 @@ const PLACES = {
 
 /** @type {Record<string, (props: any) => any>} */
 const DIALOGS = { ...PERSON_DIALOGS, ...POSTER_DIALOGS, ...WEBHOOK_DIALOGS, ...BOT_DIALOGS, ...BAN_DIALOGS };
-
-await styles('admin/admin.css');
 
 /** @extends {Component<Outer, {revision: number, secret: Secret | null}>} */
 export class Admin extends Component {

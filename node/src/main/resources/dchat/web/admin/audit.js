@@ -3,7 +3,7 @@
  * The audit log. Sign-ins are left out at first, because they would bury the changes.
  *
  * @import { Props } from './parts.js'
- * @typedef {{index: number, at: string, actor: string, action: string, target: string, reason?: string, address?: string, sentence?: string}} Entry
+ * @typedef {{index: number, at: string, actor: string, action: string, target: string, reason?: string, address?: string, sentence: string}} Entry
  */
 
 import { Component, h } from '../preact.js';
@@ -12,14 +12,10 @@ import { clean, dayWords, momentOf, timeOf } from '../messages/text.js';
 import { count } from '../rooms/questions.js';
 import { list, paged, searchField } from './parts.js';
 
-/** A node of 0.3.0 sends no sentence. @param {Entry} entry */
-const sentenceOf = ({ sentence, actor, action, target, reason }) =>
-  clean(sentence ?? [actor, action, target, reason].filter(Boolean).join(' '));
-
 /** @param {Entry} entry @param {number} now */
 function entryRow(entry, now) {
   const { index, at, actor, address } = entry;
-  const sentence = sentenceOf(entry);
+  const sentence = clean(entry.sentence);
   const words = sentence.startsWith(`${actor} `)
     ? [h('b', null, actor), sentence.slice(actor.length)]
     : sentence[0].toUpperCase() + sentence.slice(1);
@@ -40,7 +36,7 @@ export class AuditLog extends Component {
     const { signIns, search } = this.state;
     const isWanted = (/** @type {Entry} */ entry) =>
       (signIns || !/^sign-(in|out)/.test(entry.action)) &&
-      `${sentenceOf(entry)} ${entry.address ?? ''}`.toLowerCase().includes(search.toLowerCase());
+      `${clean(entry.sentence)} ${entry.address ?? ''}`.toLowerCase().includes(search.toLowerCase());
     const show = (/** @type {{entries: Entry[]}} */ { entries }) =>
       list(
         entries.filter(isWanted).map((entry) => entryRow(entry, this.props.model.now)),

@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * The calls that only the administration makes. The first screen doesn't load them.
+ * The calls that only the administration makes.
  *
  * @import { Call } from './calls.js'
  */

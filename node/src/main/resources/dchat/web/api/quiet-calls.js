@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * The calls about quiet hours and time zones. The first screen doesn't load them.
+ * The calls about quiet hours and time zones.
  *
  * @import { Call } from './calls.js'
  */

@@ -16,10 +16,6 @@ const CALM = 5000;
 /** A node that has just started may not know yet which pages belong to its chat, and one that has just failed still counts as up. */
 const ACQUAINTED = 10_000;
 
-/** The banner's text. It is here because this script isn't needed to show the chat. */
-const WHY = 'This browser reaches only one of the chat’s servers. If that one fails, you will be offline while the chat keeps running. '
-  + 'Ask the administrator. The browser probably doesn’t trust the other servers’ certificates: ';
-
 export class Reach {
   /**
    * @param {{
@@ -75,7 +71,7 @@ export class Reach {
     const hidden = up.map((/** @type {any} */ member) => new URL(member.publicUrl ?? member.http).origin)
       // Meanwhile the browser has told which ones the page may not use.
       .filter((/** @type {string} */ url) => silent.includes(url) && nodes.all.includes(url));
-    if (hidden.join() !== model().hidden.join()) this.dispatch({ type: 'set', change: { hidden, hiddenWhy: WHY } });
+    if (hidden.join() !== model().hidden.join()) this.dispatch({ type: 'set', change: { hidden } });
   }
 
   /** Returns the nodes that don't answer this page. @param {string[]} asked */

@@ -1,5 +1,5 @@
 // @ts-check
-/** The calls for single sign-on, second factors and codes, which the first screen doesn't need. */
+/** The calls for single sign-on, second factors and codes. */
 
 import { path } from './paths.js';
 

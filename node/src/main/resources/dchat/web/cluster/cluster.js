@@ -5,9 +5,6 @@ import { h } from '../preact.js';
 import { Picture, inWords } from './picture.js';
 import { RoundTrips } from './round-trips.js';
 import { timeOf } from '../messages/text.js';
-import { styles } from '../page/lazy.js';
-
-await styles('cluster/cluster.css');
 
 /** How many of the newest entries are drawn for each node. */
 const CELLS = 36;

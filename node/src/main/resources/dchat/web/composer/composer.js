@@ -8,7 +8,8 @@ import { copy, isComposing, isEnter } from '../page/input.js';
 import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
 import { Question, Statuses, askingIn } from './notes.js';
-import { later } from '../page/lazy.js';
+import { Completion } from './completion.js';
+import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
 import { MembersOnly, Welcome } from '../page/welcome.js';
 import { attachedTo, draftOf, obstacle, parse, readOnly } from './writing.js';
@@ -24,13 +25,6 @@ const GROWS = CSS.supports('field-sizing', 'content');
 /** A keyboard on the screen has no Shift Enter. */
 const isTouch = () => matchMedia('(hover: none) and (pointer: coarse)').matches;
 
-/** Once they are loaded, commands run before the next key arrives. @type {typeof import('./slash.js').run | undefined} */
-let run;
-const commands = later(async () => ({ run } = await import('./slash.js')));
-/** @type {typeof import('./completion.js').Completion | undefined} */
-let Completion;
-const completions = later(async () => ({ Completion } = await import('./completion.js')));
-
 /** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat, pane: import('../state/panes.js').Pane}} Props */
 
 /** @typedef {{problem: string}} State */
@@ -40,7 +34,7 @@ export class Composer extends Component {
   constructor() {
     super();
     /** @type {State} */ this.state = { problem: '' };
-    /** @type {import('./completion.js').Completion | undefined} */ this.completion = undefined;
+    this.completion = new Completion(this);
     /** @type {HTMLTextAreaElement | null} */ this.input = null;
     /** @type {HTMLInputElement | null} */ this.chooser = null;
     /** The text isn't an attribute, because an earlier one would replace what was typed since the last painting. */
@@ -74,7 +68,7 @@ export class Composer extends Component {
         h('button', { class: 'quiet', 'aria-label': 'Stop', onClick: () => this.leave() }, '×')),
       files.length > 0 && h(Attached, { files, actions, remove: (file) => actions.dispatch({ type: 'detach', chat: chat.key, id: file.id }) }),
       this.props.children,
-      this.completion?.view(text),
+      this.completion.view(text),
       h('textarea', {
         id: inputId(pane.id),
         rows: 1,
@@ -83,11 +77,11 @@ export class Composer extends Component {
         placeholder: label,
         'aria-label': label,
         'aria-autocomplete': 'list',
-        'aria-activedescendant': this.completion?.active(),
+        'aria-activedescendant': this.completion.active(),
         ref: this.take,
         onInput: (/** @type {any} */ event) => this.typed(event.currentTarget),
         onKeyDown: (/** @type {any} */ event) => this.key(event),
-        onBlur: () => this.completion?.close(),
+        onBlur: () => this.completion.close(),
       }),
       // If the input lost the focus, a phone would close its keyboard after each message.
       h('button', { class: 'send', 'aria-label': 'Send', onMouseDown: (/** @type {Event} */ event) => event.preventDefault(), onClick: () => this.send() },
@@ -123,11 +117,11 @@ export class Composer extends Component {
     const replaced = old.pane.visit !== pane.visit || old.model.me !== model.me || text !== draftIn(old).text;
     if (this.input && replaced && text !== this.input.value) this.input.value = text;
     if (old.pane.visit !== pane.visit || Boolean(old.model.me) !== Boolean(model.me) || (model.me?.token && !old.model.me?.token)) {
-      this.completion?.close();
+      this.completion.close();
       this.setState({ problem: '' });
       this.componentDidMount();
     } else if (old.model.drafts !== model.drafts) this.fit();
-    this.completion?.follow(old.model);
+    this.completion.follow(old.model);
   }
 
   fit() {
@@ -152,13 +146,7 @@ export class Composer extends Component {
     }
     actions.dispatch({ type: 'draft', chat: chat.key, text });
     this.setState({ problem: '' });
-    if (Completion) return this.helper()?.suggest(input);
-    // Writing works without suggestions, too.
-    completions().then(() => this.helper()?.suggest(input), () => {});
-  }
-
-  helper() {
-    return (this.completion ??= Completion && new Completion(this));
+    this.completion.suggest(input);
   }
 
   /** @param {KeyboardEvent & {currentTarget: HTMLTextAreaElement}} event */
@@ -166,11 +154,11 @@ export class Composer extends Component {
     if (isComposing(event)) return;
     const input = event.currentTarget;
     const asking = askingIn(this.props.model, this.props.pane);
-    if (this.helper()?.takes(event, input)) {
+    if (this.completion.takes(event, input)) {
       event.preventDefault();
     } else if (isEnter(event)) {
       // A tablet with keys sends with Ctrl Enter.
-      const addsLine = isTouch() ? !event.ctrlKey && !event.metaKey : this.completion?.isInCode(input) && !event.altKey && !event.ctrlKey;
+      const addsLine = isTouch() ? !event.ctrlKey && !event.metaKey : this.completion.isInCode(input) && !event.altKey && !event.ctrlKey;
       if (event.shiftKey || addsLine) return;
       event.preventDefault();
       if (!isTouch() && (event.altKey || event.ctrlKey)) {
@@ -227,7 +215,7 @@ export class Composer extends Component {
   send() {
     const { model, actions, chat } = this.props;
     if (!this.input) return;
-    this.completion?.close();
+    this.completion.close();
     const attaching = actions.attaching();
     if (attaching) {
       attaching.then(() => this.sendFrom(chat.key, whoOf(model.me)));
@@ -245,10 +233,7 @@ export class Composer extends Component {
     }
     const say = (/** @type {string} */ text) => actions.send(chat.key, text, whoOf(model.me));
     if ('text' in command) say(command.text);
-    else if (!run) {
-      commands().then(() => this.input && this.ready(this.input.value) === typed && this.send(), () => this.setState({ problem: 'Commands couldn’t be loaded. Reload the page.' }));
-      return;
-    } else {
+    else {
       const problem = files.length ? 'A command can’t have files. Remove them, or begin with two slashes to send this as text.' : run(command, model, { ...actions, say }, this.props.pane);
       this.setState({ problem });
       if (problem) return;
@@ -269,8 +254,7 @@ export class Composer extends Component {
 
   /** Returns a text as it is sent. @param {string} text */
   ready(text) {
-    const trimmed = text.replace(/^\n+|\s+$/g, '');
-    return this.completion?.finished(trimmed) ?? trimmed;
+    return this.completion.finished(text.replace(/^\n+|\s+$/g, ''));
   }
 }
 

@@ -1,6 +1,7 @@
 // @ts-check
 /** Emoji and their names, which are loaded when somebody first needs them. */
 
+import { pageVersion } from '../page/version.js';
 import { keep, recall } from '../storage/storage.js';
 import { REACTIONS } from '../messages/deeds.js';
 import { pastedIn } from '../messages/pasted.js';
@@ -40,8 +41,7 @@ export function read(text) {
 
 /** Returns all emoji, or only the usual reactions if no node answers. @returns {Promise<Emoji[]>} */
 export function emojis() {
-  const version = import.meta.url.split('/').at(-3);
-  return (loading ??= fetch(`/web/emoji.txt?${version}`, { signal: AbortSignal.timeout(30_000) })
+  return (loading ??= fetch(`/web/emoji.txt?${pageVersion()}`, { signal: AbortSignal.timeout(30_000) })
     .then((answer) => (answer.ok ? answer.text() : Promise.reject(answer.status)))
     .then(read)
     .catch(() => {

@@ -3,12 +3,10 @@
 
 import { paceOf, pause } from '../api/nodes.js';
 import { MOST_STORED, newId } from '../composer/outbox.js';
-import { later } from '../page/lazy.js';
+import { drawn } from './photos.js';
 import { read, write } from '../storage/store.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, localOutcome, sendOnce, sendTo } from '../api/client.js';
-
-export const photos = later(() => import('./photos.js'));
 
 /**
  * @typedef {object} SharedFile
@@ -64,7 +62,7 @@ export async function prepared(file) {
   }
   if (!file.size) return `${file.name} is empty.`;
   const id = newId(Date.now());
-  const ready = await photos().then(({ drawn }) => drawn(file)).catch(() => null);
+  const ready = await drawn(file).catch(() => null);
   if (!ready) return `${file.name} can’t be checked for location data. To send it as it is, pack it into an archive.`;
   const { content, name, width, height } = ready;
   remember(id, content);

@@ -1,7 +1,7 @@
 // @ts-check
 /** Notifications for this device while the chat is closed: subscribes the browser, and lets the nodes know. */
 
-import { later } from '../page/lazy.js';
+import { renew } from './subscription.js';
 import { newId } from '../composer/outbox.js';
 import { keep, recall } from '../storage/storage.js';
 import { send } from '../api/client.js';
@@ -31,8 +31,6 @@ export const isSilent = () => Boolean(chosen().off);
  */
 export function pushes({ nodes, model, dispatch }) {
   /** @type {any} */ let waiting = 0;
-  const subscribing = later(() => import('./subscription.js'));
-  const renew = async (choice = chosen()) => (await subscribing()).renew(nodes, model(), choice);
 
   /** Whoever uses this browser next must not get the notifications. */
   async function leave() {
@@ -51,7 +49,7 @@ export function pushes({ nodes, model, dispatch }) {
         leave().catch(() => {});
       } else if (now.started && (!before.started || before.muted !== now.muted)) {
         clearTimeout(waiting);
-        waiting = setTimeout(() => renew().catch(() => {}), SOON);
+        waiting = setTimeout(() => renew(nodes, model(), chosen()).catch(() => {}), SOON);
       }
     },
 
@@ -60,7 +58,7 @@ export function pushes({ nodes, model, dispatch }) {
       if ((await Notification.requestPermission()) === 'granted') {
         const choice = me?.token ? { who: me.name } : null;
         // The dialog shows what is kept, so nothing is kept before the nodes have answered.
-        const problem = await renew(choice ?? {}).catch(() => 'This browser can only notify you while the chat is open.');
+        const problem = await renew(nodes, model(), choice ?? {}).catch(() => 'This browser can only notify you while the chat is open.');
         if (problem || !choice) keep('push', choice);
         if (problem) dispatch({ type: 'set', change: { problem } });
       }

@@ -16,8 +16,9 @@ import { isInRoom } from '../state/lines.js';
 import { inLines, pageReader } from '../state/pages.js';
 import { recall } from '../storage/storage.js';
 import { MAX_LINES, advanced, bounded, copied, copyOf, ownerOf } from './copy.js';
-import { COPY } from './offline.js';
 import { updateOffline, withCopy } from './reading.js';
+
+export const COPY = ['copy'];
 
 /** Between two reads, so that they slow down neither the page nor the nodes. */
 const PACE = 500;

@@ -9,6 +9,7 @@ import { TWO_FACTOR_DIALOGS } from '../accounts/two-factor-dialogs.js';
 import { form } from './forms.js';
 import { GROUP_DIALOGS } from '../moderation/groups.js';
 import { Dialog } from './dialog-frame.js';
+import { Switcher } from './switcher.js';
 import { Help } from './help.js';
 import { MESSAGE_DIALOGS } from '../messages/message-dialogs.js';
 import { PERSON_DIALOG } from '../accounts/people.js';
@@ -18,7 +19,7 @@ import { DIRECTORY_DIALOG } from '../rooms/directory-dialog.js';
 import { NOTIFICATION_DIALOGS } from '../notifications/notification-dialogs.js';
 import { DIRECT_DIALOGS } from '../direct/direct-dialogs.js';
 
-/** @type {Record<string, (props: any) => any>} */
+/** @type {Record<string, import('../preact.js').ComponentType<any>>} */
 const KINDS = {
   ...ACCOUNT_DIALOGS,
   ...CODE_DIALOGS,
@@ -35,6 +36,7 @@ const KINDS = {
   confirm: ({ actions, question: { title, words, done }, call, stale = [], change = {}, ...state }) =>
     form({ title, done, careful: true, submit: async () => (await actions.submit(call, ...stale)).ok && actions.set(change), ...state }, h('p', null, words)),
   help: Help,
+  switch: Switcher,
 };
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */

@@ -1,5 +1,5 @@
 // @ts-check
-/** Keys, typed fields and the clipboard. Unlike `forms.js`, this is part of the first screen. */
+/** Keys, typed fields and the clipboard. */
 
 export const NAME_HINT = 'Letters, digits and _ . - without spaces';
 

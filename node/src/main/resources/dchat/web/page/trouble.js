@@ -3,11 +3,12 @@
 
 import { h } from '../preact.js';
 import { copy } from './input.js';
-import { lazy } from './lazy.js';
+import { OfflineNote } from '../offline/note.js';
 import { showsCluster } from '../state/model.js';
 import { PROXY_LOGIN } from '../api/nodes.js';
 
-const OfflineNote = lazy(() => import('../offline/note.js'), 'OfflineNote');
+const ONE_SERVER = 'This browser reaches only one of the chat’s servers. If that one fails, you will be offline while the chat keeps running. '
+  + 'Ask the administrator. The browser probably doesn’t trust the other servers’ certificates: ';
 
 /** An election takes less than a second, so only longer interruptions are explained. */
 export const PATIENCE = 3000;
@@ -17,7 +18,7 @@ export function Trouble({ model, actions }) {
   return h('div', { role: 'status', class: 'troubles' },
     model.proxyLogin ? h('p', { class: 'trouble' }, PROXY_LOGIN) : h(model.copiedAt ? OfflineNote : Outage, { model }),
     model.hidden.length > 0 && !model.hiddenSeen && model.link.phase !== 'offline' && h('p', { class: 'trouble note' },
-      h('span', null, model.hiddenWhy, links(model.hidden)),
+      h('span', null, ONE_SERVER, links(model.hidden)),
       dismiss(() => actions.set({ hiddenSeen: true }))),
     model.problem && !model.dialog && h('p', { class: 'trouble' }, h('span', null, model.problem), dismiss(() => actions.set({ problem: '' }))),
     model.notice && h('p', { class: 'trouble note' }, h('span', null, model.notice), dismiss(() => actions.set({ notice: '' }))));

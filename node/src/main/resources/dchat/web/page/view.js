@@ -6,9 +6,15 @@ import { Composer } from '../composer/composer.js';
 import { titleOf } from '../accounts/directory.js';
 import { calls, chatOf, hasUnread, isModerator, mentionsInAll, showsCluster } from '../state/model.js';
 import { badge, icon } from './icons.js';
-import { Dialog } from './dialog-frame.js';
-import { Switcher } from './switcher.js';
-import { lazy } from './lazy.js';
+import { Dialogs } from './dialogs.js';
+import { Admin } from '../admin/admin.js';
+import { ThreadPane } from '../threads/thread-pane.js';
+import { ActivityPanel } from '../activity/activity-panel.js';
+import { ThreadsPanel } from '../threads/threads-panel.js';
+import { PeoplePanel, PinsPanel } from './panels.js';
+import { SearchPanel } from '../search/search-panel.js';
+import { SavedPanel } from '../messages/saved-panel.js';
+import { ClusterPage } from '../cluster/cluster.js';
 import { NotificationOffer } from '../notifications/offer.js';
 import { Sidebar } from '../rooms/sidebar.js';
 import { JoinBar, Newcomer } from './welcome.js';
@@ -18,19 +24,15 @@ import { isComposing } from './input.js';
 import { MAIN, inputId, openThread } from '../state/panes.js';
 import { conversationOf, isGroup, isNotes } from '../state/conversation.js';
 
-const Dialogs = lazy(() => import('./dialogs.js'), 'Dialogs');
-const Admin = lazy(() => import('../admin/admin.js'), 'Admin');
-const ThreadPane = lazy(() => import('../threads/thread-pane.js'), 'ThreadPane');
-
 /** @type {Record<string, [string, any]>} */
 const PANELS = {
-  activity: ['Activity', lazy(() => import('../activity/activity-panel.js'), 'ActivityPanel')],
-  threads: ['Threads', lazy(() => import('../threads/threads-panel.js'), 'ThreadsPanel')],
-  people: ['People', lazy(() => import('./panels.js'), 'PeoplePanel')],
-  search: ['Search', lazy(() => import('../search/search-panel.js'), 'SearchPanel')],
-  pins: ['Pinned', lazy(() => import('./panels.js'), 'PinsPanel')],
-  saved: ['Saved', lazy(() => import('../messages/saved-panel.js'), 'SavedPanel')],
-  cluster: ['Cluster', lazy(() => import('../cluster/cluster.js'), 'ClusterPage')],
+  activity: ['Activity', ActivityPanel],
+  threads: ['Threads', ThreadsPanel],
+  people: ['People', PeoplePanel],
+  search: ['Search', SearchPanel],
+  pins: ['Pinned', PinsPanel],
+  saved: ['Saved', SavedPanel],
+  cluster: ['Cluster', ClusterPage],
 };
 
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
@@ -53,10 +55,7 @@ export function App({ model, actions }) {
         h('h2', null, title),
         h('button', { class: 'quiet', 'aria-label': 'Close', onClick: () => actions.set({ panel: null }) }, '×')),
       h(Panel, { model, actions })),
-    // People type right after Ctrl K. While its script was loading, that would go into a message.
-    model.dialog?.kind === 'switch'
-      ? h(Dialog, { actions, problem: model.problem }, h(Switcher, { model, actions }))
-      : model.dialog && h(Dialogs, { model, actions }));
+    model.dialog && h(Dialogs, { model, actions }));
 }
 
 /** Always there, so that a thread leaves the page only after the timeline has noted its position. */

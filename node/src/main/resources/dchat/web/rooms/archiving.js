@@ -17,9 +17,8 @@ import { followRenames } from './renaming.js';
 
 export const ARCHIVED = api.rooms({ archived: true });
 
-/** Returns the archived rooms that were read last. A node of 0.3.0 lists all rooms instead. @param {Model} model @returns {any[]} */
-export const archivedRooms = (model) =>
-  (model.data[ARCHIVED.path]?.rooms ?? []).filter((/** @type {any} */ room) => room.archived);
+/** Returns the archived rooms that were read last. @param {Model} model @returns {any[]} */
+export const archivedRooms = (model) => model.data[ARCHIVED.path]?.rooms ?? [];
 
 /** @param {Model} model @param {Key} key @param {boolean} archived @returns {Model} */
 export function withArchived(model, key, archived) {

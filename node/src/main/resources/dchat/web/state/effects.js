@@ -11,7 +11,8 @@ import { missingStart } from '../reading/screen.js';
 import { conversationOf } from './conversation.js';
 import { MAIN, inputId, openThread, panesOn } from './panes.js';
 import { PAGE, inLines, pageReader } from './pages.js';
-import { later } from '../page/lazy.js';
+import { announce } from '../reminders/announce.js';
+import { threadEffects } from '../threads/thread-effects.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, sendOnce, sessionClient } from '../api/client.js';
 /** @import { Key } from './conversation.js' */
@@ -28,13 +29,14 @@ const NAMES_PAUSE = 5000;
  *   nodes: import('../api/nodes.js').Nodes,
  *   outbox: import('../composer/outbox.js').Outbox,
  *   markers: import('../messages/markers.js').Markers,
+ *   reach: import('../api/reach.js').Reach,
  *   model: () => import('./model.js').Model,
  *   dispatch: import('../page/requests.js').World['dispatch'],
  *   restart: () => void,
  * }} world
  * @returns {(command: import('./update.js').Command) => void}
  */
-export function effects({ nodes, outbox, markers, model, dispatch, restart }) {
+export function effects({ nodes, outbox, markers, reach, model, dispatch, restart }) {
   /** @param {object} change */
   const set = (change) => dispatch({ type: 'set', change });
   const token = () => model().me?.token;
@@ -60,9 +62,7 @@ export function effects({ nodes, outbox, markers, model, dispatch, restart }) {
 
   /** @param {Key} chat @param {{before?: number, after?: number}} range */
   async function page(chat, range) {
-    let answer = await readPage(api.messages(chat, { limit: PAGE, ...range, threads: 'collapsed' }));
-    // A node of 0.3.0 refuses that parameter.
-    if (answer?.status === 400) answer = await readPage(api.messages(chat, { limit: PAGE, ...range }));
+    const answer = await readPage(api.messages(chat, { limit: PAGE, ...range, threads: 'collapsed' }));
     if (!answer) return null;
     if (answer.ok) return { ...answer.data, since: answer.since };
     dispatch({ type: 'page-failed', chat, gone: answer.status === 404, reason: answer.reason, since: answer.since });
@@ -71,24 +71,15 @@ export function effects({ nodes, outbox, markers, model, dispatch, restart }) {
     return null;
   }
 
-  const reach = later(() => import('../api/reach.js').then(({ Reach }) => new Reach({ nodes, model, dispatch })));
-  const threads = later(() => import('../threads/thread-effects.js').then(({ threadEffects }) => threadEffects({ nodes, model, dispatch })));
-  const reminders = later(() => import('../reminders/announce.js'));
-  /** If the script can't be loaded, the thread's pane can't either, and says so. @param {any} command */
-  const inThread = (command) => threads().then((loaded) => loaded[command.do](command), () => {});
-
   /** @type {Record<string, (command: any) => void>} */
   const commands = {
     ...readingEffects({ nodes, markers, model, dispatch }, spread),
-
-    replies: inThread,
-    follow: inThread,
-    'find-quoted': inThread,
+    ...threadEffects({ nodes, model, dispatch }),
 
     async open({ chat }) {
       keep('current', { chat: model().panes[MAIN].chat, who: whoOf(model().me) });
       if (model().copiedAt) return;
-      if (openThread(model())) inThread({ do: 'replies' });
+      if (openThread(model())) commands.replies({});
       const known = model().chats[chat];
       const isBehind = known?.live === false && panesOn(model(), chat).some((pane) => pane.atEnd);
       const start = known?.gone ? undefined : missingStart(model(), chat);
@@ -159,7 +150,7 @@ export function effects({ nodes, outbox, markers, model, dispatch, restart }) {
     'know-nodes'({ nodes: urls, named = false }) {
       nodes.named = named;
       if (nodes.learn(urls)) keep('nodes', urls);
-      reach().then((loaded) => loaded.learned(urls), () => {});
+      reach.learned(urls);
     },
     'find-ready-node': () => nodes.moveToReady(),
     'know-cluster': ({ id }) => id && keep('cluster', id),
@@ -181,7 +172,7 @@ export function effects({ nodes, outbox, markers, model, dispatch, restart }) {
     },
     focus: ({ pane }) => queueMicrotask(() => document.getElementById(inputId(pane))?.focus()),
 
-    remind: (event) => reminders().then(({ announce }) => announce(event, { model, ask: get, notice: (notice) => set({ notice }), notify: commands.notify }), () => {}),
+    remind: (event) => announce(event, { model, ask: get, notice: (notice) => set({ notice }), notify: commands.notify }),
     notify: notifier((chat, line) => dispatch(line.thread ? { type: 'link', index: line.index } : { type: 'open', chat, line })),
   };
 

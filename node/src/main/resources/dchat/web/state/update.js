@@ -24,7 +24,7 @@ import { withOpened } from '../threads/threads.js';
  * @typedef {Record<string, (model: Model, message: any) => Model | Result>} Handlers
  */
 
-/** @param {Model} model @param {Message} message @param {Handlers} [own] those of a part that is loaded later, which come first @returns {Result} */
+/** @param {Model} model @param {Message} message @param {Handlers} [own] those of a thread's pane, which come first @returns {Result} */
 export function update(model, message, own) {
   const result = (own?.[message.type] ?? HANDLERS[message.type])(model, { pane: MAIN, ...message, chat: message.chat && presentKey(model, message.chat) });
   return Array.isArray(result) ? result : [result, []];

@@ -1,7 +1,7 @@
 // @ts-check
 /**
  * What the page knows about threads, open or not: their summaries, and which are followed and new. Pure. The rules of
- * the open thread are in replies.js, which the first screen doesn't need.
+ * the open thread are in replies.js.
  *
  * @typedef {object} Summary      a root's line, as nodes state it
  * @prop {number} [replies]

@@ -48,23 +48,6 @@ class WebFilesTest {
     }
   }
 
-  @Test
-  void the_page_preloads_only_what_the_first_screen_needs() {
-    assertThat(textOf(WebFiles.load(), "/"))
-        .contains("/preact.js", "/messages/row.js", "/composer/composer.js")
-        .doesNotContain("/page/dialogs.js", "/admin/", "/cluster/cluster.js")
-        .doesNotContain("/composer/completion.js", "/emoji/", ".emoji-picker li");
-  }
-
-  @Test
-  void the_styles_of_the_administration_are_served_apart_from_the_page() {
-    WebFiles served = WebFiles.load();
-    String path = "/web/" + served.version() + "/admin/admin.css";
-    assertThat(textOf(served, path)).contains(".admin .sheet");
-    assertThat(textOf(served, "/worker.js")).contains(path);
-    assertThat(textOf(served, "/")).doesNotContain(".admin .sheet");
-  }
-
   private static String textOf(WebFiles served, String path) {
     return new String(served.find(path).orElseThrow().plain(), StandardCharsets.UTF_8);
   }
