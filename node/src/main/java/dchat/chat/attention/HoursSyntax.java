@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 public final class HoursSyntax {
   private static final int MAX_RULES = 21;
   private static final int WEEKEND = 0b110_0000;
-  private static final String EXAMPLE = " Example: mon-fri 22:00-7:00; sat-sun all day";
+  private static final String EXAMPLE = " Example: daily 18:00-9:00; sat-sun all day";
   private static final String TIME = "\\d{1,2}(?:[:.]?\\d\\d)?(?:am|pm)?";
   private static final Pattern TIMES = Pattern.compile("all-?day|(" + TIME + ")-(" + TIME + ")");
 

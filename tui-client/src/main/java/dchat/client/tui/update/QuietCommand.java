@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
 /** {@code /quiet}. The node reads the hours and the zone, and says what it has understood. */
 final class QuietCommand {
   private static final String USAGE =
-      "/quiet mon-fri 22:00-7:00; sat-sun all day sets them, /quiet off removes them. Also: /quiet"
+      "/quiet daily 18:00-9:00; sat-sun all day sets them, /quiet off removes them. Also: /quiet"
           + " allow ROOM, /quiet deny ROOM, /quiet zone Europe/Berlin";
 
   private QuietCommand() {}
@@ -48,8 +48,14 @@ final class QuietCommand {
   private static Step show(Model model, QuietHours stored) {
     String rooms = stored.rooms().stream().map(one -> "#" + one.room()).collect(joining(", "));
     String state = describe(stored.timeZone(), stored.hours());
-    return Step.of(
-        model.note(rooms.isEmpty() ? state : state + "; breaking through: " + rooms).note(USAGE));
+    Model told = model.note(rooms.isEmpty() ? state : state + "; breaking through: " + rooms);
+    return Step.of(Actions.show(told, notified(stored)).note(USAGE));
+  }
+
+  private static List<String> notified(QuietHours stored) {
+    return stored.hours().isEmpty()
+        ? List.of()
+        : List.of("you are notified: " + stored.notifiedTimes());
   }
 
   private static Step hours(Model model, QuietHours stored, String typed) {
@@ -76,11 +82,12 @@ final class QuietCommand {
   }
 
   private static Step store(Model model, String zone, String hours) {
-    return Actions.ask(
+    var times =
+        new ApiAction<>(AttentionCalls.unread(), reply -> notified(QuietHours.in(reply.body())));
+    return Actions.send(
         model,
-        new ApiAction<>(
-            ProfileCalls.setQuietHours(zone, hours),
-            stored -> List.of(describe(stored.timeZone(), stored.hours()))));
+        ProfileCalls.setQuietHours(zone, hours),
+        (m, stored) -> Actions.mention(m.note(describe(stored.timeZone(), stored.hours())), times));
   }
 
   private static String describe(String zone, String hours) {

@@ -110,6 +110,17 @@ class QuietHoursTest {
   }
 
   @Test
+  void setting_hours_shows_when_notifications_arrive() {
+    ann.connect();
+    stored("/quiet fri 22-7", Json.object());
+    answer(lastQuery(), fridayNight());
+    answer(lastQuery(), Json.object().set("quietHours", fridayNight()));
+
+    assertThat(c.screen())
+        .contains("notified: mon tue wed thu sun all day; fri 00:00-22:00;", "07:00-24:00");
+  }
+
+  @Test
   void rooms_are_chosen_by_name_or_by_being_open() {
     ann.connect().changes.clear();
     ann.enter("/quiet allow #alerts").enter("/quiet deny").enter("/quiet allow @bob");
