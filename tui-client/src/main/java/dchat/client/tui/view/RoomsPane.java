@@ -54,13 +54,15 @@ final class RoomsPane {
     }
     canvas.putBefore(layout.top(), end, "[+] [-]", Tone.QUIET);
     if (shown.size() < all.size()) {
-      int waiting = all.stream().filter(id -> !shown.contains(id)).mapToInt(listing::badge).sum();
+      List<ConversationId> hidden = all.stream().filter(id -> !shown.contains(id)).toList();
+      int waiting = hidden.stream().mapToInt(listing::badge).sum();
+      long unread = hidden.stream().filter(listing::isUnread).count();
       String more =
           " +"
-              + (all.size() - shown.size())
-              + " more"
+              + (unread > 0 ? unread + " unread" : hidden.size() + " more")
               + (waiting > 0 ? " " + badge(waiting) : ": Tab");
-      canvas.put(row, 0, end, more, waiting > 0 ? Tone.MENTION : Tone.QUIET);
+      canvas.put(
+          row, 0, end, more, waiting > 0 ? Tone.MENTION : unread > 0 ? Tone.HEADING : Tone.QUIET);
     }
   }
 

@@ -110,7 +110,8 @@ class OwnRoomsTest {
         .containsPattern("#room-49 +1!")
         .containsPattern("@zoe +2!")
         .containsPattern("#room-10\n")
-        .containsSubsequence("STARRED", "#room-40", "ROOMS", "DIRECT", "more: Tab");
+        .containsSubsequence("STARRED", "#room-40", "ROOMS", "DIRECT")
+        .containsPattern("\\+\\d+ unread: Tab");
     assertThat(busy.c.statusLine()).containsPattern("act: #room-49 1! @zoe 2! #room-40 .*\\+\\d+ ");
     busy.c.send(new Msg.Resized(40, 8)).stream(
         new StreamEvent.Offline(List.of(), Duration.ofSeconds(4)));
