@@ -3261,7 +3261,7 @@ components:
       properties:
         index: {type: integer, format: int64}
         timeZone: {type: string}
-        hours: {type: string, description: "such as `mon-fri 22:00-07:00; sat-sun all day`"}
+        hours: {type: string, description: "such as `daily 18:00-09:00; sat-sun all day`"}
     QuietHours:
       type: object
       required: [timeZone, hours, periods, rooms]
@@ -3828,7 +3828,7 @@ components:
             properties:
               typed: {type: string, description: "the name as it stands in the text, without its `@`"}
               accounts: {type: array, items: {type: string}, description: up to three accounts that may be meant}
-        confirm: {type: boolean, description: "whether to ask the sender: it reaches more than 20 people, or somebody is unreachable or misnamed"}
+        confirm: {type: boolean, description: "whether to warn the sender: it reaches more than 20 people, or somebody is unreachable or misnamed"}
     Activity:
       type: object
       required: [items, more, unread]

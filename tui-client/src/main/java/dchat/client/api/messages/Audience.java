@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param unreachable the people it names who can't read the conversation
  * @param misnamed display names after an {@code @}, which are no mentions
- * @param confirm whether the sender should be asked first
+ * @param confirm whether there is anything to tell the sender
  */
 public record Audience(
     int notified, List<String> unreachable, Optional<List<Misnamed>> misnamed, boolean confirm) {

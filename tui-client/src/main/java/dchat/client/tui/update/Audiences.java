@@ -23,8 +23,9 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Asks the sender before a message or an edit notifies many people, or names somebody whom it won't
- * reach. Meanwhile it waits in the outbox, so it is stored and later messages don't overtake it.
+ * Asks the sender before a message or an edit notifies many people. Meanwhile it waits in the
+ * outbox, so it is stored and later messages don't overtake it. A mention that won't reach its
+ * person only causes a warning.
  */
 final class Audiences {
   /** Longer than the request tries to get an answer. */
@@ -33,7 +34,7 @@ final class Audiences {
   /** A question waits for a pause, so that it doesn't take keys that belong to the next message. */
   private static final Duration TYPING_PAUSE = Duration.ofSeconds(1);
 
-  /** Nodes ask for confirmation above this number of people. */
+  /** The sender is asked above this number of people. */
   private static final int FEW = 20;
 
   private static final Set<String> WHOLE_ROOM = Set.of("@here", "@channel", "@all", "@everyone");
@@ -83,27 +84,37 @@ final class Audiences {
     Optional<String> warning =
         audience.isPresent() ? warning(command, audience.get()) : guess(command);
     Review next = warning.isPresent() ? Review.QUESTION : Review.DONE;
+    Model warned = warnOfUnreached(model, command, audience.orElse(Audience.NOBODY));
     return Step.of(
-        change(model, id, p -> p.review(next).delayed(warning.orElse(""), Instant.EPOCH)));
+        change(warned, id, p -> p.review(next).delayed(warning.orElse(""), Instant.EPOCH)));
   }
 
   private static Optional<String> warning(Command command, Audience audience) {
-    String where = command.conversation().label();
+    return audience.notified() > FEW
+        ? Optional.of(
+            "notifies "
+                + Formats.count(audience.notified(), "person", "people")
+                + " in "
+                + command.conversation().label())
+        : Optional.empty();
+  }
+
+  private static Model warnOfUnreached(Model model, Command command, Audience audience) {
     List<String> parts = new ArrayList<>();
-    for (Audience.Misnamed name : audience.misnamed().orElse(List.of())) {
-      parts.add(
-          Sanitizer.text(
-              "to notify " + name.typed() + ", write @" + String.join(" or @", name.accounts())));
-    }
-    if (audience.notified() > FEW || parts.isEmpty() && audience.unreachable().isEmpty()) {
-      parts.add(
-          "notifies " + Formats.count(audience.notified(), "person", "people") + " in " + where);
-    }
     if (!audience.unreachable().isEmpty()) {
-      String place = command.conversation().isDirect() ? "these direct messages" : where;
-      parts.add(String.join(", ", audience.unreachable()) + " can't read " + place);
+      String where =
+          (command.conversation().isDirect() ? "your messages to " : "")
+              + command.conversation().label();
+      parts.add(
+          String.join(", ", audience.unreachable())
+              + " can't read "
+              + where
+              + " and won't be notified");
     }
-    return Optional.of(String.join("; ", parts)).filter(words -> audience.confirm());
+    for (Audience.Misnamed name : audience.misnamed().orElse(List.of())) {
+      parts.add("to notify " + name.typed() + ", write @" + String.join(" or @", name.accounts()));
+    }
+    return parts.isEmpty() ? model : model.warning(Sanitizer.line(String.join("; ", parts)));
   }
 
   private static Optional<String> guess(Command command) {

@@ -42,21 +42,29 @@ class AudiencesTest {
   }
 
   @Test
-  void a_display_name_that_is_no_mention_is_asked_about() {
+  void a_display_name_that_is_no_mention_is_sent_with_a_hint() {
     c.enter("@Dana look");
     var dana = new Audience.Misnamed("Dana", List.of("dlevi", "dm"));
     assertThat(reaches(new Audience(0, List.of(), Optional.of(List.of(dana)), true)).screen())
-        .contains("to notify Dana, write @dlevi or @dm. Send? y/n");
-    assertThat(c.sent()).isEmpty();
+        .contains("to notify Dana, write @dlevi or @dm");
+    assertThat(c.sent()).containsExactly("id-1");
+  }
+
+  @Test
+  void a_mention_of_somebody_who_cannot_read_it_is_sent_with_a_warning() {
+    c.enter("can you ask @dana for the key?").enter("it is urgent");
+    reaches(new Audience(20, List.of("dana"), true)).answered("id-1", Examples.committed(9, false));
+    assertThat(c.sent()).containsExactly("id-1", "id-2");
+    assertThat(c.screen()).contains("dana can't read #general and won't be notified");
   }
 
   @Test
   void a_refused_message_can_be_edited() {
-    c.enter("ask @bob");
-    assertThat(reaches(new Audience(0, List.of("bob"), true)).screen())
-        .contains("bob can't read #general. Send? y/n");
+    c.enter("@here ask @bob");
+    assertThat(reaches(new Audience(21, List.of("bob"), true)).screen())
+        .contains("bob can't read #general", "notifies 21 people in #general. Send? y/n");
     assertThat(c.press(Key.Name.ESCAPE).pass(Duration.ofMinutes(1)).sent()).isEmpty();
-    assertThat(c.enter("/edit").model.pane().editor().text()).isEqualTo("ask @bob");
+    assertThat(c.enter("/edit").model.pane().editor().text()).isEqualTo("@here ask @bob");
   }
 
   @Test
@@ -76,8 +84,8 @@ class AudiencesTest {
 
   @Test
   void a_slow_answer_is_awaited() {
-    assertThat(c.enter("ask @bob").pass(Duration.ofSeconds(7)).sent()).isEmpty();
-    assertThat(reaches(new Audience(0, List.of("bob"), true)).screen()).contains("Send? y/n");
+    assertThat(c.enter("ask @staff").pass(Duration.ofSeconds(7)).sent()).isEmpty();
+    assertThat(reaches(MANY).screen()).contains("Send? y/n");
   }
 
   @Test
