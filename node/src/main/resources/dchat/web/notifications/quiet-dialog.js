@@ -5,16 +5,18 @@
  * @import { Model } from '../state/model.js'
  */
 
+import { api } from '../api/calls.js';
 import { quietApi } from '../api/quiet-calls.js';
 import { Quietly, field, form } from '../page/forms.js';
 import { Component, h } from '../preact.js';
 import { presentKey } from '../rooms/renaming.js';
 import { roomKey } from '../state/conversation.js';
+import { ScheduleFields } from './schedule-fields.js';
+import { quietText, windowsOf, windowsWords } from './schedule.js';
 
 /** @typedef {{model: Model, actions: any, typed?: string, here?: string, problem?: string, busy?: boolean}} Props */
 /** @typedef {{zone: string, hours: string, rooms: string[], problem?: string}} Proposal */
-
-const EXAMPLES = ['22:00-7:00', 'mon-fri 18:00-9:00; sat-sun all day', 'sun-thu 10pm-7am; fri-sat 11pm-9am'];
+/** @typedef {Proposal & {windows: import('./schedule.js').TimeWindow[] | null}} State */
 
 const deviceZone = () => Intl.DateTimeFormat().resolvedOptions().timeZone;
 
@@ -62,13 +64,20 @@ const suggestions = (id, values) =>
     values.map((value) => h('option', { key: value, value })),
   );
 
-/** @extends {Component<Props, Proposal>} */
+/** @extends {Component<Props, State>} */
 export class QuietDialog extends Component {
   before = storedRooms(this.props.model);
-  state = proposal(this.props.model, this.props.typed, this.props.here);
+  proposed = proposal(this.props.model, this.props.typed, this.props.here);
+  /** Only a node can read what follows /quiet, so that stays a text. */
+  isTyped = Boolean(this.proposed.hours) && this.proposed.hours !== this.props.model.quietHours?.hours;
+  /** @type {State} */
+  state = {
+    ...this.proposed,
+    windows: this.proposed.hours ? windowsOf(this.props.model.quietHours?.periods ?? []) : null,
+  };
 
-  /** @param {{zone: string, hours: string}} given */
-  async save({ zone, hours }) {
+  /** @param {{zone: string, hours?: string}} given */
+  async save({ zone, hours = this.state.hours }) {
     const { actions } = this.props;
     const { rooms } = this.state;
     const { ok, data } = await actions.submit(quietApi.set(zone.trim(), hours.trim()));
@@ -77,12 +86,13 @@ export class QuietDialog extends Component {
       if (this.before.includes(key) === rooms.includes(key)) continue;
       if (!(await actions.change(quietApi.setBreakthrough(key.slice(1), rooms.includes(key)))).ok) return;
     }
-    const words = data.hours ? `Quiet hours: ${data.hours}` : 'You have no quiet hours';
-    actions.set({ notice: data.timeZone ? `${words} (${data.timeZone}).` : `${words}.` });
+    const stored = data.hours && (await actions.ask(api.unread(), { after: data.index })).data?.quietHours;
+    const words = stored ? windowsWords(windowsOf(stored.periods)) : `Quiet hours: ${data.hours || 'none'}.`;
+    actions.set({ notice: data.timeZone ? `${words} Time zone: ${data.timeZone}.` : words });
   }
 
-  /** @param {Props} props @param {Proposal} state */
-  render({ model, problem = this.state.problem, busy }, { zone, hours, rooms }) {
+  /** @param {Props} props @param {State} state */
+  render({ model, problem = this.state.problem, busy }, { zone, hours, rooms, windows }) {
     const plain = { required: false, autocomplete: 'off', autocapitalize: 'off', spellcheck: false };
     const others = Object.values(model.chats)
       .filter((chat) => chat.kind === 'room' && !chat.gone && !chat.archived && !rooms.includes(chat.key))
@@ -99,20 +109,13 @@ export class QuietDialog extends Component {
       );
     return form(
       { title: 'Quiet hours', done: 'Save', submit: (given) => this.save(given), problem, busy },
-      field('Days and times', {
-        ...plain,
-        name: 'hours',
-        value: hours,
-        list: 'hours',
-        placeholder: EXAMPLES[1],
-        autofocus: true,
-      }),
-      suggestions('hours', EXAMPLES),
-      h(
-        'p',
-        { class: 'faint' },
-        'Only your reminders and the rooms below notify you then. A night belongs to the day on which it begins.',
-      ),
+      this.isTyped
+        ? field('Quiet days and times', { ...plain, name: 'hours', value: hours, autofocus: true })
+        : h(ScheduleFields, {
+            windows,
+            set: (next) => this.setState({ windows: next, hours: next ? quietText(next) : '' }),
+          }),
+      h('p', { class: 'faint' }, 'During quiet hours, only your reminders and the rooms below notify you.'),
       field('Time zone', { ...plain, name: 'zone', value: zone, list: 'zones' }),
       suggestions('zones', [...new Set([deviceZone(), ...Intl.supportedValuesOf('timeZone')])]),
       h(

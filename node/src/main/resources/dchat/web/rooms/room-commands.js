@@ -108,7 +108,7 @@ export const ROOM_COMMANDS = [
   },
   {
     names: ['quiet'],
-    what: '[mon-fri 22:00-7:00|off]',
+    what: '[22:00-7:00|off]',
     does: 'set your quiet hours and time zone',
     run: withAccount((typed, model, actions, chat) => actions.dialog({ kind: 'quiet', typed, here: chat.key })),
   },
