@@ -1,6 +1,6 @@
 // @ts-check
 /**
- * The reader's conversations. Those with a mention or a direct message stand above the part that scrolls.
+ * The reader's conversations. Those with a mention or a direct message come first.
  *
  * @import { Chat, Model } from '../state/model.js'
  * @typedef {{model: Model, actions: any}} Props
@@ -16,6 +16,7 @@ import { h } from '../preact.js';
 import { isGroup } from '../state/conversation.js';
 import { isBold, isMuted, mentionsInAll, numberOf, showsCluster } from '../state/model.js';
 import { chatOfDraft } from '../state/panes.js';
+import { Scroller } from './scroller.js';
 import { nextUnread, sections } from './sections.js';
 
 /** @param {Props} props */
@@ -48,27 +49,24 @@ export function Sidebar({ model, actions }) {
         h('kbd', null, 'Ctrl K'),
       ),
     ),
-    model.personal && h(Shortcuts, { model, actions }),
+    model.personal && !model.narrow && h(Shortcuts, { model, actions }),
     h(
-      'div',
-      { class: 'conversations' },
-      calling.length > 0 && h('div', { class: 'calling' }, heading(`For you (${calling.length})`), list(calling)),
-      h(
-        'div',
-        { class: 'lists' },
-        starred.length > 0 && [heading('Starred'), list(starred)],
-        (directs.length > 0 || member) &&
-          heading('Direct messages', member && opener('New direct message', 'new-direct', '+')),
-        list(directs),
-        omitted > 0 &&
-          h('button', { class: 'further', onClick: () => actions.set({ allDirects: true }) }, `Show ${omitted} more`),
-        heading(
-          'Rooms',
-          opener('Browse rooms', 'directory', h('small', null, 'Browse')),
-          opener('New room', 'new-room', '+'),
-        ),
-        list(rooms),
+      Scroller,
+      null,
+      model.personal && model.narrow && h(Shortcuts, { model, actions }),
+      calling.length > 0 && [heading(`For you (${calling.length})`), list(calling)],
+      starred.length > 0 && [heading('Starred'), list(starred)],
+      (directs.length > 0 || member) &&
+        heading('Direct messages', member && opener('New direct message', 'new-direct', '+')),
+      list(directs),
+      omitted > 0 &&
+        h('button', { class: 'further', onClick: () => actions.set({ allDirects: true }) }, `Show ${omitted} more`),
+      heading(
+        'Rooms',
+        opener('Browse rooms', 'directory', h('small', null, 'Browse')),
+        opener('New room', 'new-room', '+'),
       ),
+      list(rooms),
     ),
     h(
       'footer',
@@ -143,8 +141,8 @@ function signOf(chat, online) {
     : h('span', { class: online.has(chat.name) ? 'here' : 'away', title: online.has(chat.name) ? 'online' : 'away' });
 }
 
-/** On a phone, the whole list scrolls, so it opens at what needs the reader. @param {HTMLElement | null} nav */
-const rewind = (nav) => nav?.scrollTo(0, 0);
+/** On a phone, the list opens at what needs the reader. @param {HTMLElement | null} nav */
+const rewind = (nav) => nav?.querySelector('.lists')?.scrollTo(0, 0);
 
 /** Preact calls this once when an entry becomes the open one, so the reader can still scroll away. @param {HTMLElement | null} button */
 const reveal = (button) => button?.scrollIntoView({ block: 'nearest' });

@@ -1,0 +1,42 @@
+// @ts-check
+/** The scrolling part of the sidebar. Buttons at its edges lead to unread conversations that are out of sight. */
+
+import { Component, createRef, h } from '../preact.js';
+
+const hasBadge = (/** @type {Element} */ entry) => Boolean(entry.querySelector('.count'));
+
+/** @extends {Component<{}>} */
+export class Scroller extends Component {
+  list = createRef();
+  /** The unread entries above and below the visible ones, the nearest first. @type {Element[][]} */
+  hidden = [[], []];
+  drawn = '';
+
+  measure = () => {
+    const { top, bottom } = this.list.current.getBoundingClientRect();
+    this.hidden = [[], []];
+    for (const entry of this.list.current.querySelectorAll('.unread')) {
+      const { y, height } = entry.getBoundingClientRect();
+      if (y + height / 2 < top) this.hidden[0].unshift(entry);
+      if (y + height / 2 > bottom) this.hidden[1].push(entry);
+    }
+    const summary = String(this.hidden.map((entries) => [entries.length, entries.some(hasBadge)]));
+    if (summary !== this.drawn) this.forceUpdate();
+    this.drawn = summary;
+  };
+
+  componentDidUpdate() {
+    this.measure();
+  }
+
+  render() {
+    const buttons = ['above', 'below'].map((side, at) => {
+      const { length } = this.hidden[at];
+      const onClick = () => (this.hidden[at].find(hasBadge) ?? this.hidden[at][0])?.scrollIntoView({ block: 'center' });
+      const look = `beyond ${side} ${this.hidden[at].some(hasBadge) ? 'main' : ''}`;
+      return length > 0 && h('button', { class: look, tabIndex: -1, onClick }, `${length} unread ${side}`);
+    });
+    const list = h('div', { class: 'lists', ref: this.list, onScroll: this.measure }, this.props.children);
+    return h('div', { class: 'conversations' }, list, buttons);
+  }
+}
