@@ -2,8 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { run } from './composer/slash.js';
 import { parse } from './composer/writing.js';
+import { indicators } from './notifications/indicators.js';
 import { isQuiet, pauseEnd } from './notifications/levels.js';
 import { localTimeWords, proposal } from './notifications/quiet-dialog.js';
+import { quietText, windowsOf, windowsWords } from './notifications/schedule.js';
+import { isObsolete } from './notifications/shown.js';
 import { hasSkipped, missingStart } from './reading/screen.js';
 import { roomsLike } from './rooms/directory-dialog.js';
 import { likeliest, nextUnread, sections } from './rooms/sections.js';
@@ -342,4 +345,61 @@ test('a pause ends after a duration, at a time or on a date, within a year', () 
   );
   for (const wrong of ['0m', '53w', '25:00', '2027-02-30', '2026-12-01', '2027', '1M'])
     assert.equal(end(wrong), '', wrong);
+});
+
+const notified = (index, more) => ({ tag: '#ops', chat: '#ops', line: { id: `m${index}`, index }, ...more });
+
+test('a notification stays until its message is read, even if later ones are not', () => {
+  assert.equal(isObsolete(signedIn(AWAY), notified(130)), false);
+  assert.equal(isObsolete(signedIn({ ...AWAY, marker: 140 }), notified(130)), false);
+  assert.equal(isObsolete(signedIn({ unread: 1, marker: 129 }), notified(130)), false);
+  assert.equal(isObsolete(signedIn({ unread: 1, marker: 130 }), notified(130)), true);
+  assert.equal(isObsolete(after(signedIn(AWAY), { type: 'become', me: null }), notified(130)), true);
+});
+
+test('a push that is ahead of the page stays', () => {
+  for (const one of [notified(1001), notified(1001, { thread: 'm1' }), notified(1, { reminder: 1001 })]) {
+    assert.equal(isObsolete(signedIn({}), one), false);
+    assert.equal(isObsolete(firstModel({ ...kept, me: MEMBER }), one), false);
+  }
+});
+
+test('reading a room leaves the notifications of its threads and reminders', () => {
+  const unread = { activity: 2, threads: [{ root: 1, id: 'm1', room: 'ops', unread: 1, mentions: 0 }] };
+  for (const one of [notified(130, { thread: 'm1' }), notified(1, { reminder: 130 })]) {
+    assert.deepEqual([isObsolete(signedIn({}, unread), one), isObsolete(signedIn({}), one)], [false, true]);
+  }
+});
+
+test('the title of a hidden page changes without a frame or a timer', (t) => {
+  globalThis.navigator ??= {};
+  globalThis.document = {};
+  t.after(() => delete globalThis.document);
+  indicators(() => ({ ...signedIn(AWAY), visible: false }))(signedIn({}));
+  assert.equal(globalThis.document.title, '(1) #general – DChat');
+});
+
+test('notifications during office hours leave every night quiet', () => {
+  assert.equal(
+    quietText([{ days: [0, 1, 2, 3, 4], from: '09:00', to: '18:00' }]),
+    'mon tue wed thu fri 00:00-09:00; mon tue wed thu fri 18:00-00:00; sat sun all day',
+  );
+  assert.equal(quietText([{ days: [0, 1, 2, 3, 4, 5, 6], from: '00:00', to: '00:00' }]), '');
+});
+
+test('a night shift on Sunday ends on Monday', () => {
+  const shift = [{ days: [6], from: '22:00', to: '06:00' }];
+  assert.equal(quietText(shift), 'mon 06:00-00:00; tue wed thu fri sat all day; sun 00:00-22:00');
+  assert.equal(windowsWords(shift), 'You are notified Mon 00:00–06:00; Sun 22:00–24:00.');
+});
+
+test('stored hours show their gap after Sunday', () => {
+  const periods = [
+    [18, 33],
+    [42, 57],
+    [66, 81],
+    [90, 105],
+    [114, 168],
+  ].map(([from, to]) => ({ from: from * 60, to: to * 60 }));
+  assert.equal(windowsWords(windowsOf(periods)), 'You are notified Mon 00:00–18:00; Tue, Wed, Thu, Fri 09:00–18:00.');
 });

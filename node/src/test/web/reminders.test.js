@@ -46,7 +46,8 @@ test('a reminder notifies with its message, unless that is gone or notifications
   }
   const found = { ok: true, data: line(2) };
   const [notice, news] = await told(model, found);
-  assert.match(notice, /^Reminder: .*bob in #general: line 2$/);
+  assert.deepEqual([notice.index, notice.messageIndex], [9, 2]);
+  assert.match(notice.words, /^Reminder: .*bob in #general: line 2$/);
   assert.deepEqual([news.chat, news.id, news.reminder], ['#general', 'm2', 9]);
   assert.deepEqual(await told(model, { ok: false }), []);
   assert.deepEqual(await told({ ...model, pausedUntil: examples.now }, found), []);

@@ -28,9 +28,9 @@ function browser() {
       if (!options.silent) heard.push(`${title}: ${options.body}`);
     },
     /** As in Chromium, what isn't on the screen yet is forgotten. */
-    async getNotifications({ tag }) {
+    async getNotifications({ tag } = {}) {
       appearing.clear();
-      return [...shown.values()].filter((one) => one.tag === tag);
+      return [...shown.values()].filter((one) => !tag || one.tag === tag);
     },
   };
   const clients = { matchAll: async () => pages, openWindow: async (url) => opened.push(url) };
@@ -80,7 +80,7 @@ test('every push shows a notification, because Safari ends the subscription othe
   };
   const troubles = {
     none() {},
-    focus: (phone) => phone.pages.push({ focused: true }),
+    focus: (phone) => phone.pages.push({ focused: true, postMessage() {} }),
     windows: (phone) => (phone.clients.matchAll = fail),
     notifications: (phone) => (phone.registration.getNotifications = fail),
     badge: (phone) => (phone.navigator.setAppBadge = fail),
@@ -114,7 +114,7 @@ test('a repetition makes no sound, and leaves a newer message on the screen', as
 
 test('while the chat is being read, a tab shows nothing and a push makes no sound', async () => {
   const laptop = browser();
-  laptop.pages.push({ focused: true });
+  laptop.pages.push({ focused: true, postMessage() {} });
   const send = laptop.start();
   await send('message', { data: { news: news('m0') } });
   assert.equal(laptop.shown.size, 0);
@@ -124,6 +124,20 @@ test('while the chat is being read, a tab shows nothing and a push makes no soun
   laptop.pages.length = 0;
   await send('push', pushed('m1'));
   assert.deepEqual(laptop.heard, []);
+});
+
+test('a page learns of earlier and new pushes, and closes only the notification that it means', async () => {
+  const phone = browser();
+  await phone.start()('push', pushed('m1'));
+  const send = phone.start();
+  const known = [];
+  phone.pages.push({ postMessage: ({ shown }) => known.push(...shown) });
+  await send('message', { data: { list: true }, source: phone.pages[0] });
+  await send('push', pushed('m2', { index: 8 }));
+  await send('message', { data: { close: known[0] } });
+  assert.equal(phone.shown.get('@ann').body, 'text of m2');
+  await send('message', { data: { close: known[1] } });
+  assert.equal(phone.shown.size, 0);
 });
 
 test('a tap on an unreadable push opens the chat', async () => {
@@ -149,8 +163,8 @@ test('a tap opens the conversation at the message', async () => {
   assert.equal(phone.shown.size, 0);
 
   const messages = [];
-  phone.pages.push({ postMessage: (message) => messages.push(message), focus: () => messages.push('focus') });
   await send('push', pushed('m2'));
+  phone.pages.push({ postMessage: (message) => messages.push(message), focus: () => messages.push('focus') });
   await send('notificationclick', { notification: phone.shown.get('@ann') });
   assert.deepEqual(JSON.parse(JSON.stringify(messages)), [{ open: '@ann', line: { id: 'm2', index: 7 } }, 'focus']);
 });

@@ -5,12 +5,11 @@ import { h, render } from './preact.js';
 import { accounts } from './accounts/accounts.js';
 import { Connection } from './api/connection.js';
 import { effects } from './state/effects.js';
-import { titleOf } from './accounts/directory.js';
 import { download, forget, forgetUnused, prepared, upload } from './files/files.js';
 import { isComposing } from './page/input.js';
 import { Keeper, UNSAVED } from './storage/keeper.js';
 import { Markers } from './messages/markers.js';
-import { calls, firstModel, hasUnread, isModerator, threadsCalling, whoOf } from './state/model.js';
+import { calls, firstModel, isModerator, threadsCalling, whoOf } from './state/model.js';
 import { Nodes } from './api/nodes.js';
 import { isSeen } from './notifications/notify.js';
 import { offline } from './offline/offline.js';
@@ -27,14 +26,15 @@ import { moderationActions } from './moderation/moderation-actions.js';
 import { roomActions } from './rooms/room-actions.js';
 import { App } from './page/view.js';
 import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
-import { GENERAL, conversationOf, keyIn } from './state/conversation.js';
+import { GENERAL, keyIn } from './state/conversation.js';
 import { MAIN, inputId, linesIn, openThread, threadOf, threadPane } from './state/panes.js';
 import { hashOf, routeOf } from './page/route.js';
 import { acceptFiles } from './composer/composer.js';
 import { api } from './api/calls.js';
 import { requests } from './page/requests.js';
 import { following, nextUnread } from './rooms/sections.js';
-import { showBadge } from './notifications/badge.js';
+import { indicators } from './notifications/indicators.js';
+import { closeNotifications } from './notifications/shown.js';
 import { isTimeToOffer } from './notifications/offer.js';
 import { presentKey } from './rooms/renaming.js';
 /** @import { Key } from './state/conversation.js' */
@@ -80,6 +80,7 @@ world.markers.onChanged = () => run({ do: 'unread', own: true });
 const watcher = new Watcher(world);
 const { ask, read: load, change, submit } = requests(world);
 const push = pushes(world);
+const indicate = indicators(current);
 const connection = new Connection(world, (later) => {
   run({ do: 'deliver' });
   run({ do: 'people' });
@@ -182,6 +183,12 @@ const shared = {
     if (!line && thread === openThread(model)?.id) run({ do: 'focus', pane: threadPane(thread) });
     dispatch({ type: 'thread', thread, line, panel: panelBeside() });
   },
+  /** @param {number} index of an item of Activity */
+  readItem(index) {
+    change(api.readActivity(index));
+    closeNotifications(({ reminder }) => reminder === index);
+    if (model.reminder?.index === index) actions.set({ reminder: null });
+  },
   closeThread: () => dispatch({ type: 'thread' }),
   nextUnread(step = 1) {
     const next = nextUnread(model, step);
@@ -244,6 +251,7 @@ function dispatch(message, handlers) {
   if (model !== before) {
     keeper.follow(before, model);
     push.follow(before, model);
+    indicate(before);
     connection.widen();
     // A marker that waits would also pass a mention that an edit adds after the reader has left.
     if (Object.values(before.panes).some(({ id, chat }) => model.panes[id]?.chat !== chat)) world.markers.send();
@@ -269,7 +277,7 @@ const takesKeysElsewhere = (before, after) =>
 
 let painting = false;
 
-/** Hidden tabs get no animation frames, but their title has to change. */
+/** Hidden tabs get no animation frames. */
 function paintSoon() {
   if (painting) return;
   painting = true;
@@ -285,10 +293,7 @@ function paint() {
   draw();
   // What has just got on the screen is read, and must not flash as unread.
   if (model.chats !== drawn.chats || model.threads !== drawn.threads) draw();
-  const title = model.admin ? 'Administration' : titleOf(model, conversationOf(actions.current()));
-  document.title = `${calls(model) ? `(${calls(model)}) ` : hasUnread(model) ? '· ' : ''}${title} – DChat`;
   showRoute();
-  showBadge(model);
   watcher.watch(model.panel === 'cluster');
 }
 

@@ -50,6 +50,8 @@ function keepPage(answer) {
 /** A message of which nobody knows yet: from an open tab, or from the nodes if there is none. */
 addEventListener('message', (event) => {
   if (event.data.news) event.waitUntil(notify(event.data.news, false));
+  if (event.data.list) event.waitUntil(inTurn(async () => event.source.postMessage({ shown: (await registration.getNotifications()).map(({ tag, data }) => ({ ...data, tag })) })));
+  if (event.data.close) event.waitUntil(inTurn(() => closeRead(event.data.close)));
   if (event.data.badge) event.waitUntil(inTurn(() => keepBadge(event.data.badge)));
 });
 // Every push must show a notification. Safari ends the subscription after three that don't.
@@ -118,9 +120,16 @@ async function show({ chat, user, reminder, text = reminder ? 'A saved message' 
   const { title, body, data } = shown ?? {
     title: (reminder ? `Reminder: ${user}` : thread ? `${user} replied in a thread` : user) + place,
     body: text.slice(0, 200),
-    data: { chat, line: { id, index }, thread },
+    data: { chat, line: { id, index }, thread, reminder },
   };
   await registration.showNotification(title, { body, tag, icon: ICON, data, ...(silent ? { silent } : { renotify: true }) });
+  // Only pages know when it has been read.
+  for (const page of pages) page.postMessage({ shown: [{ ...data, tag }] });
+}
+
+/** A newer message may have replaced the notification meanwhile. */
+async function closeRead({ tag, line }) {
+  for (const shown of await registration.getNotifications({ tag })) if (shown.data?.line?.index === line?.index) shown.close();
 }
 
 addEventListener('notificationclick', (event) => {

@@ -56,7 +56,7 @@ function row({ index, cause, read, message }, model, actions) {
       const root = { ...message, id: message.thread, index: message.root.index, thread: undefined };
       return actions.jump(root, root.id);
     }
-    if (!read) actions.change(api.readActivity(index));
+    if (!read) actions.readItem(index);
     if (cause === 'added') actions.open(chat.key);
     else actions.jump(message);
   }

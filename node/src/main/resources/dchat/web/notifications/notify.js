@@ -2,6 +2,7 @@
 /** Notifications about messages that nobody sees. Phones allow only a service worker to show them. */
 
 import { isSilent } from './push.js';
+import { track } from './shown.js';
 import { conversationOf, isGroup } from '../state/conversation.js';
 /** @import { Key } from '../state/conversation.js' */
 
@@ -46,6 +47,7 @@ function showAlone(news, open) {
   const user = (news.reminder ? 'Reminder: ' : '') + news.user;
   try {
     const note = new Notification(conversationOf(chat).kind === 'room' || isGroup(conversationOf(chat)) ? `${user} in ${chat}` : user, { body: text.slice(0, 200), tag: tagOf(news) });
+    track({ tag: note.tag, chat, line: { id, index }, thread, reminder: news.reminder }, () => note.close());
     note.onclick = () => {
       window.focus();
       open(chat, { id, index, thread });

@@ -21,8 +21,15 @@ export function Trouble({ model, actions }) {
       h('span', null, ONE_SERVER, links(model.hidden)),
       dismiss(() => actions.set({ hiddenSeen: true }))),
     model.problem && !model.dialog && h('p', { class: 'trouble' }, h('span', null, model.problem), dismiss(() => actions.set({ problem: '' }))),
+    model.reminder && reminderNote(model.reminder, actions),
     model.notice && h('p', { class: 'trouble note' }, h('span', null, model.notice), dismiss(() => actions.set({ notice: '' }))));
 }
+
+/** @param {{index: number, messageIndex: number, words: string}} reminder @param {any} actions */
+const reminderNote = ({ index, messageIndex, words }, actions) =>
+  h('p', { class: 'trouble note' },
+    h('a', { href: `#/message/${messageIndex}`, onClick: () => actions.readItem(index) }, words),
+    dismiss(() => actions.set({ reminder: null })));
 
 /** @param {() => void} act */
 const dismiss = (act) => h('button', { class: 'quiet', 'aria-label': 'Dismiss', onClick: act }, '×');

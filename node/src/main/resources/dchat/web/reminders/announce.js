@@ -14,7 +14,7 @@ import { conversationOf, keyIn } from '../state/conversation.js';
  * @param {object} world
  * @param {() => import('../state/model.js').Model} world.model
  * @param {ReturnType<typeof import('../api/client.js').sessionClient>} world.ask
- * @param {(words: string) => void} world.notice shows them on the page
+ * @param {(reminder: import('../state/model.js').Model['reminder']) => void} world.notice shows it on the page
  * @param {(news: import('../notifications/notify.js').News) => void} world.notify
  */
 export async function announce({ index: reminder, messageIndex }, { model, ask, notice, notify }) {
@@ -23,6 +23,7 @@ export async function announce({ index: reminder, messageIndex }, { model, ask, 
   const { id, index, text, thread, from, member } = data;
   const chat = keyIn(data, model().me?.name);
   const user = shownName(model(), from ?? data.user, Boolean(from || member));
-  notice(`Reminder: ${user} in ${titleOf(model(), conversationOf(chat))}: ${oneLine(text).slice(0, 200)}`);
+  const words = `Reminder: ${user} in ${titleOf(model(), conversationOf(chat))}: ${oneLine(text).slice(0, 200)}`;
+  notice({ index: reminder, messageIndex, words });
   notify({ chat, user, text, id, index, thread, reminder });
 }

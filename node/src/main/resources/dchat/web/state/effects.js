@@ -172,7 +172,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
     },
     focus: ({ pane }) => queueMicrotask(() => document.getElementById(inputId(pane))?.focus()),
 
-    remind: (event) => announce(event, { model, ask: get, notice: (notice) => set({ notice }), notify: commands.notify }),
+    remind: (event) => announce(event, { model, ask: get, notice: (reminder) => set({ reminder }), notify: commands.notify }),
     notify: notifier((chat, line) => dispatch(line.thread ? { type: 'link', index: line.index } : { type: 'open', chat, line })),
   };
 

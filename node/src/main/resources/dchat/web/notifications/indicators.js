@@ -1,0 +1,55 @@
+// @ts-check
+/**
+ * What the reader sees outside of the page: its title, the number on the app's icon, and notifications. None of it may
+ * wait for an animation frame, because a hidden window gets none.
+ *
+ * @import { Model } from '../state/model.js'
+ */
+
+import { titleOf } from '../accounts/directory.js';
+import { conversationOf } from '../state/conversation.js';
+import { calls, hasUnread } from '../state/model.js';
+import { MAIN } from '../state/panes.js';
+import { closeNotifications, isObsolete, tellWorker, track } from './shown.js';
+
+/** A message that arrives on the screen is read a frame later, and shouldn't flash in the title. */
+const DELAY = 100;
+
+/** Returns the function to call after each change of the model. @param {() => Model} current */
+export function indicators(current) {
+  /** @type {ReturnType<typeof setTimeout> | undefined} */ let timer;
+  function refresh() {
+    timer = undefined;
+    const model = current();
+    const place = model.admin ? 'Administration' : titleOf(model, conversationOf(model.panes[MAIN].chat));
+    document.title = `${calls(model) ? `(${calls(model)}) ` : hasUnread(model) ? '· ' : ''}${place} – DChat`;
+    showBadge(model);
+    closeNotifications((one) => isObsolete(model, one));
+  }
+  navigator.serviceWorker?.addEventListener('message', ({ data }) => {
+    for (const one of data.shown ?? []) track(one);
+    refresh();
+  });
+  tellWorker({ list: true });
+  return (/** @type {Model} */ before) => {
+    // A suspended page may have missed the worker's reports.
+    if (current().visible && !before.visible) tellWorker({ list: true });
+    if (current().visible) timer ??= setTimeout(refresh, DELAY);
+    else refresh();
+  };
+}
+
+let shown = '';
+
+/** The service worker sets the number, and adds pushes to it while the page is closed. @param {Model} model */
+function showBadge(model) {
+  const isMember = model.me?.token;
+  // Until a node has counted, the worker's number is the better one.
+  if (isMember && !model.started) return;
+  const count = model.started ? calls(model) : 0;
+  // A push may have raised the number for a message that this page doesn't count, so new counts set it again.
+  const state = `${count} ${model.countedAt} ${model.visible}`;
+  if (state === shown) return;
+  shown = state;
+  tellWorker({ badge: { count, cursor: Math.max(model.cursor, model.countedAt) } });
+}
