@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { PEOPLE } from './accounts/directory.js';
-import { questionFor } from './composer/audience.js';
+import { hintFor } from './composer/audience.js';
 import { endsInCode, toggled, withCodeEnded } from './composer/markup.js';
 import { offerFor } from './composer/offers.js';
 import { MEMBER, opened } from './sample.js';
@@ -105,10 +105,7 @@ test('a code block is open until its second row of backticks, and sending ends i
   check(withCodeEnded, { '```\nls': '```\nls\n```', '```': '```', '```\nls\n```': '```\nls\n```' });
 });
 
-test('the question about a display name says what to write', () => {
+test('the note about a display name says what to write', () => {
   const misnamed = [{ typed: 'Anna', accounts: ['a.berg', 'a.schmidt'] }];
-  assert.equal(
-    questionFor('@Anna', { notified: 0, misnamed, confirm: true }),
-    'To notify Anna, write @a.berg or @a.schmidt.',
-  );
+  assert.equal(hintFor({ notified: 0, misnamed, confirm: true }), 'To notify Anna, write @a.berg or @a.schmidt.');
 });

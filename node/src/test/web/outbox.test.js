@@ -118,23 +118,30 @@ test('a message that notifies many waits for its sender, and so do the later one
   assert.deepEqual([taken.drafts['#general'].text, posted((await deliver(taken, many)).requests)], ['@channel lunch', ['later']]);
 });
 
-test('the sender learns who can’t read a mention, and is otherwise not asked', async () => {
-  const { page } = await deliver(queued('@bob look'), audience({ notified: 0, unreachable: ['bob'], confirm: true }), asks);
-  assert.equal(page.outbox[0].reason, '@bob can’t read this conversation, and won’t be notified.');
+test('a mention of somebody who can’t read it is sent, and its sender gets a note', async () => {
+  const unreachable = audience({ notified: 20, unreachable: ['bob'], confirm: true });
+  const { page, requests } = await deliver(queued('@bob look', 'it is urgent'), unreachable);
+  assert.deepEqual(posted(requests), ['@bob look', 'it is urgent']);
+  assert.equal(page.hints.get('x0').hint, '@bob can’t read this conversation and won’t be notified.');
+  const elsewhere = await deliver(after(queued('@bob look'), { type: 'open', chat: '#ops' }), unreachable);
+  assert.match(elsewhere.page.notice, /^Your message to #general: @bob can’t read/);
+});
+
+test('only a text with a mention is checked', async () => {
   const { requests } = await deliver(queued('@bob look', 'no name'), audience({ notified: 1, unreachable: [], confirm: false }));
   assert.deepEqual([requests.length, posted(requests)], [3, ['@bob look', 'no name']]);
 });
 
 test('a slow answer about a mention is awaited', async (t) => {
   t.mock.method(globalThis, 'setTimeout', (expire) => queueMicrotask(expire));
-  const answer = audience({ notified: 0, unreachable: ['bob'], confirm: true });
+  const answer = audience({ notified: 21, unreachable: [], confirm: true });
   const slow = (count, path) => new Promise((resolve) => realTimeout(() => resolve(answer(count, path))));
   const { page, requests } = await deliver(queued('@bob look'), slow, asks);
   assert.deepEqual([posted(requests), page.outbox[0]?.state], [[], 'asking']);
 });
 
 test('if a node fails, the next one is asked about a mention', async () => {
-  const answer = audience({ notified: 0, unreachable: ['bob'], confirm: true });
+  const answer = audience({ notified: 21, unreachable: [], confirm: true });
   const { page, requests } = await deliver(queued('@bob look'), (count, path) => (count === 1 ? problem(0) : answer(count, path)), asks);
   assert.deepEqual([posted(requests), page.outbox[0]?.state], [[], 'asking']);
 });

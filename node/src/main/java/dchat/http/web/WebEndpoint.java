@@ -133,6 +133,13 @@ public final class WebEndpoint {
 
   private HttpResponse page(HttpRequest request, WebFiles loaded) {
     String path = request.getUri().path();
+    if ("/web/clear-cache".equals(path)) {
+      // A page can't remove downloaded files from the browser's cache when its user signs out.
+      return HttpResponse.create()
+          .withStatus(StatusCodes.NO_CONTENT)
+          .addHeader(RawHeader.create("Cache-Control", "no-store"))
+          .addHeader(RawHeader.create("Clear-Site-Data", "\"cache\""));
+    }
     Optional<String> canonical = path.equals("/") ? numericAddress(request) : Optional.empty();
     if (canonical.isPresent()) {
       return HttpResponse.create()

@@ -14,6 +14,7 @@ import { Remote, advanced, copyable, field, form } from '../page/forms.js';
 import { NAME_HINT, submitTo } from '../page/input.js';
 import { NotificationChoice } from '../notifications/notification-dialogs.js';
 import { momentOf } from '../messages/text.js';
+import { unsentOf } from '../composer/writing.js';
 import { api } from '../api/calls.js';
 
 const WEB_NAME = { name: 'name', pattern: NAME, title: NAME_HINT, autocomplete: 'username', autofocus: true };
@@ -98,7 +99,9 @@ export const ACCOUNT_DIALOGS = {
   account: ({ actions, model, ...state }) => [
     h('div', { class: 'with-face' },
       faceOf(model, model.me?.name ?? '', Boolean(model.me?.token), actions, true),
-      h('h2', null, nameWithAccount(model, model.me?.name ?? '', Boolean(model.me?.token || model.me?.ended)))),
+      // Otherwise Sign out would get the focus, and a stray Enter would press it.
+      h('h2', { tabIndex: -1, autofocus: true }, nameWithAccount(model, model.me?.name ?? '', Boolean(model.me?.token || model.me?.ended))),
+      model.me?.token && h('button', { onClick: actions.signOut }, 'Sign out')),
     model.me?.token && h(Status, { model, name: model.me.name }),
     model.me?.token && h(ProfileButtons, { model, actions }),
     model.me?.token && h(NameChoice, { model, actions, state }),
@@ -112,7 +115,7 @@ export const ACCOUNT_DIALOGS = {
           h(Remote, { model, actions, call: api.sessions(), show: ({ sessions }) => h('ul', { class: 'rows' }, sessions.map((/** @type {any} */ device) =>
             h('li', { key: device.id },
               h('span', { title: momentOf(device.lastUsed ?? device.createdAt) }, device.device || 'unnamed device', device.address && h('small', null, ` ${device.address}`)),
-              device.current ? h('small', null, 'this device') : h('button', { onClick: () => actions.change(api.endSession(device.id), api.sessions()) }, 'Sign out')))) }),
+              device.current ? h('small', null, 'this device') : h('button', { onClick: () => actions.change(api.endSession(device.id), api.sessions()) }, 'End session')))) }),
           h('p', null, h('button', { onClick: () => actions.dialog({ kind: 'enter-code' }) }, 'Add a device …')),
           advanced(h('p', null, h('button', { class: 'danger', onClick: () => actions.dialog({ kind: 'delete-account' }) }, 'Delete account …'))),
         ]
@@ -125,7 +128,16 @@ export const ACCOUNT_DIALOGS = {
     h('p', { class: 'buttons more' },
       h('button', { onClick: () => actions.dialog({ kind: 'help' }) }, 'Help'),
       model.me?.token && (usesPassword(model) || roleOf(model) === 'owner') && h('button', { onClick: () => actions.dialog({ kind: 'password' }) }, passwordWords(model)),
-      h('button', { onClick: actions.signOut }, model.me?.token ? 'Sign out' : 'Use another name')),
+      !model.me?.token && h('button', { onClick: actions.signOut }, 'Use another name')),
+  ],
+
+  'sign-out': ({ actions, model }) => [
+    h('h2', null, 'Discard unsent messages?'),
+    h('p', null, `You have drafts or unsent messages in ${[...new Set(unsentOf(model).map(({ chat }) => chat))].join(', ') || 'this browser'}. If you keep them for your next sign-in, they stay unencrypted on this computer.`),
+    h('p', { class: 'buttons' },
+      h('button', { class: 'main', onClick: () => actions.signOut({ unsent: 'discard' }) }, 'Discard and sign out'),
+      h('button', { onClick: () => actions.signOut({ unsent: 'keep' }) }, 'Keep and sign out'),
+      h('button', { autofocus: true, onClick: () => actions.dialog(null) }, 'Cancel')),
   ],
 
   status: (props) => h(StatusDialog, props),

@@ -11,6 +11,8 @@ import { keep } from '../storage/storage.js';
 import { send } from '../api/client.js';
 import { api } from '../api/calls.js';
 import { accountActions } from './account-actions.js';
+import { forget } from '../files/files.js';
+import { unsentOf } from '../composer/writing.js';
 import { requests } from '../page/requests.js';
 
 /** @param {import('../page/requests.js').World & {markers: import('../messages/markers.js').Markers, restart: () => void}} world */
@@ -31,8 +33,20 @@ export function accounts(world) {
 
     talkAsGuest: ({ name }) => become({ name }),
 
-    async signOut() {
+    /** Asks first if an account has unsent texts. @param {{unsent?: 'keep' | 'discard'}} [answer] */
+    async signOut({ unsent } = {}) {
       const { me } = model();
+      if (me?.token || me?.ended) {
+        const texts = unsentOf(model());
+        if (texts.length && !unsent) return dialog({ kind: 'sign-out' });
+        if (unsent !== 'keep') {
+          forget(texts.flatMap(({ files = [] }) => files));
+          dispatch({ type: 'discard-all' });
+        }
+        keep('current', null);
+        // Each origin has to clear its own files, and browsers ignore Clear-Site-Data without credentials.
+        for (const origin of new Set([location.origin, ...nodes.all])) fetch(`${origin}/web/clear-cache`, { mode: 'no-cors', credentials: 'include' }).catch(() => {});
+      }
       become(null);
       // What was read stays read.
       await markers.send();

@@ -6,7 +6,7 @@ import { whoOf } from '../state/model.js';
 import { conversationOf } from '../state/conversation.js';
 import { api } from '../api/calls.js';
 import { OBSOLETE, send, sendOnce } from '../api/client.js';
-import { questionFor } from './audience.js';
+import { hintFor, questionFor } from './audience.js';
 
 /** Another tab that wrote a line sends it, unless it has been closed or hangs. */
 const FOREIGN_AFTER = 10_000;
@@ -140,8 +140,9 @@ export class Outbox {
   }
 
   /** Returns what the sender has to confirm first, or an empty string. @param {Outgoing} line @param {string} token */
-  async question({ chat, text }, token) {
+  async question({ id, target = id, chat, text }, token) {
     const answer = await send(this.nodes, api.audience(chat, text), { token, patience: AUDIENCE_PATIENCE });
+    if (answer.ok && token === this.model().me?.token) this.dispatch({ type: 'hint', chat, id: target, text, hint: hintFor(answer.data) });
     return questionFor(text, answer.ok ? answer.data : null);
   }
 

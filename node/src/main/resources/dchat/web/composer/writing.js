@@ -89,6 +89,12 @@ export const hasText = (model, chat) =>
   Object.entries(model.drafts).some(([key, { text, files }]) => chatOfDraft(key) === chat && (text.trim() || files?.length))
   || model.outbox.some((line) => line.chat === chat && isText(line));
 
+/** Returns the reader's drafts, and what the outbox hasn't sent for them. @param {Model} model */
+export const unsentOf = (model) => [
+  ...Object.entries(model.drafts).filter(([, { text, aside, files }]) => text.trim() || aside || files?.length).map(([key, draft]) => ({ ...draft, chat: chatOfDraft(key) })),
+  ...model.outbox.filter((line) => line.who === whoOf(model.me) && line.state !== 'sent'),
+];
+
 /**
  * Notes that the reader can't use a conversation any more. It disappears, unless the reader is there or has written there.
  *
@@ -253,6 +259,13 @@ export const WRITING = {
 
   remove: (model, { chat, target, id, at }) => queued(model, { id, chat, at, kind: 'delete', target }),
 
+  /** A message mentions somebody whom it won't notify. Its sender may have moved on already. */
+  hint: (model, { chat, id, text, hint }) => !hint ? model : ({
+    ...model,
+    hints: new Map(model.hints).set(id, { text, hint }),
+    ...(!isOpen(model, chat) && { notice: `Your message to ${chat}: ${hint}` }),
+  }),
+
   /** The delivery of a line has made progress. */
   delivery(model, { id, change }) {
     const line = model.outbox.find((waiting) => waiting.id === id);
@@ -321,6 +334,9 @@ export const WRITING = {
     return [panesOn(model, chat).reduce((rest, { id }) => turned(rest, id, GENERAL), next), [{ do: 'open', chat: GENERAL }]];
   },
 
+  /** Read positions go too, because they name conversations. */
+  'discard-all': (model) => ({ ...model, drafts: {}, marks: {}, outbox: model.outbox.filter((line) => line.who !== whoOf(model.me)) }),
+
   /** Texts and settings of this person, from the store or from another tab. */
   kept(model, { kept }) {
     const next = placed(followRenames({ ...model, ...kept }));
@@ -345,9 +361,12 @@ export const WRITING = {
     // A guest has registered the name, and goes on writing.
     if (before === `~${after}`) return next;
     const left = before.startsWith('~') ? leftBehind(model, before, id) : [];
-    const direct = Object.values(model.panes).filter(({ chat }) => conversationOf(chat).kind === 'direct');
+    // The title and the URL must not tell the next person where an account was.
+    const wasMember = Boolean(model.me?.token || model.me?.ended);
+    const closing = Object.values(model.panes).filter(({ chat }) => wasMember || conversationOf(chat).kind === 'direct');
     return {
-      ...direct.reduce((rest, pane) => turned(rest, pane.id, GENERAL), next),
+      ...closing.reduce((rest, pane) => turned(rest, pane.id, GENERAL), next),
+      ...(wasMember && { admin: null, problem: '' }),
       drafts: {},
       marks: {},
       muted: {},

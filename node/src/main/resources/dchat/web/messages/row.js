@@ -33,6 +33,7 @@ export const inputsOf = (line, model) => [
   summaryOf(model, line),
   summaryOf(model, line).replies && dayOf(model.now),
   hasNew(model, line),
+  model.hints.get(line.id),
   alertState(model, line),
   line.id === openThread(model)?.id,
 ];
@@ -61,6 +62,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
   const root = line.id === actions.thread;
   const opened = !root && line.id === openThread(model)?.id;
   const looks = Object.entries({ line: true, follows, called: reaches(line, me), found, pending, root, opened });
+  const { text: hinted, hint } = model.hints.get(line.id) ?? {};
   const showVersions = () => actions.dialog({ kind: 'versions', line, chat: actions.current() });
   return h(
     'article',
@@ -93,6 +95,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
         h('button', { class: 'edited', title: momentOf(line.editedAt), onClick: showVersions }, 'edited'),
       line.pinned && h('small', { class: 'pin', title: 'Everyone here finds it under Pinned' }, ' pinned'),
       saved && h('small', { class: 'pin', title: 'Only you see that you have saved it' }, ' saved'),
+      hinted?.trim() === line.text.trim() && h('p', { class: 'unreached' }, `Only you can see this: ${hint}`),
       line.reactions && reactions(line, model, actions),
     ),
     summaryButton(line, model, actions),
