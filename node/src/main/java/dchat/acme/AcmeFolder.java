@@ -6,7 +6,9 @@ import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
@@ -26,6 +28,7 @@ import java.util.Properties;
 record AcmeFolder(Path path) {
   private static final String ACCOUNT = "account.properties";
   private static final String ORDERS = "orders.properties";
+  private static final String RETRY = "retry";
 
   /** Returns the account's key, and creates it at the first call. */
   KeyPair accountKey() throws IOException, GeneralSecurityException {
@@ -87,6 +90,15 @@ record AcmeFolder(Path path) {
             "obstructed", Boolean.toString(orders.wasObstructed()),
             "not-before", orders.notBefore().toString(),
             "error", orders.error()));
+  }
+
+  /** Leaves a marker. Editing the record would race with the node, and change the file's owner. */
+  void requestRetry() throws IOException {
+    try {
+      Files.createFile(path.resolve(RETRY));
+    } catch (NoSuchFileException | FileAlreadyExistsException e) {
+      // The node has never ordered, or will retry anyway.
+    }
   }
 
   private Properties read(String name) throws IOException {

@@ -2,6 +2,7 @@ package dchat.acme;
 
 import com.typesafe.config.Config;
 import dchat.service.OutboundProxy;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -58,6 +59,11 @@ public record AcmeSettings(
           "%s must be a URL such as %s, not '%s'".formatted(source, LETS_ENCRYPT, url));
     }
     return URI.create(url.strip());
+  }
+
+  /** Makes the node reset its backoff within seconds. Works from another process, also as root. */
+  public void requestRetry() throws IOException {
+    new AcmeFolder(folder).requestRetry();
   }
 
   /** Returns the file with the certificate and its key. One file, so that both change at once. */

@@ -6,6 +6,7 @@ import dchat.chat.command.HealthCommand.UpdateMatters;
 import dchat.chat.health.StoredMatter;
 import dchat.health.Check.Facts;
 import dchat.health.Observations.Seen;
+import dchat.raft.cluster.Warning;
 import dchat.service.SingleSignOn;
 import java.util.HashMap;
 import java.util.List;
@@ -33,14 +34,14 @@ final class Findings {
   Findings(Periods periods, SingleSignOn sso, NameChecks.Reports names, Check... ofChat) {
     this.periods = periods;
     checks =
-        Stream.concat(
-                Stream.of(
+        Stream.of(
+                Stream.<Check>of(
                     new ClusterChecks.Outage(periods),
                     new ClusterChecks.Away(periods),
                     new ClusterChecks.BrokenLink(periods),
-                    new ClusterChecks.AtRisk(periods),
-                    new NodeChecks.Differs(),
-                    new NodeChecks.DamagedFiles(),
+                    new ClusterChecks.AtRisk(periods)),
+                Stream.of(Warning.Kind.values()).map(kind -> WarningCheck.of(kind, periods)),
+                Stream.<Check>of(
                     new NodeChecks.Unrecovered(),
                     new NodeChecks.Disk(),
                     new NodeChecks.SnapshotSpace(),
@@ -52,6 +53,7 @@ final class Findings {
                     new NodeChecks.Repaired(),
                     new ClusterChecks.Backup()),
                 Stream.of(ofChat))
+            .flatMap(some -> some)
             .toList();
   }
 
@@ -72,7 +74,7 @@ final class Findings {
   private static boolean isAboutToEnd(StoredMatter open, Facts facts) {
     return switch (kind(open.name())) {
       case "away" -> node(open.name()).flatMap(facts::member).flatMap(Seen::report).isPresent();
-      case "at-risk", "link" -> true;
+      case "at-risk", "link", "copy", "job", "clock", "upgrade" -> true;
       default -> false;
     };
   }

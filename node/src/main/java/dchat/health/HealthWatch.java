@@ -1,5 +1,9 @@
 package dchat.health;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,6 +19,7 @@ import dchat.presence.NodeState;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Warning;
 import dchat.service.Outcome;
 import dchat.service.Services;
 import dchat.verification.Difference.State;
@@ -50,6 +55,7 @@ public final class HealthWatch {
   private final Map<NodeId, NodeReport> arrived = new ConcurrentHashMap<>();
   private volatile Machine lastMachine = Machine.UNKNOWN;
   private volatile Map<String, Long> absentMillis = Map.of();
+  private volatile List<Warning> consensusWarnings = List.of();
   private volatile long outageMillis;
   private volatile boolean hadLeader;
   private volatile boolean isAtRisk;
@@ -99,18 +105,18 @@ public final class HealthWatch {
     }
   }
 
-  /** Ends a round and begins the next one. Blocks on the disk, and never throws. */
+  /** Ends a round and begins the next one. Blocks on the disk. */
   public void look() {
-    try {
-      lastMachine = machine.get();
-      RaftStatus status = services.consensus().status();
-      record(status);
-      services.peers().reachable().stream().filter(member -> isUpgraded()).forEach(this::ask);
-      decide(status, HealthRecord.read(services.history()));
-    } catch (RuntimeException e) {
-      // The database may be away for a moment. Other parts of the node report that.
-      LOG.debug("can't check the cluster's health", e);
-    }
+    lastMachine = machine.get();
+    RaftStatus status = services.consensus().status();
+    services
+        .consensus()
+        .cluster()
+        .view(periods.round())
+        .thenAccept(answer -> answer.ifPresent(view -> consensusWarnings = view.warnings()));
+    record(status);
+    services.peers().reachable().stream().filter(member -> isUpgraded()).forEach(this::ask);
+    decide(status, HealthRecord.read(services.history()));
   }
 
   /** Time is counted in rounds, so a node that was frozen doesn't take the others for absent. */
@@ -178,7 +184,9 @@ public final class HealthWatch {
         absentMillis,
         outageMillis,
         hadLeader,
-        files);
+        files,
+        services.warnings(consensusWarnings).stream()
+            .collect(groupingBy(one -> one.kind().name(), mapping(Warning::text, toList()))));
   }
 
   private String trouble(RaftStatus status) {

@@ -14,6 +14,8 @@ import java.util.Objects;
  * @param hadLeader whether it has been running with a leader for too long to have just come out of
  *     an outage
  * @param files what its checks of files have shown
+ * @param warnings the texts of its warnings by the name of their kind, of which a later version may
+ *     have more
  */
 public record NodeReport(
     String trouble,
@@ -22,11 +24,13 @@ public record NodeReport(
     Map<String, Long> absentMillis,
     long outageMillis,
     boolean hadLeader,
-    Files files) {
+    Files files,
+    Map<String, List<String>> warnings) {
 
-  /** Fills in what 0.4.0 doesn't report. */
+  /** Fills in what earlier versions don't report. */
   public NodeReport {
     files = Objects.requireNonNullElse(files, Files.UNKNOWN);
+    warnings = Objects.requireNonNullElse(warnings, Map.of());
   }
 
   /** Stands for a node that runs while some are of 0.3.0, which can't report. */
@@ -38,7 +42,8 @@ public record NodeReport(
           Map.of(),
           0,
           false,
-          Files.UNKNOWN);
+          Files.UNKNOWN,
+          Map.of());
 
   /**
    * A node's disk and certificates.

@@ -164,10 +164,9 @@ public final class HttpServer {
             setup.tls().map(keys -> keys::serverEngine),
             new ConnectionGate(settings).before(web.before(routes)));
     Cancellable ticks =
-        system
-            .scheduler()
-            .scheduleWithFixedDelay(
-                HangGuard.TICKS, HangGuard.TICKS, hangs::tick, system.executionContext());
+        services
+            .jobs()
+            .every("request timeouts", HangGuard.TICKS, system.executionContext(), hangs::tick);
     return sites
         .ready()
         .thenCompose(ready -> listener.bind(settings.host(), settings.port()))

@@ -17,7 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
+import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -26,17 +26,13 @@ final class HealthStart {
   private HealthStart() {}
 
   static HealthWatch start(
-      NodeSettings settings,
-      Services services,
-      NodeData data,
-      NodeTls tls,
-      BiConsumer<Duration, Runnable> repeat) {
+      NodeSettings settings, Services services, NodeData data, NodeTls tls, Executor blocking) {
     Duration absence = settings.config().getDuration("dchat.node.warn-of-absence-after");
     var tables = new TableSize(data.chat());
     var watch =
         new HealthWatch(services, () -> machine(settings.data(), data, tables, tls), absence);
     watch.serve();
-    repeat.accept(watch.pause(), watch::look);
+    services.jobs().every("health check", watch.pause(), blocking, watch::look);
     return watch;
   }
 

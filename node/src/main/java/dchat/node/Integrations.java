@@ -36,6 +36,6 @@ public record Integrations(ActorSystem<?> system) implements HttpServer.Extensio
     return List.of(
         OutgoingHooks.start(system, context.settings(), context.services(), context.blocking()),
         PushSender.start(system, context.settings(), context.services(), context.blocking()),
-        AccessChecks.start(system, context.services(), context.blocking()));
+        AccessChecks.start(context.services(), context.blocking()));
   }
 }

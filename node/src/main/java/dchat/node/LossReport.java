@@ -76,7 +76,7 @@ public final class LossReport implements Runnable {
         log(aside, loss);
       }
     } catch (IOException | RuntimeException e) {
-      // A damaged folder can cause any exception, which would end the scheduled runs.
+      // A damaged folder can cause any exception, and must not hold up the other folders.
       if (retryAt.put(aside, clock.instant().plus(RETRY_AFTER)) == null) {
         log.warn(
             "{} can't count the messages in {} that the chat lacks, and keeps trying: {}",

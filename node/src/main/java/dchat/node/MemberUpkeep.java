@@ -8,6 +8,7 @@ import dchat.node.kubernetes.ReplicaCount;
 import dchat.node.kubernetes.ScaleDown;
 import dchat.raft.cluster.RaftStatus;
 import dchat.service.ClusterAdmin;
+import dchat.service.Jobs;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,8 +18,6 @@ import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import scala.concurrent.ExecutionContextExecutor;
 
 /**
@@ -26,7 +25,6 @@ import scala.concurrent.ExecutionContextExecutor;
  * the admission of an initial member that came too late.
  */
 final class MemberUpkeep {
-  private static final Logger log = LoggerFactory.getLogger(MemberUpkeep.class);
 
   /** Shorter than the pods' preStop, so that a pod is usually removed before it gets its signal. */
   private static final Duration CHECK_EVERY = Duration.ofSeconds(2);
@@ -37,6 +35,7 @@ final class MemberUpkeep {
   private static final String PHASE = "await-scale-down";
 
   private final ActorSystem<?> system;
+  private final Jobs jobs;
   private final CoordinatedShutdown shutdown;
   private final ExecutionContextExecutor blocking;
   private final NodeSettings settings;
@@ -45,10 +44,12 @@ final class MemberUpkeep {
 
   MemberUpkeep(
       ActorSystem<?> system,
+      Jobs jobs,
       NodeSettings settings,
       Supplier<RaftStatus> status,
       Supplier<NodeClient> newClient) {
     this.system = system;
+    this.jobs = jobs;
     this.settings = settings;
     this.status = status;
     this.newClient = newClient;
@@ -68,27 +69,15 @@ final class MemberUpkeep {
     ReplicaCount replicas = ReplicaCount.inPod(set);
     system.getWhenTerminated().thenRun(replicas::close);
     var scaleDown = new ScaleDown(set, replicas::read, status, cluster::removeMember);
-    repeat(scaleDown::removeSurplus);
+    jobs.every("scale-down", CHECK_EVERY, blocking, scaleDown::removeSurplus);
     rejoinIf(now -> replicas.read().stream().anyMatch(n -> !set.isScaledAway(now.self(), n)));
     shutdown.addTask(PHASE, "keep-voting", () -> keepVoting(scaleDown));
   }
 
   private void rejoinIf(Predicate<RaftStatus> isWanted) {
     Predicate<RaftStatus> isRunning = now -> shutdown.getShutdownReason().isEmpty();
-    repeat(new Rejoin(settings, status, isRunning.and(isWanted), newClient)::check);
-  }
-
-  /** An exception would end the schedule. */
-  private void repeat(Runnable task) {
-    Runnable guarded =
-        () -> {
-          try {
-            task.run();
-          } catch (RuntimeException e) {
-            log.warn("can't check the members at the moment: {}", e.toString());
-          }
-        };
-    system.scheduler().scheduleWithFixedDelay(CHECK_EVERY, CHECK_EVERY, guarded, blocking);
+    var rejoin = new Rejoin(settings, status, isRunning.and(isWanted), newClient);
+    jobs.every("rejoin", CHECK_EVERY, blocking, rejoin::check);
   }
 
   /** Uses the part of dchat.node.stop-within that the other phases don't need. */

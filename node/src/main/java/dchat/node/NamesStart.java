@@ -6,14 +6,15 @@ import dchat.http.api.HttpSettings;
 import dchat.node.config.NodeSettings;
 import dchat.raft.cluster.RaftStatus;
 import dchat.service.HostLookup;
+import dchat.service.Jobs;
 import dchat.service.PeerCalls;
 import dchat.service.PublicNames;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
-import scala.concurrent.ExecutionContextExecutor;
 
 /** Starts what keeps the node's public names usable: their lookup, exchange and certificate. */
 final class NamesStart {
@@ -21,6 +22,7 @@ final class NamesStart {
 
   static PublicNames start(
       ActorSystem<?> system,
+      Jobs jobs,
       NodeSettings settings,
       NodeTls tls,
       Supplier<RaftStatus> status,
@@ -30,10 +32,13 @@ final class NamesStart {
     var own = new OwnName(settings, tls.clients(), renewal, HostLookup::system);
     var names = new PublicNames(status, peers, own);
     if (settings.clients().publicHost().isPresent()) {
+      Executor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
       // Separately, because a lookup or an order can hang for a while.
-      repeat(system, PublicNames.EXCHANGE_EVERY, own::look);
-      repeat(system, PublicNames.EXCHANGE_EVERY, names::exchange);
-      renewal.ifPresent(orders -> repeat(system, orders.pause(), orders::look));
+      jobs.every("DNS lookup", Duration.ZERO, PublicNames.EXCHANGE_EVERY, blocking, own::look);
+      jobs.every(
+          "node names", Duration.ZERO, PublicNames.EXCHANGE_EVERY, blocking, names::exchange);
+      renewal.ifPresent(
+          orders -> jobs.every("ACME", Duration.ZERO, orders.pause(), blocking, orders::look));
     }
     return names;
   }
@@ -60,10 +65,5 @@ final class NamesStart {
         tls.clients().orElseThrow(),
         status,
         peers);
-  }
-
-  private static void repeat(ActorSystem<?> system, Duration pause, Runnable task) {
-    ExecutionContextExecutor blocking = system.dispatchers().lookup(DispatcherSelector.blocking());
-    system.scheduler().scheduleWithFixedDelay(Duration.ZERO, pause, task, blocking);
   }
 }

@@ -34,6 +34,7 @@ import dchat.service.AuditLines;
 import dchat.service.Authenticator;
 import dchat.service.Consensus;
 import dchat.service.Housekeeping;
+import dchat.service.Jobs;
 import dchat.service.MentionResolver;
 import dchat.service.PeerCalls;
 import dchat.service.ReminderTimer;
@@ -88,6 +89,7 @@ final class NodeParts {
   private final PeerConnections connections;
   private final ShutdownTasks shutdownTasks;
   private final AgreedClock clock = new AgreedClock(InstantSource.system(), System::nanoTime);
+  private final Jobs jobs;
   private final String disk;
   private final ActorRef<QuarantineWatch.Command> quarantine;
   private Optional<NodeMetrics> metrics = Optional.empty();
@@ -114,17 +116,20 @@ final class NodeParts {
     disk = DiskId.of(data.journal().writer());
     connections = new PeerConnections(system);
     shutdownTasks = new ShutdownTasks(system);
-    repeat(settings.tlsReloadEvery(), tls::refresh);
-    adminToken.ifPresent(token -> repeat(settings.tlsReloadEvery(), token::refresh));
+    jobs = new Jobs(system.scheduler(), System::nanoTime);
+    repeat("certificate reload", settings.tlsReloadEvery(), tls::refresh);
+    adminToken.ifPresent(
+        token -> repeat("admin token reload", settings.tlsReloadEvery(), token::refresh));
     CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
     repeat(
+        "storage check",
         LOOK_FOR_DATA_EVERY,
         () -> data.loss().map(StopReason.Failed::new).ifPresent(shutdown::run));
     quarantine = context.spawn(QuarantineWatch.create(shutdown::run), QuarantineWatch.NAME);
   }
 
-  private void repeat(Duration pause, Runnable task) {
-    system.scheduler().scheduleWithFixedDelay(pause, pause, task, blocking());
+  private void repeat(String name, Duration pause, Runnable job) {
+    jobs.every(name, pause, blocking(), job);
   }
 
   /**
@@ -170,7 +175,7 @@ final class NodeParts {
             new JournalTables(data.journal().reader()),
             blocking(),
             why -> verifying.thenAccept(it -> it.reportDamagedJournal(why)));
-    repeat(JournalChecks.EVERY, journal::check);
+    repeat("journal check", JournalChecks.EVERY, journal::check);
     shutdownTasks.finishChecks(journal);
     NodeMetrics measured = new NodeMetrics(settings.clusterName(), status.get());
     metrics = Optional.of(measured);
@@ -198,22 +203,24 @@ final class NodeParts {
     origin.joined().ifPresent(cluster -> askToBeLetIn(cluster, status, refusals));
     Services services = services(chat, raft, status, presence, verification);
     consensus.complete(services.consensus());
-    new MemberUpkeep(system, settings, status, this::newClient)
+    new MemberUpkeep(system, jobs, settings, status, this::newClient)
         .start(services.consensus().cluster());
     Housekeeping.start(
         system,
+        jobs,
         services.consensus(),
         chat.stateMachine()::view,
         chat.stateMachine()::formatInUse,
         settings.accounts().firstPolicy());
-    repeat(ReminderTimer.EVERY, ReminderTimer.of(services));
+    repeat("reminders", ReminderTimer.EVERY, ReminderTimer.of(services));
     if (settings.data() instanceof DataPlace.Folder(Path folder)) {
       repeat(
+          "lost message count",
           LossReport.EVERY,
           new LossReport(
               settings, folder, () -> hasTheChat(services.consensus()), InstantSource.system()));
     }
-    var watch = HealthStart.start(settings, services, data, tls, this::repeat);
+    var watch = HealthStart.start(settings, services, data, tls, blocking());
     return HttpServer.start(
         system,
         new HttpServer.Setup(
@@ -275,10 +282,8 @@ final class NodeParts {
     ActiveUsers activeUsers = new ActiveUsers(history);
     SearchIndex search = new SearchIndex(data, history, blocking());
     shutdownTasks.finishIndexing(search);
-    repeat(EMPTY_LOGS_EVERY, data::emptyLogs);
-    system
-        .scheduler()
-        .scheduleWithFixedDelay(EMPTY_LOGS_EVERY, PURGE_SEARCH_EVERY, search::purge, blocking());
+    repeat("WAL checkpoint", EMPTY_LOGS_EVERY, data::emptyLogs);
+    jobs.every("search purge", EMPTY_LOGS_EVERY, PURGE_SEARCH_EVERY, blocking(), search::purge);
     AuditLines auditLines = new AuditLines(() -> status.get().isLeader());
     PartExchange exchange =
         new PartExchange(
@@ -412,7 +417,8 @@ final class NodeParts {
         verification::verify,
         verification::trust,
         peers,
-        NamesStart.start(system, settings, tls, status, peers),
+        NamesStart.start(system, jobs, settings, tls, status, peers),
+        jobs,
         clock);
   }
 

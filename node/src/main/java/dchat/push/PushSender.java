@@ -43,6 +43,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class PushSender {
   private static final Logger LOG = LoggerFactory.getLogger(PushSender.class);
+  private static final String JOB = "push notifications";
   private static final Duration LOOK_EVERY = Duration.ofMillis(500);
   private static final Duration RECORD_EVERY = Duration.ofSeconds(5);
 
@@ -104,9 +105,7 @@ public final class PushSender {
   public static Cancellable start(
       ActorSystem<?> system, HttpSettings settings, Services services, Executor blocking) {
     var sender = new PushSender(system, settings, services, blocking);
-    return system
-        .scheduler()
-        .scheduleWithFixedDelay(LOOK_EVERY, LOOK_EVERY, sender::look, system.executionContext());
+    return services.jobs().every(JOB, LOOK_EVERY, system.executionContext(), sender::look);
   }
 
   private void look() {
@@ -129,7 +128,7 @@ public final class PushSender {
             (done, failure) -> {
               busy.set(false);
               if (failure != null) {
-                LOG.debug("notifications will be sent later", failure);
+                services.jobs().failed(JOB, failure);
               } else if (hasRoom.get()) {
                 look();
               }
@@ -176,7 +175,7 @@ public final class PushSender {
       try {
         send(notice);
       } catch (RuntimeException e) {
-        LOG.debug("a notification will be sent later", e);
+        services.jobs().failed(JOB, e);
         notices.failed(notice, now + FIRST_RETRY.toMillis());
       }
     }

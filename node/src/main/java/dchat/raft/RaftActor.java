@@ -6,6 +6,7 @@ import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.Timing;
+import dchat.raft.cluster.Warning;
 import dchat.raft.log.Journal;
 import java.util.List;
 import java.util.Map;
@@ -193,11 +194,14 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
    * The cluster as this node sees it.
    *
    * @param peers what the leader knows about each other member; empty on other nodes
-   * @param warnings whole sentences for administrators, about what needs their attention
+   * @param warnings what needs an administrator's attention
    * @param timing empty if consensus didn't answer
    */
   public record ClusterView(
-      RaftStatus status, List<PeerProgress> peers, List<String> warnings, Optional<Timing> timing) {
+      RaftStatus status,
+      List<PeerProgress> peers,
+      List<Warning> warnings,
+      Optional<Timing> timing) {
 
     /** A view without warnings and timing. */
     public ClusterView(RaftStatus status, List<PeerProgress> peers) {
@@ -515,8 +519,11 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
   }
 
   private ClusterView view() {
-    List<String> warnings =
-        Stream.concat(copies.warnings().stream(), role.warnings().stream()).toList();
+    List<Warning> warnings =
+        Stream.concat(
+                copies.warnings().stream().map(Warning.Kind.COPY::of),
+                role.warnings().stream().map(Warning.Kind.UPGRADE::of))
+            .toList();
     return new ClusterView(
         status(), role.progress(), warnings, Optional.of(replica.timeouts().timing()));
   }

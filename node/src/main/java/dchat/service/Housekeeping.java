@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Housekeeping {
   private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
+  private static final String JOB = "housekeeping";
 
   /** The pause while something is left to do, such as storing the policy of a new chat. */
   private static final Duration SOON = Duration.ofMillis(200);
@@ -74,6 +75,7 @@ public final class Housekeeping {
    */
   public static void start(
       ActorSystem<?> system,
+      Jobs jobs,
       Consensus consensus,
       Supplier<ChatView> chat,
       IntSupplier formatInUse,
@@ -90,7 +92,8 @@ public final class Housekeeping {
             return consensus.submit(command, false);
           }
         };
-    new Housekeeping(log, chat, formatInUse, firstPolicy, System::nanoTime).lookAgain(system, SOON);
+    new Housekeeping(log, chat, formatInUse, firstPolicy, System::nanoTime)
+        .lookAgain(system, jobs, SOON);
   }
 
   /** Returns the command that gives a chat its policy, unless it has one. */
@@ -100,13 +103,20 @@ public final class Housekeeping {
         : Optional.of(new FoundPolicy(firstPolicy.stored()));
   }
 
-  private void lookAgain(ActorSystem<?> system, Duration pause) {
-    Runnable task =
-        () ->
-            look()
-                .whenComplete(
-                    (all, failure) -> lookAgain(system, failure == null && all ? LATER : SOON));
-    system.scheduler().scheduleOnce(pause, task, system.executionContext());
+  /** Schedules itself, because the pause depends on the result. */
+  private void lookAgain(ActorSystem<?> system, Jobs jobs, Duration pause) {
+    var due = new CompletableFuture<Housekeeping>();
+    due.thenCompose(Housekeeping::look)
+        .whenComplete(
+            (all, failure) -> {
+              if (failure == null) {
+                jobs.succeeded(JOB);
+              } else {
+                jobs.failed(JOB, failure);
+              }
+              lookAgain(system, jobs, failure == null && all ? LATER : SOON);
+            });
+    system.scheduler().scheduleOnce(pause, () -> due.complete(this), system.executionContext());
   }
 
   /** Does the next thing that is due, and returns whether nothing else is. */

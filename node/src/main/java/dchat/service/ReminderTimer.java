@@ -11,8 +11,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets the leader fire the reminders that are due. Only the tables know which have fired, and the
@@ -25,8 +23,6 @@ public final class ReminderTimer implements Runnable {
 
   /** Many people choose nine o'clock. */
   private static final int MAX_AT_ONCE = 200;
-
-  private static final Logger LOG = LoggerFactory.getLogger(ReminderTimer.class);
 
   private final BooleanSupplier leads;
   private final PublicHistory history;
@@ -61,16 +57,12 @@ public final class ReminderTimer implements Runnable {
     if (!leads.getAsBoolean() || !proposed.isDone()) {
       return;
     }
-    try {
-      proposed =
-          CompletableFuture.allOf(
-              Stream.generate(FireReminder::new)
-                  .limit(Reminders.countDue(history, clock.millis(), MAX_AT_ONCE))
-                  .map(command -> submit.apply(command).toCompletableFuture())
-                  .toArray(CompletableFuture<?>[]::new));
-    } catch (RuntimeException e) {
-      // A scheduled task that throws is never run again.
-      LOG.debug("reminders will be fired later", e);
-    }
+
+    proposed =
+        CompletableFuture.allOf(
+            Stream.generate(FireReminder::new)
+                .limit(Reminders.countDue(history, clock.millis(), MAX_AT_ONCE))
+                .map(command -> submit.apply(command).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new));
   }
 }

@@ -14,11 +14,11 @@ import dchat.chat.search.SearchIndex;
 import dchat.chat.snapshot.Backup;
 import dchat.presence.ActiveUsers;
 import dchat.presence.Presence;
-import dchat.raft.RaftActor;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Warning;
+import dchat.raft.cluster.Warning.Kind;
 import dchat.verification.Decision;
-import dchat.verification.Difference;
 import dchat.verification.Verdict;
 import dchat.verification.VerificationStatus;
 import java.net.InetAddress;
@@ -52,6 +52,7 @@ import java.util.stream.Stream;
  * @param trust tells this node whose tables an administrator trusts
  * @param peers asks the other members
  * @param names the members' public names
+ * @param jobs runs periodic work
  * @param clock the chat's time
  */
 public record Services(
@@ -76,6 +77,7 @@ public record Services(
     Function<NodeId, CompletionStage<Decision>> trust,
     PeerCalls peers,
     PublicNames names,
+    Jobs jobs,
     InstantSource clock) {
 
   /** Returns whether guests can't write, to save the space that is left. */
@@ -95,14 +97,15 @@ public record Services(
         : Optional.empty();
   }
 
-  /** Returns what an administrator should look at, although the node works. */
-  public List<String> warnings(RaftActor.ClusterView view) {
+  /** Returns all warnings of this node, given those of consensus. Cheap. */
+  public List<Warning> warnings(List<Warning> ofConsensus) {
     return Stream.of(
-            view.warnings(),
-            files.health().warnings(),
-            Housekeeping.warning(chat.get()).stream().toList(),
-            verification.get().differences().stream().map(Difference::describe).toList())
-        .flatMap(List::stream)
+            ofConsensus.stream(),
+            files.health().warnings().stream().map(Kind.FILES::of),
+            Housekeeping.warning(chat.get()).stream().map(Kind.CLOCK::of),
+            jobs.warnings(consensus.status().self()).stream().map(Kind.JOB::of),
+            verification.get().differences().stream().map(one -> Kind.DIFFERS.of(one.describe())))
+        .flatMap(some -> some)
         .toList();
   }
 

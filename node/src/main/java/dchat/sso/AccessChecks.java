@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.actor.Cancellable;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +28,6 @@ public final class AccessChecks {
   private final Executor blocking;
   private final Inquiry inquiry;
   private final CheckRounds rounds;
-  private final AtomicBoolean busy = new AtomicBoolean();
 
   /**
    * Creates the checks without starting them.
@@ -46,29 +43,14 @@ public final class AccessChecks {
   }
 
   /** Starts the checks if there is a provider. */
-  public static Cancellable start(ActorSystem<?> system, Services services, Executor blocking) {
+  public static Cancellable start(Services services, Executor blocking) {
     Optional<OidcSettings> oidc = services.accountSettings().oidc();
     if (oidc.isEmpty()) {
       return Cancellable.alreadyCancelled();
     }
     var checks = new AccessChecks(oidc.get(), services, blocking);
     Duration pause = Collections.min(List.of(LONGEST_PAUSE, oidc.get().checkEvery().dividedBy(2)));
-    return system
-        .scheduler()
-        .scheduleWithFixedDelay(pause, pause, checks::runInBackground, system.executionContext());
-  }
-
-  private void runInBackground() {
-    if (busy.compareAndSet(false, true)) {
-      CompletableFuture.runAsync(this::run, Thread::startVirtualThread)
-          .whenComplete(
-              (done, failure) -> {
-                busy.set(false);
-                if (failure != null) {
-                  LOG.warn("single sign-on: people will be checked later: {}", failure.toString());
-                }
-              });
-    }
+    return services.jobs().every("single sign-on", pause, Thread::startVirtualThread, checks::run);
   }
 
   /** Checks everybody who is due, if this node leads. Blocks until that is done. */

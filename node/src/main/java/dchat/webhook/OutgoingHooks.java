@@ -34,6 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class OutgoingHooks {
   private static final Logger LOG = LoggerFactory.getLogger(OutgoingHooks.class);
+  private static final String JOB = "outgoing webhooks";
   private static final Duration LOOK_EVERY = Duration.ofMillis(250);
 
   /** Nobody expects that an old command still takes effect, for example after an outage. */
@@ -61,9 +62,7 @@ public final class OutgoingHooks {
   public static Cancellable start(
       ActorSystem<?> system, HttpSettings settings, Services services, Executor blocking) {
     var hooks = new OutgoingHooks(system, settings, services, blocking);
-    return system
-        .scheduler()
-        .scheduleWithFixedDelay(LOOK_EVERY, LOOK_EVERY, hooks::look, system.executionContext());
+    return services.jobs().every(JOB, LOOK_EVERY, system.executionContext(), hooks::look);
   }
 
   private void look() {
@@ -77,7 +76,7 @@ public final class OutgoingHooks {
                 (done, failure) -> {
                   busy.remove(hook.key());
                   if (failure != null) {
-                    LOG.debug("{} will be called again", hook.name(), failure);
+                    services.jobs().failed(JOB, failure);
                   }
                 });
       }

@@ -47,6 +47,7 @@ class FindingsTest {
   private final Map<String, NodeName> names = new HashMap<>();
   private final Map<String, String> troubles = new HashMap<>();
   private final Map<String, NodeReport.Files> files = new HashMap<>();
+  private final Map<String, Map<String, List<String>>> warnings = new HashMap<>();
 
   /** "bc" means that b gets no answer from c. */
   private final Set<String> cut = new HashSet<>();
@@ -121,7 +122,8 @@ class FindingsTest {
         seen.absentMillis(),
         seen.outageMillis(),
         seen.hadLeader(),
-        files.getOrDefault(id, NodeReport.Files.UNKNOWN));
+        files.getOrDefault(id, NodeReport.Files.UNKNOWN),
+        warnings.getOrDefault(id, Map.of()));
   }
 
   private void pass(int seconds) {
@@ -430,6 +432,46 @@ class FindingsTest {
     pass(80);
     assertThat(commands).containsExactly("+disk:b +certificate:b:/x.pem");
     assertThat(report.files()).isEqualTo(NodeReport.Files.UNKNOWN);
+  }
+
+  @Test
+  void a_warning_of_several_nodes_is_one_message_and_outlasts_their_absence() {
+    Stream.of("b", "c")
+        .forEach(
+            id ->
+                warnings.put(
+                    id, Map.of("CLOCK", List.of("Late."), "OF_A_LATER_VERSION", List.of("New."))));
+    pass(8);
+    assertThat(health().matters()).extracting(Matter::text).containsExactly("Late.");
+    pass(80);
+    warnings.remove("b");
+    running.remove("c");
+    pass(120);
+    assertThat(commands).containsExactly("+clock");
+
+    warnings.clear();
+    start("c");
+    pass(8);
+    assertThat(health().state()).isEqualTo(Health.State.OK);
+    pass(80);
+    assertThat(commands).containsExactly("+clock", "-clock");
+  }
+
+  @Test
+  void an_upgrade_is_a_problem_after_an_hour_whoever_leads() {
+    for (String next : List.of("b", "c", "a")) {
+      assertThat(health().state()).isEqualTo(Health.State.OK);
+      assertThat(commands).isEmpty();
+      warnings.clear();
+      elect(next);
+      pass(8);
+      warnings.put(next, Map.of("UPGRADE", List.of("Unfinished.")));
+      pass(25 * 60);
+    }
+    start("a");
+    pass(120);
+    assertThat(health().matters()).extracting(Matter::name).containsExactly("upgrade");
+    assertThat(commands).containsExactly("+upgrade");
   }
 
   @Test

@@ -43,8 +43,11 @@ public final class HeldTimers extends LightArrayRevolverScheduler {
   @Override
   public Cancellable scheduleWithFixedDelay(
       FiniteDuration first, FiniteDuration delay, Runnable task, ExecutionContext executor) {
-    String owner = task.getClass().getPackageName();
-    if (!owner.equals("dchat.push") && !owner.equals("dchat.webhook")) {
+    if (StackWalker.getInstance()
+        .walk(
+            callers ->
+                callers.noneMatch(
+                    caller -> caller.getClassName().matches(".*\\.(PushSender|OutgoingHooks)")))) {
       return super.scheduleWithFixedDelay(first, delay, task, executor);
     }
     held.set(task);

@@ -28,11 +28,13 @@ import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.Timing;
+import dchat.raft.cluster.Warning;
 import dchat.raft.log.LogEntry;
 import dchat.service.AccountSettings;
 import dchat.service.AuditLines;
 import dchat.service.Authenticator;
 import dchat.service.Consensus;
+import dchat.service.Jobs;
 import dchat.service.MentionResolver;
 import dchat.service.NodeName;
 import dchat.service.OutboundProxy;
@@ -126,6 +128,8 @@ final class HttpFixture implements AutoCloseable {
   /** Whether Raft responds to {@link RaftActor.GetClusterView}. */
   volatile boolean answersView = true;
 
+  volatile List<Warning> warnings = List.of();
+
   /** Receives the calls and answers that this node sends to other members. */
   volatile Consumer<String> toPeers = text -> {};
 
@@ -214,6 +218,7 @@ final class HttpFixture implements AutoCloseable {
             node -> CompletableFuture.completedFuture(decision.get()),
             peers,
             new PublicNames(consensus::status, peers, ownName::get),
+            new Jobs(kit.system().scheduler(), () -> TimeUnit.MILLISECONDS.toNanos(nowMillis)),
             clock);
     watch = new HealthWatch(services, () -> Machine.UNKNOWN, Duration.ofMinutes(5));
     server = start(settings).toCompletableFuture().get(60, TimeUnit.SECONDS);
@@ -290,7 +295,7 @@ final class HttpFixture implements AutoCloseable {
                 ask.replyTo()
                     .tell(
                         new RaftActor.ClusterView(
-                            status.get(), progress, List.of(), Optional.of(timing)));
+                            status.get(), progress, warnings, Optional.of(timing)));
               }
               return Behaviors.same();
             })

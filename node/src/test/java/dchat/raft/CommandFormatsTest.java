@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Warning;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -86,7 +87,11 @@ class CommandFormatsTest extends ReplicaTest {
     var replica = replica(3);
 
     replica.tell(heartbeat(PeerSerializer.FORMAT, 1));
-    assertThat(replica.settle().warnings()).singleElement().asString().contains("runs on a.");
+    assertThat(replica.settle().warnings())
+        .map(Warning::text)
+        .singleElement()
+        .asString()
+        .contains("runs on a.");
 
     replica.tell(heartbeat(PeerSerializer.FORMAT, 2));
     assertThat(replica.settle().warnings()).isEmpty();
@@ -115,7 +120,11 @@ class CommandFormatsTest extends ReplicaTest {
 
     replica.accepted(A, term, 2, 0, 2);
     replica.accepted(B, term, 2, 0, 1);
-    assertThat(replica.settle().warnings()).singleElement().asString().contains("runs on b.");
+    assertThat(replica.settle().warnings())
+        .map(Warning::text)
+        .singleElement()
+        .asString()
+        .contains("runs on b.");
 
     replica.accepted(B, term, 2, 0, 2);
     assertThat(replica.settle().warnings()).isEmpty();
@@ -132,7 +141,11 @@ class CommandFormatsTest extends ReplicaTest {
 
     replica.accepted(old, term, 3, 0, 1);
     assertThat(replica.settle().status().membership().isVoter(old)).isFalse();
-    assertThat(replica.settle().warnings()).singleElement().asString().contains("upgrade c.");
+    assertThat(replica.settle().warnings())
+        .map(Warning::text)
+        .singleElement()
+        .asString()
+        .contains("upgrade c.");
 
     replica.accepted(old, term, 3, 0, 2);
     assertThat(replica.settle().status().membership().isVoter(old)).isTrue();

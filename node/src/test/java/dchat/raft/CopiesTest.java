@@ -8,6 +8,7 @@ import dchat.raft.PeerMessage.Twins;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
+import dchat.raft.cluster.Warning;
 import dchat.raft.log.Findings;
 import dchat.raft.log.JournalEvent;
 import java.time.Duration;
@@ -87,6 +88,7 @@ class CopiesTest extends ReplicaTest {
       assertThat(log.containing("b was heard from two addresses")).hasSize(1);
     }
     assertThat(replica.settle().warnings())
+        .map(Warning::text)
         .anyMatch(text -> text.contains("b:1 and elsewhere:1. The second one is a copy"));
     assertThat(replica.expect(PeerMessage.PreVoteReply.class, A).twins())
         .hasValue(new Twins(B, "b:1", ELSEWHERE, Optional.of("b1")));
@@ -105,7 +107,9 @@ class CopiesTest extends ReplicaTest {
     lead();
     runsBesideTheOriginal("b2", this::aAnswers);
 
-    assertThat(replica.settle().warnings()).anyMatch(text -> text.contains("has other data"));
+    assertThat(replica.settle().warnings())
+        .map(Warning::text)
+        .anyMatch(text -> text.contains("has other data"));
     assertThat(addressAfterSilence("b2")).isEqualTo(ELSEWHERE);
   }
 
@@ -120,7 +124,9 @@ class CopiesTest extends ReplicaTest {
     }
 
     assertThat(addressAfterSilence("b1")).isEqualTo(ELSEWHERE);
-    assertThat(replica.settle().warnings()).noneMatch(text -> text.contains("two addresses"));
+    assertThat(replica.settle().warnings())
+        .map(Warning::text)
+        .noneMatch(text -> text.contains("two addresses"));
   }
 
   @Test

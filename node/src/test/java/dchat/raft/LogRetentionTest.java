@@ -2,6 +2,7 @@ package dchat.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dchat.raft.cluster.Warning;
 import dchat.raft.log.JournalEvent;
 import dchat.raft.log.LogEntry;
 import java.time.Duration;
@@ -166,7 +167,9 @@ class LogRetentionTest extends ReplicaTest {
     replica.accepted(B, term, 0, 0, 1);
     replica.tell(new PeerMessage.AppendRejected(ReplicaFixture.header(B, term), 1, 0, 1));
 
-    assertThat(replica.settle().warnings()).anyMatch(warning -> warning.endsWith("upgrade b."));
+    assertThat(replica.settle().warnings())
+        .map(Warning::text)
+        .anyMatch(warning -> warning.endsWith("upgrade b."));
     replica.expectNone(PeerMessage.InstallSnapshot.class);
   }
 

@@ -19,6 +19,7 @@ import dchat.raft.cluster.Member;
 import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.Timing;
+import dchat.raft.cluster.Warning;
 import dchat.verification.VerificationStatus;
 import java.time.Duration;
 import java.util.List;
@@ -155,7 +156,9 @@ public final class ClusterEndpoints extends Endpoint {
     view.timing().ifPresent(timing -> putTimeouts(body, timing));
     // Read first, so that a complete verification never comes without its warnings.
     VerificationStatus verification = services.verification().get();
-    services.warnings(view).forEach(body.putArray("warnings")::add);
+    services.warnings(view.warnings()).stream()
+        .map(Warning::text)
+        .forEach(body.putArray("warnings")::add);
     VerificationJson.put(body, verification);
     ArrayNode members = body.putArray("members");
     for (Member member : status.membership().members()) {

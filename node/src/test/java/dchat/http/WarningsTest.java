@@ -1,0 +1,49 @@
+package dchat.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dchat.chat.command.HealthCommand.Matter;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.process.Await;
+import dchat.raft.cluster.Warning;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("gate")
+class WarningsTest extends HttpTest {
+  @Test
+  void health_has_every_warning_of_the_status() throws Exception {
+    start();
+    new PopulatedChat(node).join("olga", Duration.ofDays(10).toMillis());
+    node.warnings = List.of(Warning.Kind.COPY.of("node1 runs twice."));
+    for (int week = 0; week < 2; week++) {
+      node.apply(new CleanUp().encoded());
+      node.services.jobs().failed("sweep", new IllegalStateException());
+      node.logMillis += Duration.ofDays(7).toMillis();
+      node.nowMillis += Duration.ofMinutes(1).toMillis();
+    }
+    List<String> ofStatus =
+        new Person(node, "olga", "token-olga")
+            .get("/v1/cluster")
+            .json()
+            .path("warnings")
+            .valueStream()
+            .map(JsonNode::asText)
+            .toList();
+    assertThat(String.join(" ", ofStatus)).contains("runs twice", "clock --confirm", "sweep");
+
+    Await.until(
+        "health has them",
+        Duration.ofSeconds(30),
+        () -> {
+          node.watch.look();
+          return node.watch.health().matters().stream()
+              .map(Matter::text)
+              .toList()
+              .containsAll(ofStatus);
+        });
+  }
+}
