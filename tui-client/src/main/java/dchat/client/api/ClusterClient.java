@@ -23,6 +23,7 @@ import dchat.client.api.transport.Delivery;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.Paging;
+import dchat.client.api.transport.Problem;
 import dchat.client.api.transport.Request;
 import dchat.client.api.transport.Routes;
 import dchat.client.api.transport.TextBody;
@@ -365,14 +366,23 @@ public final class ClusterClient implements AutoCloseable {
 
   /** Returns whether {@code node} reports that it can serve requests. */
   public boolean isReady(URI node) {
+    return whyNotReady(node).isEmpty();
+  }
+
+  /** Returns why {@code node} can't serve requests, or empty if it can. */
+  public Optional<String> whyNotReady(URI node) {
     try {
       HttpRequest request = get(node, "/ready").timeout(settings.attemptTimeout()).build();
-      return http().send(request, TextBody.of(request)).statusCode() == 200;
+      var response = http().send(request, TextBody.of(request));
+      int status = response.statusCode();
+      return status == 200
+          ? Optional.empty()
+          : Optional.of(Problem.of(status, response.body()).detail(Failures.answered(status)));
     } catch (IOException e) {
-      return false;
+      return Optional.of(Failures.describe(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return false;
+      return Optional.of("interrupted");
     }
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import dchat.client.api.files.SharedFile;
 import dchat.client.api.messages.ChatEvent;
@@ -37,6 +38,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** One HTTP server of a {@link FakeCluster}. */
 public final class FakeNode implements AutoCloseable {
@@ -98,6 +100,7 @@ public final class FakeNode implements AutoCloseable {
   private volatile Optional<String> requiredToken = Optional.empty();
   private volatile Optional<String> refusedToken = Optional.empty();
   private final List<String> streamTokens = new CopyOnWriteArrayList<>();
+  private final AtomicInteger refusalsLeft = new AtomicInteger();
   private volatile String nameInSessions = "ann";
   private volatile Optional<Path> adminTokenFile = Optional.empty();
   private volatile Optional<ClosedPort> closedPort = Optional.empty();
@@ -119,10 +122,10 @@ public final class FakeNode implements AutoCloseable {
     server.createContext("/v1/search", this::search);
     server.createContext("/v1/files/", this::file);
     server.createContext("/v1/rooms", this::room);
-    server.createContext("/v1/cluster/backup", this::backup);
+    server.createContext("/v1/cluster/backup", onceCaughtUp(this::backup));
     server.createContext("/v1/cluster/backup/stored", e -> answer(e, 200, "{\"index\":1}"));
     server.createContext("/v1/cluster/members", this::change);
-    server.createContext("/ready", e -> answer(e, 200, "OK"));
+    server.createContext("/ready", onceCaughtUp(e -> answer(e, 200, "OK")));
     server.start();
   }
 
@@ -136,6 +139,21 @@ public final class FakeNode implements AutoCloseable {
 
   public void setBehavior(Behavior next) {
     behavior = next;
+  }
+
+  /** Answers this many readiness probes or backup requests with 503. */
+  public void catchUpAfter(int requests) {
+    refusalsLeft.set(requests);
+  }
+
+  private HttpHandler onceCaughtUp(HttpHandler handler) {
+    return exchange -> {
+      if (refusalsLeft.getAndDecrement() > 0) {
+        problem(exchange, 503, "not-ready", "The node is catching up.");
+      } else {
+        handler.handle(exchange);
+      }
+    };
   }
 
   /** Signs every user in under this name from now on. */

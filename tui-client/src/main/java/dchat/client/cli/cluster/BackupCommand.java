@@ -9,6 +9,7 @@ import dchat.client.api.cluster.Survey;
 import dchat.client.api.files.Downloads;
 import dchat.client.cli.common.AdminTokenOption;
 import dchat.client.cli.common.Answers;
+import dchat.client.cli.common.DurationConverter;
 import dchat.client.cli.common.ExitCode;
 import dchat.client.cli.common.NodesOption;
 import dchat.client.cli.common.PartialFile;
@@ -59,6 +60,7 @@ public final class BackupCommand implements Callable<Integer> {
           + " cluster status', and make another one when the nodes are up and upgraded.";
 
   private static final Duration LOOK = Duration.ofSeconds(2);
+  private static final Duration RETRY_EVERY = Duration.ofSeconds(1);
   private static final Duration CONFIRM_WITHIN = Duration.ofSeconds(5);
 
   @Spec private CommandSpec spec;
@@ -91,6 +93,13 @@ public final class BackupCommand implements Callable<Integer> {
   private Optional<Path> into = Optional.empty();
 
   @Mixin private RetentionOptions keep;
+
+  @Option(
+      names = "--retry-for",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description = "How long to keep trying while no node can provide a backup. Default: 15s.")
+  private Duration retryFor = Duration.ofSeconds(15);
 
   @Option(
       names = "--check",
@@ -194,8 +203,16 @@ public final class BackupCommand implements Callable<Integer> {
       spec.commandLine().getErr().print("waiting for the nodes to compare their data ...");
       spec.commandLine().getErr().flush();
     }
+    long started = System.nanoTime();
     try {
-      return client.downloads().backup(!local, out, progress());
+      while (true) {
+        Downloads.BackupResult result = client.downloads().backup(!local, out, progress());
+        if (!(result.download() instanceof Outcome.Unavailable)
+            || !retryFor.minusNanos(System.nanoTime() - started).isPositive()) {
+          return result;
+        }
+        Thread.sleep(RETRY_EVERY);
+      }
     } catch (IOException e) {
       throw new IOException("can't write to " + target + ": " + e.getMessage(), e);
     } finally {

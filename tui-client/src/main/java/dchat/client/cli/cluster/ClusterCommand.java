@@ -37,6 +37,7 @@ import picocli.CommandLine.Spec;
     subcommands = {
       ClusterCommand.Status.class,
       ClusterHealth.class,
+      ClusterReady.class,
       ClusterAdd.class,
       ClusterRemove.class,
       ClusterTransfer.class,
@@ -49,7 +50,8 @@ public final class ClusterCommand implements Runnable {
   @Override
   public void run() {
     throw new ParameterException(
-        spec.commandLine(), "add a command: status, health, add, remove, transfer or verify");
+        spec.commandLine(),
+        "add a command: status, health, ready, add, remove, transfer or verify");
   }
 
   /** Prints the members as a table. */

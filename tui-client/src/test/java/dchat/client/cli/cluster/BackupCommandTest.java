@@ -52,9 +52,20 @@ class BackupCommandTest {
   }
 
   private int backup() {
+    return backup("0s");
+  }
+
+  private int backup(String retryFor) {
     String nodes = cluster.urls().stream().map(URI::toString).collect(Collectors.joining(","));
     return Main.run(
-        new PrintWriter(out), new PrintWriter(err), "backup", "--node", nodes, file().toString());
+        new PrintWriter(out),
+        new PrintWriter(err),
+        "backup",
+        "--retry-for",
+        retryFor,
+        "--node",
+        nodes,
+        file().toString());
   }
 
   private Path file() {
@@ -223,6 +234,15 @@ class BackupCommandTest {
     cluster.setBackup(backupOfSize(100));
     cluster.node(0).setBehavior(new Behavior.Refuses(503, "no-quorum", "no leader"));
     assertThat(backup()).as("%s", err).isZero();
+  }
+
+  @Test
+  void it_tries_again_while_no_node_is_ready() throws Exception {
+    cluster.setBackup(backupOfSize(100));
+    cluster.nodes().forEach(node -> node.catchUpAfter(2));
+    assertThat(backup("0s")).isEqualTo(5);
+    assertThat(backup("1m")).as("%s", err).isZero();
+    assertThat(file()).hasBinaryContent(backupOfSize(100));
   }
 
   @Test

@@ -56,7 +56,8 @@ class BackupRotationTest {
   }
 
   private int dchat(String... args) {
-    String[] all = Stream.concat(Stream.of("backup"), Stream.of(args)).toArray(String[]::new);
+    String[] all =
+        Stream.concat(Stream.of("backup", "--retry-for=0"), Stream.of(args)).toArray(String[]::new);
     return Main.run(new PrintWriter(out), new PrintWriter(err), all);
   }
 
