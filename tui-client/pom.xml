@@ -101,6 +101,13 @@
         </includes>
         <targetPath>manual/conf</targetPath>
       </resource>
+      <resource>
+        <directory>..</directory>
+        <includes>
+          <include>CHANGELOG.md</include>
+        </includes>
+        <targetPath>manual</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>

@@ -65,6 +65,28 @@ class PackagingIT {
         .containsExactly("../../CONTRIBUTING.md");
   }
 
+  @Test
+  void the_client_prints_a_page_by_its_file_name() throws IOException {
+    assertPrints("backup", "node/docs/operate/backup.md");
+    assertPrints("Backups", "k8s/backups.md");
+    assertPrints("repair.md#replicas-differ", "node/docs/operate/repair.md");
+    assertPrints("decisions/03-sqlite.md", "node/docs/develop/decisions/03-sqlite.md");
+    assertPrints("changelog", "CHANGELOG.md");
+    assertPrints("../../../CHANGELOG.md#040", "CHANGELOG.md");
+    assertPrints("readme", "node/docs/README.md");
+    assertThat(manual("ackup").code()).isEqualTo(2);
+  }
+
+  @Test
+  void the_client_prints_the_choices_for_an_ambiguous_name() {
+    assertThat(manual("browser").code()).isEqualTo(2);
+    assertThat(manual("browser").output()).contains("using/browser", "admin/browser");
+  }
+
+  private static void assertPrints(String page, String file) throws IOException {
+    assertThat(manual(page)).isEqualTo(new Result(0, Files.readString(Path.of("..", file))));
+  }
+
   private static Result manual(String... page) {
     StringWriter output = new StringWriter();
     PrintWriter out = new PrintWriter(output);
