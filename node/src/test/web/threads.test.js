@@ -348,7 +348,7 @@ test('the room shows the unsent replies of a closed thread, and their text comes
 
 test('the next person at this browser does not see the replies that were loaded', () => {
   const model = after(reading(member(), page(4)), { type: 'become', me: null, id: 'x' });
-  assert.deepEqual([openThread(model).root, indexes(model), model.threads.size], [null, [], 0]);
+  assert.deepEqual([openThread(model), model.threads.size], [null, 0]);
 });
 
 test('/leave in a thread does not leave the room, and /unfollow leaves the thread', () => {

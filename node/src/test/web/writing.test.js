@@ -190,3 +190,8 @@ test('a conversation that doesn’t exist says so', () => {
   const model = after(firstModel({ ...kept, me: GUEST }), { type: 'open', chat: '#gone' }, { type: 'page-failed', chat: '#gone', gone: true });
   assert.equal(obstacle(model, '#gone'), 'There is no room #gone.');
 });
+
+test('after a sign-out, the page no longer shows where the account was', () => {
+  const model = after(opened({ me: MEMBER }), { type: 'open', chat: '#ops', admin: 'admin/rooms/ops' }, { type: 'become', me: null, id: 'x' });
+  assert.deepEqual([model.panes.main.chat, model.admin], ['#general', null]);
+});

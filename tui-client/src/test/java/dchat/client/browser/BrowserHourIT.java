@@ -293,6 +293,7 @@ class BrowserHourIT {
     touch(page, page.locator("#line"));
     page.keyboard().type("my salary ");
     signOut(page);
+    page.getByText("Keep and sign out").click();
     signIn(page, "ann");
     assertThat(page.locator("#line")).hasValue("");
     assertThat(page.locator("body")).not().containsText("salary");
@@ -309,10 +310,10 @@ class BrowserHourIT {
   private void signOut(Page page) {
     page.locator("nav .me").click();
     page.getByText("Sign out", new Page.GetByTextOptions().setExact(true)).last().click();
-    assertThat(page.locator("dialog h2")).hasText("Sign in");
   }
 
   private void signIn(Page page, String name) {
+    assertThat(page.locator("dialog h2")).hasText("Sign in");
     page.getByLabel("Account").fill(name);
     page.getByLabel("Password").fill(PASSWORD);
     page.keyboard().press("Enter");

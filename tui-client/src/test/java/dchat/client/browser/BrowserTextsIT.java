@@ -90,7 +90,7 @@ class BrowserTextsIT {
   }
 
   @Test
-  void a_mention_that_reaches_nobody_is_asked_about_and_later_messages_wait() {
+  void a_mention_that_reaches_nobody_is_sent_with_a_note() {
     demo.member("otto").close();
     Page nora = demo.member("nora");
     say(nora, "/create secrets");
@@ -100,10 +100,8 @@ class BrowserTextsIT {
 
     say(nora, "_@otto_ @nobody look");
     say(nora, "later");
-    assertThat(nora.locator(".question")).containsText("@otto can’t read this conversation");
-    assertThat(nora.locator(".outgoing")).hasCount(2);
-    input(nora).press("Enter");
-    assertThat(lines(nora)).hasText(new String[] {"_@otto_ @nobody look", "later"});
+    assertThat(nora.locator(".unreached")).containsText("@otto can’t read this conversation");
+    assertThat(lines(nora)).containsText(new String[] {"_@otto_ @nobody look", "later"});
     assertThat(nora.locator("[data-id] .mention")).hasText("@otto");
 
     say(nora, "/invite otto");
@@ -168,6 +166,9 @@ class BrowserTextsIT {
     assertThat(nell.locator(".troubles")).containsText("Reminder: nell in #general: renew the");
     nell.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Activity")).click();
     assertThat(nell.locator("aside .item.fresh")).containsText("Reminder: nell wrote this");
+    nell.locator(".troubles a").click();
+    assertThat(nell.locator(".line.found")).containsText("renew the");
+    assertThat(nell.locator("aside .item.fresh")).hasCount(0);
   }
 
   @Test
@@ -181,12 +182,17 @@ class BrowserTextsIT {
     quinn.getByLabel("Time zone").fill("tokyo");
     quinn.getByLabel("Rooms that notify you anyway").selectOption("#general");
     button(quinn, "Save").click();
-    assertThat(quinn.locator(".troubles")).containsText("daily all day (Asia/Tokyo)");
+    assertThat(quinn.locator(".troubles"))
+        .containsText("whole week is quiet. Time zone: Asia/Tokyo");
 
     quinn.reload();
     button(quinn, "Quiet hours").click();
-    assertThat(quinn.getByLabel("Days and times")).hasValue("daily all day");
+    assertThat(quinn.locator("output")).hasText("The whole week is quiet.");
     assertThat(button(quinn, "Remove #general")).isVisible();
+    button(quinn, "Add times").click();
+    quinn.getByLabel("Wed").click();
+    button(quinn, "Save").click();
+    assertThat(quinn.locator(".troubles")).containsText("notified Mon, Tue, Thu, Fri 09:00–18:00.");
 
     Page ravi = demo.member("ravi");
     ravi.locator("[data-id]")
@@ -287,9 +293,10 @@ class BrowserTextsIT {
     Page window = demo.member("cleo");
     Page other = demo.browser.another(window.context(), demo.page("general"));
     input(window).fill("from cleo");
-    assertThat(other.locator("nav .me")).containsText("cleo");
+    assertThat(input(other)).hasValue("from cleo");
     other.locator("nav .me").click();
     button(other, "Sign out").last().click();
+    button(other, "Keep and sign out").click();
     assertThat(window.locator(".trouble")).containsText("is kept for cleo");
     DemoInBrowser.register(other, "dave");
     assertThat(window.locator("nav .me")).containsText("dave");
@@ -299,6 +306,15 @@ class BrowserTextsIT {
     button(other, "Sign out").last().click();
     demo.signIn(other, "cleo");
     assertThat(input(other)).hasValue("from cleo");
+
+    other.locator("nav .me").click();
+    button(other, "Sign out").click();
+    var cleared =
+        other.waitForResponse(
+            "**/web/clear-cache", () -> button(other, "Discard and sign out").click());
+    assertThat(cleared.headerValue("Clear-Site-Data")).isEqualTo("\"cache\"");
+    demo.signIn(other, "cleo");
+    assertThat(input(other)).hasValue("");
   }
 
   @Test
@@ -377,9 +393,8 @@ class BrowserTextsIT {
     assertThat(lines(sam).last().locator("pre")).hasText("ls");
 
     say(sam, "@Dana Levi, see www.example.org.");
-    assertThat(sam.locator(".question")).containsText("To notify Dana Levi, write @dlevi.");
-    picture(sam, "question");
-    input(sam).press("Enter");
+    assertThat(sam.locator(".unreached")).containsText("To notify Dana Levi, write @dlevi.");
+    picture(sam, "unreached");
     assertThat(lines(sam).last().locator("a")).hasAttribute("href", "https://www.example.org");
     say(dana, "/me waves");
     assertThat(lines(sam).last()).hasText("* Dana Levi waves");
