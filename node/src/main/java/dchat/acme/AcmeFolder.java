@@ -69,7 +69,6 @@ record AcmeFolder(Path path) {
           stored.getProperty("asked", ""),
           Instant.parse(stored.getProperty("last", "")),
           Integer.parseInt(stored.getProperty("failures")),
-          Integer.parseInt(stored.getProperty("unsaved")),
           Boolean.parseBoolean(stored.getProperty("obstructed")),
           Instant.parse(stored.getProperty("not-before", "")),
           stored.getProperty("error", ""));
@@ -86,7 +85,6 @@ record AcmeFolder(Path path) {
             "asked", orders.asked(),
             "last", orders.last().toString(),
             "failures", Integer.toString(orders.failures()),
-            "unsaved", Integer.toString(orders.unsaved()),
             "obstructed", Boolean.toString(orders.wasObstructed()),
             "not-before", orders.notBefore().toString(),
             "error", orders.error()));
@@ -98,6 +96,13 @@ record AcmeFolder(Path path) {
       Files.createFile(path.resolve(RETRY));
     } catch (NoSuchFileException | FileAlreadyExistsException e) {
       // The node has never ordered, or will retry anyway.
+    }
+  }
+
+  void applyRetryRequest() throws IOException {
+    if (Files.exists(path.resolve(RETRY))) {
+      save(orders().withoutBackoff());
+      Files.delete(path.resolve(RETRY));
     }
   }
 

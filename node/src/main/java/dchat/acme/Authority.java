@@ -71,11 +71,6 @@ public final class Authority implements AutoCloseable {
     }
   }
 
-  /** Runs before the CA is asked to issue the certificate. */
-  interface BeforeIssue {
-    void run() throws IOException;
-  }
-
   /**
    * Connects to nothing yet.
    *
@@ -132,8 +127,7 @@ public final class Authority implements AutoCloseable {
    * @param publish makes all nodes answer a token with a text
    * @return the key and the chain, in PEM
    */
-  String order(
-      KeyPair account, List<String> names, BiConsumer<String, String> publish, BeforeIssue before)
+  String order(KeyPair account, List<String> names, BiConsumer<String, String> publish)
       throws Refused, IOException, GeneralSecurityException, InterruptedException {
     try {
       Login login =
@@ -146,7 +140,6 @@ public final class Authority implements AutoCloseable {
       }
       order.waitUntilReady(PATIENCE);
       KeyPair key = AcmeFolder.newKey();
-      before.run();
       order.execute(key);
       if (order.waitForCompletion(PATIENCE) != Status.VALID) {
         throw new AcmeException("it issued nothing: " + detail(order.getError()));
@@ -192,7 +185,7 @@ public final class Authority implements AutoCloseable {
       what = "didn't finish the order within " + lifetime.toSeconds() + " s";
     }
     return new Refused(
-        "the CA at %s%s %s".formatted(directory.getAuthority(), route, what),
+        "The CA at %s%s %s".formatted(directory.getAuthority(), route, what),
         failure instanceof AcmeRateLimitedException limit
             ? limit.getRetryAfter().orElse(Instant.EPOCH)
             : Instant.EPOCH);

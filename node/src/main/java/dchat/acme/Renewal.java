@@ -13,7 +13,10 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -28,6 +31,14 @@ import org.slf4j.LoggerFactory;
 public final class Renewal {
   private static final Logger LOG = LoggerFactory.getLogger(Renewal.class);
   private static final Duration LOOK_EVERY = Duration.ofSeconds(10);
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("d MMM 'at' HH:mm:ss 'UTC'", Locale.ENGLISH)
+          .withZone(ZoneOffset.UTC);
+
+  /**
+   * How long a first order waits for the record of the node's own name, in units of retry-after.
+   */
+  private static final int PAUSES_FOR_RECORD = 3;
 
   /**
    * The names of one node.
@@ -46,6 +57,7 @@ public final class Renewal {
   private final InstantSource clock = InstantSource.system();
 
   private Optional<Credentials> present;
+  private Optional<Instant> recordDeadline = Optional.empty();
   private volatile String trouble = "";
   private volatile boolean keepsFailing;
 
@@ -125,21 +137,50 @@ public final class Renewal {
   }
 
   private String renewIfDue() throws IOException, InterruptedException {
-    Orders orders = folder.orders().at(settings.directory().toString());
-    keepsFailing = orders.keepFailing();
+    folder.applyRetryRequest();
     List<String> wanted = wanted();
+    Orders orders = folder.orders().at(settings.directory().toString(), wanted);
+    keepsFailing = orders.keepFailing(clock.instant());
     boolean isOfThisCa = orders.directory().equals(settings.directory().toString());
     if (isOfThisCa && present.filter(certificate -> lasts(certificate, wanted)).isPresent()) {
       return "";
     }
-    List<String> obstacles = port.obstacles(wanted, HostLookup::system);
-    if (orders.allow(clock.instant(), settings.retryAfter(), obstacles.isEmpty())) {
-      orders = order(orders.begun(clock.instant(), !obstacles.isEmpty()), wanted);
-      folder.save(orders);
-      keepsFailing = orders.keepFailing();
+    if (awaitsOwnRecord(wanted)) {
+      return "%s has no DNS record. The node waits for it until %s."
+          .formatted(names.own().orElseThrow(), TIME.format(recordDeadline.orElseThrow()));
     }
-    String pause = orders.isPaused() ? "it waits, perhaps for days, because of rate limits. " : "";
-    return orders.failures() == 0 ? "" : pause + String.join(" ", obstacles) + " " + orders.error();
+    List<String> obstacles = port.obstacles(wanted, HostLookup::system);
+    Instant now = clock.instant();
+    if (orders.next(now, settings.retryAfter(), obstacles.isEmpty()).equals(now)) {
+      orders = order(orders.begun(now, !obstacles.isEmpty()), wanted);
+      folder.save(orders);
+      if (orders.failures() == 0) {
+        return "";
+      }
+    }
+    // The time comes first, because health shortens a long text.
+    Instant next = orders.next(now, settings.retryAfter(), obstacles.isEmpty());
+    String reasons = (String.join(" ", obstacles) + " " + orders.error()).strip();
+    return "the next attempt is on %s. %s".formatted(TIME.format(next), reasons);
+  }
+
+  /**
+   * A new node usually starts before its record exists. Certificates for the common name alone
+   * count against a weekly limit that all nodes share.
+   */
+  private boolean awaitsOwnRecord(List<String> wanted) {
+    if (hasCertificateFor(names.common()) || names.own().stream().allMatch(wanted::contains)) {
+      return false;
+    }
+    if (recordDeadline.isEmpty()) {
+      recordDeadline =
+          Optional.of(clock.instant().plus(settings.retryAfter().multipliedBy(PAUSES_FOR_RECORD)));
+    }
+    return clock.instant().isBefore(recordDeadline.get());
+  }
+
+  private boolean hasCertificateFor(String name) {
+    return present.filter(known -> includes(known, name)).isPresent();
   }
 
   /** A default name without a record would make the order for the common name fail, too. */
@@ -150,9 +191,10 @@ public final class Renewal {
             .filter(
                 name ->
                     names.isChosen()
-                        || present.filter(known -> includes(known, name)).isPresent()
+                        || hasCertificateFor(name)
                         || !HostLookup.system(name).isEmpty()
-                        || present.isEmpty() && HostLookup.system(names.common()).isEmpty());
+                        || !hasCertificateFor(names.common())
+                            && HostLookup.system(names.common()).isEmpty());
     return Stream.concat(Stream.of(names.common()), own.stream()).distinct().toList();
   }
 
@@ -170,16 +212,13 @@ public final class Renewal {
     try (var authority =
         new Authority(
             settings.directory(), settings.ca(), settings.proxy(), Authority.LONGEST_ORDER)) {
-      install(
-          authority.order(
-              folder.accountKey(), wanted, challenges::publish, () -> folder.save(begun.issuing())),
-          wanted);
+      install(authority.order(folder.accountKey(), wanted, challenges::publish), wanted);
       LOG.info("got a certificate for {}", wanted);
-      return begun.succeeded();
+      return begun.succeeded(settings.directory().toString());
     } catch (Authority.Refused e) {
-      return folder.orders().failed(e.getMessage(), e.notBefore());
+      return begun.failed(e.getMessage(), e.notBefore());
     } catch (IOException | GeneralSecurityException | TlsException e) {
-      return folder.orders().failed(e.toString(), Instant.EPOCH);
+      return begun.failed(e.toString(), Instant.EPOCH);
     }
   }
 

@@ -1,6 +1,5 @@
 package dchat.node;
 
-import dchat.acme.AcmeSettings;
 import dchat.chat.snapshot.TableSize;
 import dchat.health.HealthWatch;
 import dchat.health.NodeReport.Certificate;
@@ -16,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -37,12 +35,10 @@ final class HealthStart {
   }
 
   private static Machine machine(DataPlace place, NodeData data, TableSize tables, NodeTls tls) {
-    Optional<Path> ordered = tls.acme().map(AcmeSettings::certificate);
+
     List<Certificate> certificates =
         Stream.concat(tls.peers().stream(), tls.clients().stream())
             .flatMap(credentials -> credentials.expiries().entrySet().stream())
-            // A node that orders its certificate reports the failures, which come earlier.
-            .filter(one -> !ordered.equals(Optional.of(one.getKey())))
             .map(
                 one ->
                     new Certificate(

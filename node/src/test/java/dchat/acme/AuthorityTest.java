@@ -18,8 +18,7 @@ class AuthorityTest {
         var authority =
             new Authority(
                 silent.url(), Optional.empty(), OutboundProxy.NONE, Duration.ofSeconds(2))) {
-      assertThatThrownBy(
-              () -> authority.order(account, List.of("chat.test"), (token, text) -> {}, () -> {}))
+      assertThatThrownBy(() -> authority.order(account, List.of("chat.test"), (token, text) -> {}))
           .isInstanceOf(Authority.Refused.class)
           .hasMessageContaining("didn't finish the order within 2 s");
     }

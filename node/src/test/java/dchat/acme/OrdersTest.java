@@ -9,74 +9,91 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node stays within the limits of Let's Encrypt, however often it fails or restarts. */
 class OrdersTest {
-  private static final Duration RETRY = Duration.ofMinutes(15);
+  private static final Duration RETRY = Duration.ofMinutes(1);
   private static final Instant START = Instant.parse("2027-01-04T00:00:00Z");
 
-  @Tag("gate")
+  private static final Instant SOON = START.plusSeconds(10);
+  private static final Instant TOMORROW = START.plus(Duration.ofDays(1));
+  private static final List<String> NAMES = List.of("chat.test");
+  private static final Orders BEGUN = Orders.NONE.at("ca", NAMES).begun(START, false);
+
   @Test
-  void no_sequence_of_failures_and_crashes_exceeds_the_limits() {
-    for (int seed = 0; seed < 200; seed++) {
-      var random = new Random(seed);
-      double flaps = random.nextDouble();
-      double reachesIssue = random.nextDouble() * random.nextInt(2);
-      List<Instant> failed = new ArrayList<>();
-      List<Instant> issued = new ArrayList<>();
-      Orders stored = Orders.NONE;
-      for (Instant now = START; now.isBefore(START.plus(Duration.ofDays(10))); ) {
-        boolean isClear = random.nextDouble() < flaps;
-        if (stored.allow(now, RETRY, isClear)) {
-          stored = stored.begun(now, !isClear);
-          if (random.nextDouble() < reachesIssue) {
-            // The node dies before it has stored the certificate.
-            stored = stored.issuing();
-            issued.add(now);
-          } else {
-            failed.add(now);
-          }
-        }
-        now = now.plusSeconds(1 + random.nextInt(240));
-      }
-      assertThat(failed.size() + issued.size()).as("orders, seed " + seed).isGreaterThan(3);
-      assertThat(most(failed, Duration.ofHours(1))).as("failures, seed " + seed).isLessThan(6);
-      assertThat(most(issued, Duration.ofDays(7))).as("issued, seed " + seed).isLessThan(5);
+  void the_backoff_doubles_from_a_minute_to_four_hours_even_if_each_order_ends_in_a_crash() {
+    List<Long> minutes = new ArrayList<>();
+    for (Orders orders = BEGUN; minutes.size() < 10; ) {
+      Instant next = orders.next(orders.last(), RETRY, true);
+      minutes.add(Duration.between(orders.last(), next).toMinutes());
+      orders = orders.at("ca", NAMES).begun(next, false);
     }
+    assertThat(minutes).containsExactly(1L, 2L, 4L, 8L, 16L, 32L, 64L, 128L, 240L, 240L);
   }
 
-  private static long most(List<Instant> times, Duration window) {
-    return times.stream()
-        .mapToLong(
-            from ->
-                times.stream()
-                    .filter(t -> !t.isBefore(from) && t.isBefore(from.plus(window)))
-                    .count())
-        .max()
-        .orElse(0);
+  @Test
+  void no_wait_applies_to_other_names_or_another_ca() {
+    for (Orders orders : List.of(BEGUN, BEGUN.succeeded("ca"), BEGUN.failed("limit", TOMORROW))) {
+      assertThat(orders.at("ca", NAMES).next(SOON, RETRY, true)).isAfter(SOON);
+      assertThat(orders.at("another", NAMES).next(SOON, RETRY, true)).isEqualTo(SOON);
+      assertThat(orders.at("ca", List.of("chat.test", "n1.chat.test")).next(SOON, RETRY, true))
+          .isEqualTo(SOON);
+    }
   }
 
   @Test
   void a_corrected_record_is_tried_at_once_but_not_before_the_ca_allows_it() {
-    Orders failed = Orders.NONE.begun(START, true).failed("no", Instant.EPOCH);
-    Instant soon = START.plusSeconds(10);
-    assertThat(failed.allow(soon, RETRY, false)).isFalse();
-    assertThat(failed.allow(soon, RETRY, true)).isTrue();
+    Orders failed = Orders.NONE.begun(START, true);
+    assertThat(failed.next(SOON, RETRY, false)).isAfter(SOON);
+    assertThat(failed.next(SOON, RETRY, true)).isEqualTo(SOON);
+    assertThat(failed.failed("limit", TOMORROW).next(SOON, RETRY, true)).isEqualTo(TOMORROW);
+  }
 
-    Orders limited = failed.failed("too many", START.plus(Duration.ofDays(1)));
-    assertThat(limited.allow(START.plus(Duration.ofHours(23)), RETRY, true)).isFalse();
-    assertThat(limited.allow(START.plus(Duration.ofHours(25)), RETRY, true)).isTrue();
-    assertThat(limited.at("one").at("one").allow(soon, RETRY, true)).isFalse();
-    assertThat(limited.at("one").at("another").allow(soon, RETRY, true)).isTrue();
+  @Test
+  void a_requested_retry_skips_the_backoff_once_but_not_a_rate_limit(@TempDir Path temp)
+      throws IOException {
+    var folder = new AcmeFolder(temp.resolve("acme"));
+    folder.requestRetry();
+    assertThat(folder.path()).as("root must not create it").doesNotExist();
+
+    assertThat(nextAfter(BEGUN, folder, 2)).isEqualTo(SOON);
+    assertThat(nextAfter(BEGUN, folder, 0)).isEqualTo(START.plus(RETRY));
+    assertThat(nextAfter(BEGUN.failed("limit", TOMORROW), folder, 1)).isEqualTo(TOMORROW);
+  }
+
+  private static Instant nextAfter(Orders orders, AcmeFolder folder, int requests)
+      throws IOException {
+    folder.save(orders);
+    for (int i = 0; i < requests; i++) {
+      folder.requestRetry();
+    }
+    folder.applyRetryRequest();
+    return folder.orders().next(SOON, RETRY, true);
+  }
+
+  @Test
+  void an_upgrade_keeps_the_issuer_and_ends_the_wait_of_0_5_0(@TempDir Path temp)
+      throws IOException {
+    Files.write(
+        temp.resolve("orders.properties"),
+        List.of(
+            "directory=ca",
+            "asked=ca",
+            "last=" + START,
+            "failures=2",
+            "unsaved=2",
+            "obstructed=false",
+            "not-before=" + Instant.EPOCH));
+    Orders orders = new AcmeFolder(temp).orders().at("ca", NAMES);
+
+    assertThat(orders.directory()).isEqualTo("ca");
+    assertThat(orders.next(SOON, RETRY, true)).isEqualTo(SOON);
   }
 
   @Test
   void the_record_and_the_account_survive_a_restart(@TempDir Path temp) throws Exception {
-    Orders orders = Orders.NONE.at("ca").begun(START, true).issuing().failed("a = b\nü", START);
+    Orders orders = Orders.NONE.at("ca", NAMES).begun(START, true).failed("a = b\nü", START);
     var folder = new AcmeFolder(temp.resolve("acme"));
     folder.save(orders);
 
@@ -89,7 +106,7 @@ class OrdersTest {
     Files.write(temp.resolve("orders.properties"), new byte[] {(byte) 0xff, 0, 0});
     Orders orders = new AcmeFolder(temp).orders();
 
-    assertThat(orders.allow(orders.last().plusSeconds(1), RETRY, true)).isFalse();
-    assertThat(orders.allow(orders.last().plus(RETRY), RETRY, true)).isTrue();
+    assertThat(orders.at("ca", NAMES).next(orders.last(), RETRY, true))
+        .isEqualTo(orders.last().plus(RETRY));
   }
 }

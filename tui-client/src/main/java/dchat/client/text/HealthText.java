@@ -31,6 +31,6 @@ public final class HealthText {
         node.diskFreeBytes()
             .map(bytes -> String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1L << 30)))
             .orElse("-"),
-        node.certificateExpires().map(Formats::time).orElse("-"));
+        node.certificateExpires().map(Formats::day).orElse("-"));
   }
 }

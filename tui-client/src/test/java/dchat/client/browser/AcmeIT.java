@@ -8,6 +8,7 @@ import static dchat.client.fake.Eventually.found;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
 import dchat.client.api.Trust;
 import dchat.client.fake.WebBrowser;
@@ -25,6 +26,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -97,9 +100,22 @@ class AcmeIT {
     servers.program(0).kill();
     assertThat(servers.setUp(0, dchat, "--name " + NAME + " " + ACME))
         .contains("https://chat.test.", "n1.chat.test.  300  A  " + servers.hosts.address(0));
+    Path dns = servers.folder.resolve("hosts");
+    String records = Files.readString(dns);
+    Files.writeString(dns, records.replace(Servers.name(0), "other.test"));
     start(0);
     servers.awaitReady(root, url(0, 443));
     assertThat(root.isReady(url(0, 9000))).as("the former port").isTrue();
+
+    eventually(
+        TIMEOUT,
+        () ->
+            assertThat(servers.program(0).log())
+                .content()
+                .containsSubsequence(
+                    "n1.chat.test has no DNS record. The node waits",
+                    "got a certificate for [chat.test]"));
+    Files.writeString(dns, records);
   }
 
   /** The CA asks the first machine for the common name, whichever node has placed the order. */
@@ -113,6 +129,11 @@ class AcmeIT {
       servers.awaitReady(root, url(i, 443));
     }
     eventually(TIMEOUT, () -> assertThat(warnings(root)).isEmpty());
+    assertThat(health(root).findValuesAsText("certificateExpires"))
+        .as("the expiry of the public certificates")
+        .isNotEmpty()
+        .map(Instant::parse)
+        .allMatch(Instant.now().plus(Duration.ofDays(1))::isAfter);
   }
 
   private void portEightyRedirects() throws IOException, InterruptedException {
@@ -140,8 +161,8 @@ class AcmeIT {
             assertThat(warnings(root))
                 .anyMatch(
                     text ->
-                        text.startsWith("n1 can't get a new certificate")
-                            && text.contains("the CA at ca.test:14000 can't be reached")
+                        text.startsWith("n1 can't get a new certificate: the next attempt is on")
+                            && text.contains("The CA at ca.test:14000 can't be reached")
                             && text.contains(dead)));
     // It may have expired by now, so only its issuer can be checked.
     assertThat(presentedWhetherValidOrNot()).contains("Pebble");
@@ -178,13 +199,16 @@ class AcmeIT {
   }
 
   private static List<String> warnings(ClusterClient root) {
+    return health(root).findValuesAsText("text");
+  }
+
+  private static JsonNode health(ClusterClient root) {
     return found(
             TIMEOUT,
             () ->
                 root.request("GET", "/v1/cluster/health", Optional.empty(), TIMEOUT, p -> {})
                     .answer())
-        .body()
-        .findValuesAsText("text");
+        .body();
   }
 
   /** Waits until a node presents another valid certificate for both its names. */

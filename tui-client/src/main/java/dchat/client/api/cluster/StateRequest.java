@@ -112,6 +112,10 @@ public final class StateRequest {
       HttpRequest request = get(node, PATH, patience).build();
       HttpResponse<String> first = cluster.http().send(request, TextBody.of(request));
       int status = withToken(node, PATH, first, patience).join().statusCode();
+      if (status == 200) {
+        // It has answered now, but not when the caller asked.
+        return "responds too slowly";
+      }
       return status == 401 && cluster.adminTokens().of(node).isPresent()
           ? "doesn't accept this admin token"
           : Failures.answered(status);

@@ -67,6 +67,9 @@ public final class ClusterCommand implements Runnable {
   static final class Status implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
+    /** For a last attempt, because an overloaded machine needs seconds for a TLS handshake. */
+    private static final Duration SLOW_TIMEOUT = Duration.ofSeconds(8);
+
     @Spec private CommandSpec spec;
     @Mixin private NodesOption nodes;
     @Mixin private AdminTokenOption adminToken;
@@ -88,6 +91,9 @@ public final class ClusterCommand implements Runnable {
           }
         }
         Survey survey = client.surveyAll(PATIENCE);
+        if (survey.replies().isEmpty() && survey.refusals().isEmpty()) {
+          survey = client.surveyAll(SLOW_TIMEOUT);
+        }
         Optional<ClusterStatus> best = survey.state();
         if (best.isEmpty()) {
           return Answers.fail(spec, reason(survey, client), ExitCode.NO_LEADER);
