@@ -3254,7 +3254,7 @@ components:
         hours:
           type: string
           maxLength: 1000
-          description: "as people type them, such as `mon-fri 10pm-7am; weekends`; missing or empty for none"
+          description: "as people type them, such as `daily 10pm-7am; weekends`; missing or empty for none"
     StoredQuietHours:
       type: object
       required: [index, timeZone, hours]

@@ -180,7 +180,7 @@ class ExamplesTest extends HttpTest {
       holdings            ann GET /v1/accounts/ann/holdings
       deactivation        ann PUT /v1/accounts/bob/deactivation
       -                   ann DELETE /v1/accounts/bob/deactivation
-      quiet-hours         ann PUT /v1/accounts/me/quiet-hours {"timeZone":"europe/berlin","hours":"mon-fri 10pm-7am; weekends"}
+      quiet-hours         ann PUT /v1/accounts/me/quiet-hours {"timeZone":"europe/berlin","hours":"daily 10pm-7am; weekends"}
       -                   ann PUT /v1/rooms/general/breakthrough
       local-time          ann GET /v1/accounts/ann/local-time
       unread-when-quiet   ann GET /v1/unread?scope=joined

@@ -91,6 +91,11 @@ export class QuietDialog extends Component {
     actions.set({ notice: data.timeZone ? `${words} Time zone: ${data.timeZone}.` : words });
   }
 
+  /** Save stays in sight while the form scrolls, so a refusal has to come into sight too. @param {Props} old */
+  componentDidUpdate(old) {
+    if (old.problem !== this.props.problem) document.querySelector('dialog .problem')?.scrollIntoView();
+  }
+
   /** @param {Props} props @param {State} state */
   render({ model, problem = this.state.problem, busy }, { zone, hours, rooms, windows }) {
     const plain = { required: false, autocomplete: 'off', autocapitalize: 'off', spellcheck: false };
