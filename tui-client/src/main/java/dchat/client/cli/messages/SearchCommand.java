@@ -14,6 +14,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -49,7 +50,18 @@ public final class SearchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    return api.asUser().run(Library.searching(String.join(" ", words), before), this::lines);
+    return api.asUser().run(Library.searching(query(words), before), this::lines);
+  }
+
+  /**
+   * Restores the quotes that the shell removes from {@code from:"Ann Lee"}. A single argument may
+   * be a whole query, such as "from:ann disk full", so its words must be capitalized like a name.
+   */
+  static String query(List<String> words) {
+    String name = words.size() > 1 ? "[^\":]+ [^\":]+" : "\\p{Lu}[^\":]* \\p{Lu}[^\": ]*";
+    return words.stream()
+        .map(word -> word.replaceFirst("^((?i:from):)(" + name + ")$", "$1\"$2\""))
+        .collect(Collectors.joining(" "));
   }
 
   /** Notes go to standard error, so that scripts can count the lines. */
