@@ -23,10 +23,12 @@ export class Switcher extends Component {
     const typed = this.state.text.trim();
     const text = typed.replace(/^[#@]/, '');
     const sign = typed.slice(0, typed.length - text.length);
+    const words = text.toLowerCase().split(/[\s,]+/);
     const matches = (chat) => chat.key.startsWith(sign)
-      && (chat.name.toLowerCase().includes(text.toLowerCase()) || chat.people?.some((one) => isCalled(model, one, text)));
-    /** A whole name comes before one that begins like it, and that before all others. */
-    const rank = ({ name }) => (name.toLowerCase().startsWith(text.toLowerCase()) ? (name.length === text.length ? 2 : 1) : 0);
+      && words.every((word) => chat.name.toLowerCase().includes(word) || chat.people?.some((one) => isCalled(model, one, word)));
+    /** A whole name comes before one that begins like it, and that before all others. Groups are last, or private words would reach others. */
+    const rank = (/** @type {{name: string, people?: string[]}} */ { name, people = [] }) =>
+      (people.length > 1 ? -1 : name.toLowerCase().startsWith(text.toLowerCase()) ? (name.length === text.length ? 2 : 1) : 0);
     const archived = text ? archivedRooms(model).map(({ name }) => roomKey(name)).filter((key) => model.chats[key]?.archived ?? !model.chats[key]) : [];
     const go = (place) => {
       const chat = chatOf(model, place.key);
@@ -34,7 +36,8 @@ export class Switcher extends Component {
       return { key: chat.key, label: titleOf(model, chat) + note, bold: isBold(model, chat), number: numberOf(model, chat), act: () => actions.open(chat.key) };
     };
     const known = [...likeliest(model), ...Object.values(model.chats)].map((chat) => chat.key);
-    const people = model.me?.token ? [...model.people.connected, ...accountsLike(model, text), ...this.state.names, model.me.name].filter((name) => !isDeactivated(model, name)).map((name) => directKey(name)) : [];
+    const partners = text ? Object.values(model.chats).flatMap((chat) => chat.people ?? []) : [];
+    const people = model.me?.token ? [...model.people.connected, ...accountsLike(model, text), ...partners, ...this.state.names, model.me.name].filter((name) => !isDeactivated(model, name)).map((name) => directKey(name)) : [];
     const places = [...new Set([...known, ...people, ...archived])].map(conversationOf).filter(matches);
     const isNew = isName(text) && !model.chats[roomKey(text)] && !archived.includes(roomKey(text));
     return [

@@ -9,8 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The entries of a list that match its filter, the best first.
@@ -37,7 +39,9 @@ public record Choices(List<Choice> all, int at) {
         all.add(new Choice(entry, number, rank.getAsInt()));
       }
     }
-    all.sort(Comparator.comparingInt(Choice::rank));
+    all.sort(
+        Comparator.comparingInt(Choice::rank)
+            .thenComparing(one -> isFiltered && isGroup(one.entry())));
     Predicate<Entry> isChosen =
         entry ->
             list.key()
@@ -85,7 +89,7 @@ public record Choices(List<Choice> all, int at) {
   private static OptionalInt rank(Chat chat, Entry entry, Filter filter) {
     return switch (entry) {
       case Entry.Chatting(ConversationId id, boolean isUnread) when id.isDirect() ->
-          filter.rank(List.of(id.label(), "@" + chat.displayNames().label(id)), "");
+          rankDirect(chat, (ConversationId.Direct) id, filter);
       case Entry.Chatting room ->
           filter.rank(List.of(room.id().label()), chat.room(room.id()).topic());
       case Entry.Listed listed -> filter.rank(List.of(listed.id().label()), listed.room().topic());
@@ -97,6 +101,22 @@ public record Choices(List<Choice> all, int at) {
       case Entry.Saved saved -> filter.rank(List.of(), words(chat, saved.message()));
       case Entry.Found found -> filter.rank(List.of(), words(chat, found.message()));
     };
+  }
+
+  private static boolean isGroup(Entry entry) {
+    return entry instanceof Entry.Chatting one && one.id().isGroup();
+  }
+
+  /** A group never ranks above a member who matches too, or private words would reach others. */
+  private static OptionalInt rankDirect(Chat chat, ConversationId.Direct id, Filter filter) {
+    Function<ConversationId, OptionalInt> byName =
+        one -> filter.rank(List.of(one.label(), "@" + chat.displayNames().label(one)), "");
+    OptionalInt own = byName.apply(id);
+    return own.isEmpty() || !id.isGroup()
+        ? own
+        : Stream.concat(Stream.of(id), id.others().stream().map(ConversationId::direct))
+            .flatMapToInt(one -> byName.apply(one).stream())
+            .max();
   }
 
   private static String words(Chat chat, ChatEvent message) {

@@ -50,7 +50,12 @@ final class Offers {
                     entry instanceof Entry.Chatting one
                         ? Stream.of(one.id().name())
                         : Stream.empty());
-    return Stream.concat(chat.presence().people().stream(), found)
+    Stream<String> inGroups =
+        chat.ids().stream()
+            .filter(ConversationId::isGroup)
+            .flatMap(id -> ((ConversationId.Direct) id).others().stream());
+    return Stream.of(chat.presence().people().stream(), inGroups, found)
+        .flatMap(names -> names)
         .distinct()
         .filter(name -> !(model.identity() instanceof Identity.Guest))
         .filter(name -> !chat.presence().guests().contains(name))

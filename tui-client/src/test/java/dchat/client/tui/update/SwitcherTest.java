@@ -92,6 +92,7 @@ class SwitcherTest {
   void better_matches_come_first() {
     assertThat(switchTo("ops")).isEqualTo("ops");
     assertThat(switchTo("sea")).isEqualTo("proj-search");
+    assertThat(switchTo("proj check")).isEqualTo("proj-checkout");
     assertThat(switchTo("cr")).isEqualTo("code-review");
     assertThat(switchTo("bknd")).isEqualTo("backend");
     assertThat(switchTo(" Lis  OFF ")).isEqualTo("office-lisbon");
@@ -107,6 +108,28 @@ class SwitcherTest {
     c.people(new DisplayNames(Map.of("zoe", new DisplayName("Zoe", false)), Set.of("zoe")));
     assertThat(c.guestSaid("zorro", "ops", "hi").press(SWITCH).type("@zo").screen())
         .contains("nothing matches");
+  }
+
+  @Test
+  void a_person_ranks_above_an_unread_group_that_contains_them() {
+    Model start = c.said("dana.levi", "@dana.levi,priya.nair,quiet.one", "hello all").model;
+
+    Map.of(
+            "dana",
+            "@dana.levi",
+            "Dana Levi",
+            "@dana.levi",
+            "nair",
+            "@priya.nair",
+            "quiet",
+            "@quiet.one",
+            "dana priya",
+            "@dana.levi,priya.nair,quiet.one")
+        .forEach(
+            (typed, expected) -> {
+              c.model = start;
+              assertThat(switchTo(typed)).as(typed).isEqualTo(expected);
+            });
   }
 
   @Test
