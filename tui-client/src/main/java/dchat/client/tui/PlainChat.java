@@ -73,10 +73,11 @@ public final class PlainChat {
   private final Deque<String> typed = new ArrayDeque<>();
 
   private final View view = new View(ZoneId.systemDefault());
-  private final Update update;
+  private final TimeOrderedIds ids = new TimeOrderedIds(InstantSource.system());
   private final PrintWriter out;
   private final PlainOutput output;
   private final Echo echo;
+  private Update update;
   private Model model;
   private Mode asked = new Mode.Typing();
 
@@ -96,8 +97,7 @@ public final class PlainChat {
     this.out = out;
     this.output = new PlainOutput(out, view.timeline(), echo.isTyped());
     this.echo = echo;
-    this.update =
-        new Update(view, new TimeOrderedIds(InstantSource.system())::next, echo.isPossible());
+    this.update = new Update(view, ids::next, echo.isPossible(), echo.isTyped());
     Optional<String> name = session.name().or(() -> Optional.of(NameFile.ofSystemUser()));
     this.model = session.model(name, 80, 24);
   }
@@ -219,7 +219,7 @@ public final class PlainChat {
 
   private void turn(Effects effects) throws InterruptedException {
     inCommand &= !isSettled();
-    if (!typed.isEmpty() && takesLines()) {
+    if (!typed.isEmpty() && takesLines() && !isChecking(model.pane().mode())) {
       lastProgress = System.nanoTime();
       apply(new Msg.Tick(Instant.now()), effects);
       enter(typed.poll(), effects);
@@ -290,6 +290,15 @@ public final class PlainChat {
       model = model.mode(new Mode.Typing());
     }
     Mode mode = model.pane().mode();
+    boolean wantsCode = mode instanceof Mode.Asking next && next.form() instanceof Form.Code;
+    if (isChecking(asked)
+        && !isChecking(mode)
+        && !wantsCode
+        && model.identity().signedIn().isEmpty()
+        && !typed.isEmpty()) {
+      typed.clear();
+      out.println("-- what you typed while waiting was discarded");
+    }
     if (mode instanceof Mode.Asking asking) {
       if (!echo.isPossible()) {
         // Stop here, because the next line in the pipe may be the password, which must not be
@@ -299,7 +308,7 @@ public final class PlainChat {
         out.println("-- no terminal to ask for a password; sign in with 'dchat login' first");
         return;
       }
-      if (!mode.equals(asked)) {
+      if (!mode.equals(asked) && !isChecking(mode)) {
         if (asking.form() instanceof Form.Code code && code.problem().isEmpty()) {
           code.challenge()
               .setup()
@@ -318,8 +327,16 @@ public final class PlainChat {
     asked = mode;
   }
 
+  private static boolean isChecking(Mode mode) {
+    return mode instanceof Mode.Asking asking && asking.form() instanceof Form.Checking;
+  }
+
   private void enter(String text, Effects effects) {
     inCommand = Slash.command(text).isPresent();
+    // A script leaves messages unread unless it asks to page through them.
+    if (text.strip().matches("/more|/next")) {
+      update = new Update(view, ids::next, echo.isPossible(), true);
+    }
     if (model.pane().mode() instanceof Mode.Asking) {
       apply(new Msg.Pressed(text.isEmpty() ? Key.of(Key.Name.ESCAPE) : Key.ofChar(text)), effects);
       apply(new Msg.Pressed(Key.of(Key.Name.ENTER)), effects);

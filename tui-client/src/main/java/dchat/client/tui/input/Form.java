@@ -34,6 +34,9 @@ public sealed interface Form {
   record Code(Challenge challenge, String problem, Optional<Challenge.Attempt> unanswered)
       implements Form {}
 
+  /** Masks the input until the node responds, because it may be the next secret. */
+  record Checking() implements Form {}
+
   /** Takes no input, and shows recovery codes until the reader has saved them. */
   record SaveCodes(RecoveryCodes codes, boolean isCopied) implements Form {}
 
@@ -52,6 +55,7 @@ public sealed interface Form {
           code.challenge().setup().isPresent()
               ? TwoFactorText.FIRST_CODE_PROMPT
               : TwoFactorText.CODE_PROMPT;
+      case Checking c -> "please wait";
       case SaveCodes s -> "c copies them, Esc closes";
     };
   }

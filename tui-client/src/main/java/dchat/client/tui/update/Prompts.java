@@ -135,7 +135,10 @@ final class Prompts {
       case Question.Paste(String text) -> insert(model, text);
       case Question.AsFile(String text) -> sendAsFile(model, text);
       case Question.SendUnencrypted(Cmd command, String node) ->
-          Step.of(model, new Cmd.AllowUnencrypted(), command);
+          Step.of(
+              command instanceof Cmd.SignIn ? SigningIn.checking(model) : model,
+              new Cmd.AllowUnencrypted(),
+              command);
     };
   }
 

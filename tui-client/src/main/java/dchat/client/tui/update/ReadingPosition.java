@@ -28,8 +28,10 @@ import java.util.stream.Stream;
 final class ReadingPosition {
   private final Timeline timeline;
   private final Scrolling scrolling;
+  private final boolean isWatched;
 
-  ReadingPosition(Timeline timeline, Scrolling scrolling) {
+  ReadingPosition(Timeline timeline, Scrolling scrolling, boolean isWatched) {
+    this.isWatched = isWatched;
     this.scrolling = scrolling;
     this.timeline = timeline;
   }
@@ -37,7 +39,7 @@ final class ReadingPosition {
   /** Follows a change of the model, in each pane on the screen. */
   Step update(Model before, Model after) {
     Step step = Step.of(after);
-    boolean isCovered = Keys.isPage(after.pane().mode());
+    boolean isCovered = !isWatched || Keys.isPage(after.pane().mode());
     for (Pane pane : after.visible()) {
       Place place = pane.place();
       if (after.chat().in(place).isCounted()) {
@@ -76,7 +78,8 @@ final class ReadingPosition {
     if (phase != Reading.Phase.OPENING && phase != Reading.Phase.LOADING) {
       return model;
     }
-    if (model.pane().chosen().isPresent()
+    if (!isWatched
+        || model.pane().chosen().isPresent()
         || model.pane().anchor().isPresent()
         || !room.reading().hasNews()) {
       return model.changeShown(r -> r.phase(Reading.Phase.READING));

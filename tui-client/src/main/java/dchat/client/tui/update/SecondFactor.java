@@ -11,7 +11,6 @@ import dchat.client.text.TwoFactorText;
 import dchat.client.tui.input.Challenge;
 import dchat.client.tui.input.Challenge.Attempt;
 import dchat.client.tui.input.Challenge.Change;
-import dchat.client.tui.input.Editor;
 import dchat.client.tui.input.Form;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
@@ -30,14 +29,10 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /** Asks for the codes of two-factor authentication, and turns it on and off. */
 final class SecondFactor {
   private static final String CHECKING = "checking ...";
-
-  /** The start of an app's code, or a whole recovery code. */
-  private static final Pattern TYPED_AHEAD = Pattern.compile("[0-9 ]{1,7}|\\w{4}(-\\w{4}){3}");
 
   private final Supplier<String> newId;
 
@@ -91,7 +86,7 @@ final class SecondFactor {
       return Step.of(askCode(model, signIn.apply(Optional.empty())));
     }
     return Step.of(
-        model.note(TwoFactorText.REQUIRED),
+        SigningIn.checking(model.note(TwoFactorText.REQUIRED)),
         query(
             new AccountRequest.RequiredSetup(name, password),
             (m, outcome) ->
@@ -181,7 +176,7 @@ final class SecondFactor {
 
     <T> Step send(AccountRequest<T> request, BiFunction<Model, T, Step> done) {
       return Step.of(
-          asking,
+          SigningIn.checking(asking),
           query(
               request,
               (model, outcome) ->
@@ -222,10 +217,15 @@ final class SecondFactor {
     return new Cmd.Query<>(
         new Request.Proven<>(request),
         (model, outcome) ->
-            outcome instanceof Outcome.Rejected<T>(String code, String node)
-                    && code.equals(Accounts.UNENCRYPTED)
-                ? Step.of(SigningIn.onExposed(model, new Msg.Exposed(query(request, then), node)))
-                : then.apply(model, outcome));
+            SigningIn.checked(
+                model,
+                outcome instanceof Outcome.Done,
+                m ->
+                    outcome instanceof Outcome.Rejected<T>(String code, String node)
+                            && code.equals(Accounts.UNENCRYPTED)
+                        ? Step.of(
+                            SigningIn.onExposed(m, new Msg.Exposed(query(request, then), node)))
+                        : then.apply(m, outcome)));
   }
 
   private static Step signedIn(
@@ -261,14 +261,7 @@ final class SecondFactor {
     return open(model, new Form.Code(challenge, "", Optional.empty()));
   }
 
-  /** Opens a prompt. A code that was typed ahead must not stay in the draft. */
   private static Model open(Model model, Form form) {
-    Model typing = Prompts.back(model);
-    String ahead = typing.pane().editor().text();
-    return form instanceof Form.Code && TYPED_AHEAD.matcher(ahead).matches()
-        ? typing
-            .pane(typing.pane().editor(Editor.EMPTY))
-            .mode(new Mode.Asking(form, new Secret(ahead)))
-        : typing.mode(new Mode.Asking(form, Secret.EMPTY));
+    return Prompts.back(model).mode(new Mode.Asking(form, Secret.EMPTY));
   }
 }

@@ -124,6 +124,30 @@ final class SigningIn {
     return model.mode(new Mode.Asking(form, Secret.EMPTY));
   }
 
+  static Model checking(Model model) {
+    return ask(model, new Form.Checking());
+  }
+
+  /**
+   * Handles the response to a password or code. Input since then is never sent by itself: it moves
+   * to the prompt for a code, or into the draft after a success.
+   */
+  static Step checked(Model model, boolean isAccepted, Function<Model, Step> then) {
+    return model.pane().mode() instanceof Mode.Asking(Form.Checking form, Secret ahead)
+        ? then.apply(Prompts.back(model))
+            .then(m -> Step.of(ahead.isEmpty() ? m : typedAhead(m, ahead, isAccepted)))
+        : then.apply(model);
+  }
+
+  private static Model typedAhead(Model model, Secret ahead, boolean isAccepted) {
+    return switch (model.pane().mode()) {
+      case Mode.Asking(Form.Code form, Secret empty) -> model.mode(new Mode.Asking(form, ahead));
+      case Mode.Typing typing when isAccepted ->
+          Keys.edit(model, model.pane().editor().insert(ahead.text()));
+      default -> model.note("what you typed while waiting was discarded");
+    };
+  }
+
   /** Handles an entered password. */
   Step submit(Model asking, Form form, Secret secret) {
     Model model = asking.mode(new Mode.Typing());
@@ -147,6 +171,7 @@ final class SigningIn {
       case Form.TwoFactorPassword(Challenge.Change change) ->
           secondFactor.submitPassword(model, change, secret);
       case Form.Code code -> secondFactor.submitCode(model, code, secret);
+      case Form.Checking waiting -> Step.of(asking);
       case Form.SaveCodes page -> Step.of(asking);
     };
   }
@@ -180,14 +205,19 @@ final class SigningIn {
       Model model, String name, Secret password, boolean takeover, Optional<Enrolment> enrolment) {
     boolean register = enrolment.filter(e -> e.kind() == Enrolment.Kind.REGISTER).isPresent();
     return Step.of(
-        model.note(
-            takeover
-                ? "taking over from the other device ..."
-                : (register ? "registering " : "signing in as ") + name + " ..."),
+        checking(model)
+            .note(
+                takeover
+                    ? "taking over from the other device ..."
+                    : (register ? "registering " : "signing in as ") + name + " ..."),
         new Cmd.SignIn(name, password, takeover, enrolment, newId.get()));
   }
 
   static Step onEnded(Model model, Msg.SignInEnded ended) {
+    return checked(model, ended.outcome() instanceof Outcome.Done, m -> finish(m, ended));
+  }
+
+  private static Step finish(Model model, Msg.SignInEnded ended) {
     return switch (ended.outcome()) {
       case Outcome.Done(Session session) ->
           signedIn(withoutPassword(model, ended.password()), session)

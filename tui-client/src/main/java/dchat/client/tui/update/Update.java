@@ -55,11 +55,18 @@ public final class Update {
    * @param asksForPasswords whether someone can enter one when a session has ended
    */
   public Update(View view, Supplier<String> newId, boolean asksForPasswords) {
+    this(view, newId, asksForPasswords, true);
+  }
+
+  /**
+   * @param isWatched whether anybody sees the screen; otherwise nothing on it counts as read
+   */
+  public Update(View view, Supplier<String> newId, boolean asksForPasswords, boolean isWatched) {
     Timeline timeline = view.timeline();
     this.asksForPasswords = asksForPasswords;
     Picker picker = new Picker(timeline, newId);
     this.scrolling = new Scrolling(timeline, picker);
-    this.position = new ReadingPosition(timeline, scrolling);
+    this.position = new ReadingPosition(timeline, scrolling, isWatched);
     this.keys =
         new Keys(timeline, new SlashCommands(newId, picker), new SigningIn(newId), picker, newId);
   }
@@ -104,7 +111,8 @@ public final class Update {
       case Msg.Keeping(Optional<String> reason) -> Step.of(Outgoing.onKeeping(model, reason));
       case Msg.SignInEnded ended -> SigningIn.onEnded(model, ended).then(Outgoing::pump);
       case Msg.CodeEnded ended -> Pairing.onEnded(model, ended.outcome()).then(Outgoing::pump);
-      case Msg.Exposed exposed -> Step.of(SigningIn.onExposed(model, exposed));
+      case Msg.Exposed exposed ->
+          SigningIn.checked(model, false, m -> Step.of(SigningIn.onExposed(m, exposed)));
       case Msg.AccountChanged changed -> SigningIn.onAccountChanged(model, changed);
       case Msg.Replied replied -> replied.next().apply(model);
       case Msg.PeopleCame(ActivePeople people) ->

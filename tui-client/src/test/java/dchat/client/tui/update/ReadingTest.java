@@ -367,4 +367,18 @@ class ReadingTest {
             new Outcome.Done<>(new Reply(counts, false)));
     assertThat(c.requests(Request.Page.class).getLast().part()).isEqualTo(new Part.Around(60));
   }
+
+  @Test
+  void a_pipe_marks_nothing_as_read_until_it_is_told_to() {
+    Account script = new Account(80, 24, "ops");
+    script.c.unwatched();
+    long mention = script.mention("general", "@ann look");
+
+    script.connect().enter("/join ops");
+    assertThat(script.markers).isEmpty();
+    assertThat(script.badge("general")).isOne();
+
+    script.enter("/join general").enter("/read");
+    assertThat(script.markers).containsEntry("general", mention);
+  }
 }

@@ -134,8 +134,26 @@ class SecondFactorTest {
   }
 
   @Test
-  void a_recovery_code_that_was_pasted_ahead_leaves_the_draft() {
-    c.type(RECOVERY);
+  void a_code_that_was_entered_ahead_is_discarded_if_the_sign_in_fails() {
+    c.enter("/login").enter("correct horse").enter(RECOVERY);
+    passwordGets("bad-credentials");
+
+    assertThat(c.screen()).contains("discarded");
+    assertNothingIsKept();
+  }
+
+  @Test
+  void text_that_was_typed_during_a_successful_sign_in_becomes_a_draft() {
+    c.enter("/login").enter("correct horse").enter("good morning").signedIn(SESSION);
+
+    assertThat(c.model.pane().editor().text()).isEqualTo("good morning");
+    assertThat(c.sent()).isEmpty();
+  }
+
+  @Test
+  void a_code_that_was_entered_ahead_stays_secret_and_goes_to_the_prompt() {
+    c.enter("/login").enter("correct horse").enter(RECOVERY);
+    assertNothingIsKept();
     passwordGets("code-required");
     assertThat(c.model.pane().editor().text()).isEmpty();
     c.press(Key.Name.ENTER);
@@ -145,7 +163,7 @@ class SecondFactorTest {
 
   @Test
   void digits_that_were_typed_ahead_go_to_the_prompt() {
-    c.type("271");
+    c.enter("/login").enter("correct horse").type("271");
     passwordGets("code-required");
     c.enter("828");
 

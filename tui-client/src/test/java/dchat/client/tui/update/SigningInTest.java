@@ -60,7 +60,7 @@ class SigningInTest {
     assertThat(asked.toString()).doesNotContain("horse");
     assertThat(c.model.toString()).doesNotContain("horse");
     assertThat(c.model.pane().history().lines()).containsExactly("/login");
-    c.press(Key.Name.UP).press(Key.control('y'));
+    c.press(Key.Name.ESCAPE).press(Key.Name.UP).press(Key.control('y'));
     assertThat(c.model.pane().editor().text()).isEqualTo("/login");
   }
 

@@ -51,7 +51,7 @@ public final class TestClient {
 
   public final View view = new View(ZoneOffset.UTC);
   final List<Cmd> commands = new ArrayList<>();
-  private final Update update;
+  private Update update;
   private int ids;
   private long index;
   public Model model;
@@ -66,6 +66,11 @@ public final class TestClient {
   TestClient(Optional<String> me, int columns, int rows, String suffix) {
     this.update = new Update(view, () -> "id-" + ++ids + suffix, true);
     this.model = start(me, Optional.empty(), columns, rows, START);
+  }
+
+  /** Runs the client as in a pipe. */
+  void unwatched() {
+    update = new Update(view, () -> "id-" + ++ids, false, false);
   }
 
   /** Restarts the client for the same user, without the outbox that was in memory. */
