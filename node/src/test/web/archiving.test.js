@@ -76,7 +76,7 @@ test('commands for renaming and archiving work, or say why not', () => {
   assert.match(type('/rename x', '#general'), /Nobody can rename #general/);
   assert.match(type('/archive', '@bob'), /only archive rooms/);
   assert.match(type('/archive', '#ops', { owner: 'bob' }), /owner and moderators/);
-  assert.match(type('/archive other', '#ops'), /Go to the room/);
+  assert.match(type('/archive other', '#ops'), /without “other”/);
   assert.deepEqual(type('/unarchive', '#ops', { archived: true }), ['unarchiveRoom', 'ops']);
   assert.deepEqual(type('/unarchive #old', '#ops'), ['unarchiveRoom', 'old']);
   assert.match(type('/unarchive', '#ops'), /Write \/unarchive ROOM/);

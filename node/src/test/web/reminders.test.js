@@ -5,9 +5,9 @@ import { run } from './composer/slash.js';
 import { parse } from './composer/writing.js';
 import { announce } from './reminders/announce.js';
 import { timeFrom } from './reminders/times.js';
-import { MEMBER, line, opened, receive } from './sample.js';
+import { MEMBER, after, line, opened, receive, shown } from './sample.js';
 
-const examples = JSON.parse(readFileSync(`${process.env.EXAMPLES}/reminder-times.json`, 'utf8'));
+const examples = JSON.parse(readFileSync(`${process.env.EXAMPLES}/times.json`, 'utf8'));
 process.env.TZ = examples.zone;
 const now = Date.parse(examples.now);
 
@@ -33,6 +33,42 @@ test('/remind sets, removes or asks for the time of the last message', () => {
     [path, { remindAt: null }],
     ['remind', 'm2'],
   ]);
+});
+
+test('/remind takes the highlighted message while it is on the screen', () => {
+  const target = (id, screen) => {
+    const model = after(
+      opened({ me: MEMBER }, ['chat', line(3)]),
+      { type: 'open', chat: '#general', line: line(id) },
+      shown(1, 3),
+      screen,
+    );
+    return run(parse('/remind'), model, { dialog: (dialog) => dialog.line.id });
+  };
+  assert.deepEqual([target(2, shown(1, 3)), target(1, shown(2, 3)), target(2, shown(1, 1))], ['m2', 'm3', 'm3']);
+});
+
+test('an ambiguous hour gets a question', () => {
+  const type = (text) => run(parse(text), { ...opened({ me: MEMBER }), personal: true, now }, {});
+  for (const [text, question] of Object.entries(examples.questions)) {
+    assert.deepEqual([type(`/remind ${text}`), type(`/pause ${text}`)], [question, question]);
+  }
+  assert.equal(type('/status 3:15 at the dentist'), examples.questions['3:15']);
+});
+
+test('a pause or status takes the same forms', () => {
+  const model = { ...opened({ me: MEMBER }), personal: true, now };
+  for (const [text, time] of Object.entries({ ...examples.times, ...examples.differentAsEnd })) {
+    let end;
+    run(parse(`/pause ${text}`), model, { dispatch: ({ until }) => void (end = until) });
+    assert.equal(Date.parse(end), Date.parse(time), text);
+  }
+  for (const [word, isEnd] of Object.entries(examples.beginsStatus)) {
+    assert.equal(
+      run(parse(`/status ${word} off`), model, { dialog: ({ text }) => text }),
+      isEnd ? 'off' : `${word} off`,
+    );
+  }
 });
 
 test('a reminder notifies with its message, unless that is gone or notifications are paused', async () => {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { liftedWords, restrictionWords } from './moderation/restrictions.js';
 import { MEMBER, after, opened } from './sample.js';
-import { run } from './composer/slash.js';
+import { COMMANDS, run } from './composer/slash.js';
 import { parse } from './composer/writing.js';
 import { withoutSecrets } from './state/model.js';
 
@@ -31,6 +31,24 @@ test('a command works, or says why not', () => {
   assert.equal(type('/msg @bob Can you\ncall me?'), '');
   assert.deepEqual(done.slice(1), [['open', '@bob'], ['tell', '@bob', 'Can you\ncall me?']]);
   assert.match(type('/msg bob, hi'), /isn’t the name/);
+});
+
+test('no command ignores an argument', () => {
+  const model = { ...opened({ me: MEMBER, current: '#ops' }), personal: true, data: { '/v1/accounts/me': { role: 'owner' } } };
+  const ignoring = COMMANDS.flatMap(({ names }) => names).filter((name) => {
+    const done = [];
+    const actions = new Proxy({ thread: '' }, { get: (own, key) => own[key] ?? ((...given) => void done.push(given)) });
+    const problem = run({ name, what: 'zebra' }, model, actions);
+    return problem ? done.length : !JSON.stringify(done).includes('zebra');
+  });
+  assert.deepEqual(ignoring, []);
+});
+
+test('a room’s name is not a topic, and a dash clears a topic or status', () => {
+  assert.match(moderate('/topic #general hello'), /open room/);
+  assert.equal(moderate('/topic #1 priority').dialog.wanted, '#1 priority');
+  assert.equal(moderate('/topic -').dialog.wanted, '');
+  assert.equal(moderate('/status -').change.method, 'DELETE');
 });
 
 test('right after signing in, a command for accounts doesn’t blame the server', () => {

@@ -6,12 +6,13 @@
 import { isName, knownAccounts } from '../accounts/directory.js';
 import { chatOf, isModerator } from '../state/model.js';
 import { parseRestriction } from '../moderation/restrictions.js';
-import { GENERAL, MAX_PARTICIPANTS, directWith } from '../state/conversation.js';
+import { GENERAL, MAX_PARTICIPANTS, directWith, roomKey } from '../state/conversation.js';
 import { MAIN } from '../state/panes.js';
 import { api } from '../api/calls.js';
 import { obstacle } from './writing.js';
 import { ROOM_COMMANDS, showing } from '../rooms/room-commands.js';
 import { remind } from '../reminders/remind.js';
+import { LEADING_TIME, endFrom, questionAbout } from '../reminders/times.js';
 import { presentKey } from '../rooms/renaming.js';
 
 /**
@@ -62,14 +63,22 @@ function invite(typed, model, actions, chat) {
   return chat.kind === 'room' ? `Everyone is in ${GENERAL}.` : 'The people in a direct conversation never change. Start another one with /dm.';
 }
 
-/** @type {Record<string, number>} */
-const MINUTES = { m: 1, h: 60, d: 24 * 60, w: 7 * 24 * 60 };
+/** @type {Command['run']} */
+function topic(typed, model, actions, chat) {
+  const [first] = typed.split(/\s/);
+  if (chat.kind !== 'room') return 'Only rooms have a topic.';
+  if (first.startsWith('#') && (first === typed || model.chats[presentKey(model, roomKey(first.slice(1)))])) return `/topic is for the open room. Go to ${first} and omit its name.`;
+  return typed && chat.archived ? obstacle(model, chat.key) : actions.dialog({ kind: 'room', room: chat.name, ...(typed && { wanted: typed === '-' ? '' : typed }) });
+}
 
 /** The dialog shows how it was read. @type {Command['run']} */
 function status(typed, model, actions) {
   if (!model.me?.token) return 'A status needs an account.';
-  const [, count, unit, text = typed] = typed.match(/^([1-9]\d{0,2})([mhdw])\s+(.+)$/s) ?? [];
-  actions.dialog({ kind: 'status', ...(text && { text }), ...(count && { until: model.now + Number(count) * MINUTES[unit] * 60_000 }) });
+  if (typed === '-') return void actions.change(api.clearStatus('me'), api.people());
+  const [end = ''] = typed.match(LEADING_TIME) ?? [];
+  const [until, text] = [endFrom(end, model.now), typed.slice(end.length).trim()];
+  if (end && !until) return questionAbout(end) || `${end} isn’t a time in the future.`;
+  return actions.dialog({ kind: 'status', ...(text && { text }), ...(end && { until }) });
 }
 
 /** @type {Command['run']} */
@@ -92,14 +101,12 @@ export const COMMANDS = [
   ...ROOM_COMMANDS,
   { names: ['create'], what: 'ROOM', does: 'create a room', run: (name, model, actions) =>
     actions.dialog({ kind: 'new-room', name: name.replace(/^#/, '') }) },
-  { names: ['topic'], what: '[TEXT]', does: 'show or change the topic of this room', run: (topic, model, actions, chat) =>
-    topic && chat.archived ? obstacle(model, chat.key) : chat.kind === 'room' ? actions.dialog({ kind: 'room', room: chat.name, ...(topic && { wanted: topic }) }) : 'Only rooms have a topic.' },
+  { names: ['topic'], what: '[TEXT]', does: 'show or change the topic of this room', run: topic },
   { names: ['rename'], what: 'NEW', does: 'give this room another name', run(typed, model, actions, chat) {
     const name = typed.replace(/^#/, '');
     return whyNot('rename', model, chat) || (isName(name) ? void actions.renameRoom(chat.name, name) : 'A room’s name has up to 32 letters, digits and _ . - without spaces.');
   } },
-  { names: ['archive'], does: 'make this room read-only, and take it off everyone’s list', run(what, model, actions, chat) {
-    if (what) return 'Go to the room, and write only /archive there.';
+  { names: ['archive'], does: 'make this room read-only, and take it off everyone’s list', run(_, model, actions, chat) {
     return whyNot('archive', model, chat) || (chat.archived ? `${chat.key} is archived already.` : actions.dialog({ kind: 'archive-room', room: chat.name }));
   } },
   { names: ['unarchive'], what: '[ROOM]', does: 'bring back this archived room, or another one', run(typed, model, actions, chat) {
@@ -130,7 +137,7 @@ export const COMMANDS = [
   } },
   { names: ['saved'], does: 'list the messages that you have saved', run: showing('saved') },
   { names: ['threads'], does: 'list the threads that you follow', run: showing('threads') },
-  { names: ['remind'], what: '[20m|tomorrow 9:00|off]', does: 'remind you of the last message here', run: remind },
+  { names: ['remind'], what: '[20m|tomorrow 9:00|off]', does: 'remind you of the highlighted message, or the last one', run: remind },
   { names: ['follow'], does: 'in a thread: get notified of its replies', run: following(true) },
   { names: ['unfollow'], does: 'in a thread: leave it', run: following(false) },
   { names: ['status', 'away'], what: '[3d] [TEXT]', does: 'set or clear your status, such as “on holiday”, and when it expires', run: status },
@@ -145,7 +152,7 @@ export const COMMANDS = [
   { names: ['kick'], what: 'NAME …', does: 'for moderators: as /ban, by default for a minute', run: restrict('kick') },
   { names: ['invite'], what: '[NAME …]', does: 'add people to this room; in #general, for moderators: invite people to the chat', run: invite },
   { names: ['name', 'nick'], what: '[NAME]', does: 'change the name that others see', run: (name, model, actions) =>
-    name && model.me?.token ? void actions.change(api.setDisplayName(name), api.people()) : actions.dialog({ kind: 'account' }) },
+    name && model.me?.token ? void actions.change(api.setDisplayName(name), api.people()) : name ? 'Write only /name, and enter the name there.' : actions.dialog({ kind: 'account' }) },
   { names: ['login', 'register', 'logout'], does: 'your account', run: (_, model, actions) => actions.dialog({ kind: 'account' }) },
   { names: ['help', '?'], does: 'show keys and commands', run: (_, model, actions) => actions.dialog({ kind: 'help' }) },
 ];
@@ -158,6 +165,7 @@ export function run({ name, what }, model, actions, pane = model.panes[MAIN]) {
   const command = COMMANDS.find(({ names }) => names.includes(name));
   if (!command) return `There is no command /${name} here; /help lists them. To send this as text, begin with two slashes.`;
   if (actions.thread && command.names[0] === 'leave' && !what) return 'Write /unfollow to leave this thread, or press Esc to close it.';
+  if (what && !command.what) return `Write /${name} without “${what}”.`;
   if (command.what && !command.what.startsWith('[') && !what) return `Something is missing: ${usageOf(command)}`;
   return command.run(what, model, actions, chatOf(model, pane.chat)) || '';
 }

@@ -6,6 +6,7 @@
  */
 
 import { shownName } from '../accounts/directory.js';
+import { endFrom } from '../reminders/times.js';
 import { levelOf } from '../state/model.js';
 
 /** The levels of a conversation: name, label and effect. */
@@ -69,23 +70,10 @@ export function notification(model, chat, { user, member, text, id, index, threa
   ];
 }
 
-/** @type {Record<string, number>} */
-const UNITS = { m: 60_000, h: 3_600_000, d: 86_400_000, w: 604_800_000 };
-
-/** Returns when a duration (2h), a time of day (17:00) or a date (2027-01-04) is next reached. @param {string} text @param {number} now */
-function timeAfter(text, now) {
-  const [, number, unit] = text.match(/^(\d+)([mhdw])$/) ?? [];
-  if (unit) return now + Number(number) * UNITS[unit];
-  const [, hour, minute] = text.match(/^([01]?\d|2[0-3]):([0-5]\d)$/) ?? [];
-  const end = new Date(hour ? now : `${text}T00:00`);
-  // Browsers take February 30 for a day in March.
-  if (!hour) return end.getDate() === Number(text.match(/^\d{4}-\d\d-(\d\d)$/)?.[1]) ? end.getTime() : NaN;
-  if (end.setHours(Number(hour), Number(minute), 0, 0) <= now) end.setDate(end.getDate() + 1);
-  return end.getTime();
-}
+const YEAR = 365 * 86_400_000;
 
 /** Returns the end of a pause, or an empty text unless it is within a year. @param {string} text @param {number} now */
 export function pauseEnd(text, now) {
-  const end = timeAfter(text, now);
-  return end > now && end - now <= 365 * UNITS.d ? new Date(end).toISOString() : '';
+  const end = endFrom(text, now);
+  return end - now <= YEAR ? new Date(end).toISOString() : '';
 }

@@ -100,21 +100,21 @@ export function seen(model) {
  * Returns the position after a timeline's report, or null if it is the same. What the reader scrolls past was on the
  * screen, but not what the page or a key such as End has moved over.
  *
- * @param {Pick<Pane, 'atEnd' | 'screen' | 'start' | 'top'>} old @param {any} report @param {Chat['lines']} lines
- * @returns {Pick<Pane, 'atEnd' | 'screen' | 'start' | 'top'> | null}
+ * @param {Pick<Pane, 'atEnd' | 'screen' | 'start' | 'top' | 'bottom'>} old @param {any} report @param {Chat['lines']} lines
+ * @returns {Pick<Pane, 'atEnd' | 'screen' | 'start' | 'top' | 'bottom'> | null}
  */
 export function scrolledTo(old, { atEnd = old.atEnd, shown, moved, started }, lines) {
   const { from = 0, to = 0 } = old.screen ?? {};
   const isSkipped = (/** @type {{index: number}} */ { index }) =>
     (index > to && index < shown.from) || (index > shown.to && index < from);
   const before = moved || (shown && lines.some(isSkipped)) ? null : old.screen;
-  const top = shown?.from;
+  const { from: top, to: bottom } = shown ?? {};
   const screen =
     shown && before ? { from: Math.min(shown.from, before.from), to: Math.max(shown.to, before.to) } : (shown ?? null);
   const start = started === old.start ? null : old.start;
   const isSame =
     atEnd === old.atEnd && start === old.start && screen?.from === old.screen?.from && screen?.to === old.screen?.to;
-  return isSame && top === old.top ? null : { atEnd, screen, start, top };
+  return isSame && top === old.top && bottom === old.bottom ? null : { atEnd, screen, start, top, bottom };
 }
 
 /** @param {Model} model @param {Key} key @returns {Model} */

@@ -12,8 +12,8 @@ import { SAVED, isSaved } from '../messages/saved.js';
 import { dayIn, oneLine, timeOf } from '../messages/text.js';
 import { field, form } from '../page/forms.js';
 import { Component, h } from '../preact.js';
-import { openThread } from '../state/panes.js';
-import { timeFrom } from './times.js';
+import { targetOf } from '../state/panes.js';
+import { questionAbout, timeFrom } from './times.js';
 
 const PRESETS = ['In 20 minutes', 'In 1 hour', 'In 3 hours', 'Tomorrow 9:00', 'Next Monday 9:00'];
 const EXAMPLES = 'such as 20m, in 2 hours, 17:00, tomorrow 9:00, fri 14:00 or YYYY-MM-DD';
@@ -24,9 +24,10 @@ export const whenWords = (at, now) => `${dayIn(at, now)}, ${timeOf(at)}`;
 /** @param {Message} message */
 const beginning = ({ text }) => oneLine(text).slice(0, 80);
 
-/** Returns why a time can't be that of a reminder. @param {number} time @param {number} now */
-function objection(time, now) {
-  if (Number.isNaN(time)) return `Write a time ${EXAMPLES}.`;
+/** Returns why a time can't be that of a reminder. @param {string} typed @param {number} now */
+function objection(typed, now) {
+  const time = timeFrom(typed, now);
+  if (Number.isNaN(time)) return questionAbout(typed) || `Write a time ${EXAMPLES}.`;
   return time > now ? '' : 'This time is in the past.';
 }
 
@@ -39,15 +40,14 @@ const confirmation = (message, time, now) =>
     ? `No reminder of “${beginning(message)}”.`
     : `Reminder set for ${whenWords(time, now)}: “${beginning(message)}”`;
 
-/** `/remind` is about the last message of its pane. @type {import('../composer/slash.js').Command['run']} */
+/** `/remind`. @type {import('../composer/slash.js').Command['run']} */
 export function remind(typed, model, actions, chat) {
   if (!model.me?.token) return 'Reminders need an account.';
-  const thread = actions.thread && openThread(model);
-  const line = [...(thread ? [thread.root, ...thread.lines] : chat.lines)].reverse().find((one) => one && !one.deleted);
+  const line = targetOf(model, Boolean(actions.thread));
   if (!line) return 'There is no message here to remind you of.';
   if (!typed) return actions.dialog({ kind: 'remind', chat: chat.key, line });
   const time = /^off$/i.test(typed) ? null : timeFrom(typed, model.now);
-  const problem = time === null ? '' : objection(time, model.now);
+  const problem = time === null ? '' : objection(typed, model.now);
   if (problem) return problem;
   // The call that removes a time would save the message.
   if (time === null && model.data[SAVED]?.messages && !isSaved(model, line)) {
@@ -65,7 +65,7 @@ class Remind extends Component {
     const { actions, chat, line } = this.props;
     const now = Date.now();
     const time = typed === null ? null : timeFrom(typed, now);
-    const problem = time === null ? '' : objection(time, now);
+    const problem = typed === null ? '' : objection(typed, now);
     if (problem) return actions.dialog({ problem });
     const { ok } = await actions.submit(call(chat, line, time), api.saved());
     if (ok) actions.set({ notice: confirmation(line, time, now) });
@@ -77,7 +77,7 @@ class Remind extends Component {
       (/** @type {Message} */ one) => one.index === line.index,
     )?.remindAt;
     const time = timeFrom(this.state.typed ?? '', model.now);
-    const hint = objection(time, model.now) || `That is ${whenWords(time, model.now)}.`;
+    const hint = objection(this.state.typed ?? '', model.now) || `That is ${whenWords(time, model.now)}.`;
     /** @param {string} label @param {string | null} typed */
     const button = (label, typed = label) =>
       h('button', { type: 'button', disabled: busy, onClick: () => this.set(typed) }, label);

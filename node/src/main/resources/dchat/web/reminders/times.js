@@ -1,5 +1,5 @@
 // @ts-check
-/** Reads the time of a reminder as people type it, in this device's time zone. Pure. */
+/** Reads a time as people type it, in this device's time zone. Pure. */
 
 /** @type {Record<string, number>} */
 const MINUTES = { m: 1, h: 60, d: 24 * 60, w: 7 * 24 * 60 };
@@ -8,22 +8,50 @@ const MORNING = '9:00';
 
 const AMOUNT = /(\d{1,5} ?|an? )(m(?:in(?:ute)?s?)?|h(?:(?:ou)?rs?)?|d(?:ays?)?|w(?:eeks?)?)(?![a-z])(?: and)? ?/g;
 const DAY = /\b(?:on )?(next )?(today|tomorrow|(?:mon|tue|wed|thu|fri|sat|sun)[a-z]*|\d{4}-\d\d-\d\d)t?/;
+const WITH_OFFSET = /^[\d-]{10}t[\d:.]+(z|[+-][\d:]+)$/;
 const CLOCK = /^(?:at )?(\d\d?)(?:[:.]([0-5]\d))? ?(am|pm)?$/;
 
-/** Returns NaN if the text isn't understood. The time may be in the past. @param {string} typed @param {number} now */
-export function timeFrom(typed, now) {
-  const text = typed
+/** These could well mean the afternoon or evening, unlike 7:00 or 06:00. */
+const AMBIGUOUS = /^(?:at )?([1-6](?:[:.][0-5]\d)?|7)$/;
+
+/** The end that a status may begin with. Narrower than the grammar, because "3D printing" and "Friday off" are texts. */
+export const LEADING_TIME = /^((\d{1,4}[mhdw])+|\d\d?(:\d\d|(:\d\d)?[ap]m)|\d{4}-\d\d-\d\d(T[\d:.Z+-]+)?)(?=\s)/;
+
+/** @param {string} typed */
+const normalized = (typed) =>
+  typed
     .toLowerCase()
     .replace(/[\s,]+/g, ' ')
     .trim()
-    .replace(/^(me )?(in )?/, '');
+    .replace(/^(me )?(in |for |until )?/, '')
+    .replace(/\b(12 )?noon\b/, '12pm')
+    .replace(/([ap])\.m\.?/, '$1m');
+
+/** Returns the question to ask if the hour is ambiguous. @param {string} typed */
+export function questionAbout(typed) {
+  const text = normalized(typed);
+  const [, hour] = text.replace(DAY, '').trim().match(AMBIGUOUS) ?? [];
+  return hour && text.length > 1 ? `${hour}am or ${hour}pm? Add am or pm.` : '';
+}
+
+/** Returns the end of a pause or status, or NaN unless it is in the future. A date means its beginning. @param {string} typed @param {number} now */
+export function endFrom(typed, now) {
+  const end = timeFrom(normalized(typed).replace(/^[\d-]{10}$/, '$& 00:00'), now);
+  // "1M" may be meant as a month.
+  return end > now && !/^\d+M$/.test(typed) ? end : NaN;
+}
+
+/** Returns NaN if the text is ambiguous or isn't understood. The time may be in the past. @param {string} typed @param {number} now */
+export function timeFrom(typed, now) {
+  const text = normalized(typed);
   // A number alone may mean minutes or a time of day.
-  if (/^\d*$/.test(text)) return NaN;
+  if (/^\d*$/.test(text) || questionAbout(typed)) return NaN;
   if (!text.replace(AMOUNT, '')) {
     const minutes = [...text.matchAll(AMOUNT)].map(([, count, unit]) => amount(count) * MINUTES[unit[0]]);
     return minutes.reduce((sum, part) => sum + part * 60_000, now);
   }
   const [, next, day = ''] = text.match(DAY) ?? [];
+  if (WITH_OFFSET.test(text)) return onDate(day, 12, 0) && Date.parse(text.toUpperCase());
   const [hour, minute] = clockOf(text.replace(DAY, '').trim() || MORNING);
   if (/^\d/.test(day)) return onDate(day, hour, minute);
   const today = new Date(now);

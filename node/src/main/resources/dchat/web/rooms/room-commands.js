@@ -7,6 +7,7 @@
  */
 
 import { LEVELS, pauseEnd } from '../notifications/levels.js';
+import { questionAbout } from '../reminders/times.js';
 import { GENERAL, conversationOf, roomKey } from '../state/conversation.js';
 import { isJoined } from '../state/model.js';
 import { presentKey } from './renaming.js';
@@ -103,7 +104,10 @@ export const ROOM_COMMANDS = [
       if (!typed) return actions.dialog({ kind: 'pause' });
       const until = pauseEnd(typed, model.now);
       if (until || /^off$/i.test(typed)) return actions.dispatch({ type: 'pause', until });
-      return 'Write when the pause ends, within a year: /pause 30m, 2h, 3d, 17:00 or YYYY-MM-DD. /pause off ends it now.';
+      return (
+        questionAbout(typed) ||
+        'Write when the pause ends, within a year: /pause 30m, 2h, 3d, 17:00 or YYYY-MM-DD. /pause off ends it now.'
+      );
     }),
   },
   {

@@ -10,13 +10,14 @@
  * @prop {{id: string, quiet?: boolean} | null} jump   the message to which a search has led, a new object each time; quiet: it doesn't get the focus
  * @prop {{index: number, exact?: boolean} | null} start   where the unread messages begin, until the timeline has gone there; exact: the message for its top
  * @prop {number} [top]                 the first message on the screen, or the one to which the pane is about to jump
+ * @prop {number} [bottom]              the last message on the screen
  * @prop {{from: number, to: number} | null} screen   the messages that were on the screen since the last jump
  * @prop {boolean} held                 messages were marked as unread, so showing them doesn't read them
  * @prop {number[] | null} noted        messages whose mentions were reported as read
  * @prop {boolean} called               the conversation had a number when it was opened
  * @prop {Thread | null} thread         the thread beside it, which closes when the pane turns to another conversation
  *
- * @typedef {Pick<Pane, 'atEnd' | 'start' | 'screen' | 'held' | 'noted'> & ThreadState} Thread
+ * @typedef {Pick<Pane, 'atEnd' | 'top' | 'bottom' | 'start' | 'screen' | 'held' | 'noted'> & ThreadState} Thread
  *
  * @typedef {object} ThreadState
  * @prop {string} id                    of its root
@@ -85,6 +86,15 @@ export function withThread(model, change) {
 export function linesIn(model, chat) {
   const { root, lines = [] } = (chat === model.panes[MAIN].chat && openThread(model)) || {};
   return [...(model.chats[chat]?.lines ?? []), ...(root ? [root] : []), ...lines];
+}
+
+/** Returns the message that a command acts on: the highlighted one while it is on the screen, otherwise the last. @param {Model} model @param {boolean} inThread */
+export function targetOf(model, inThread) {
+  const thread = inThread && openThread(model);
+  const { jump, top = 0, bottom = Infinity } = thread || model.panes[MAIN];
+  const all = thread ? [thread.root ?? [], thread.lines].flat() : (model.chats[model.panes[MAIN].chat]?.lines ?? []);
+  const lines = all.filter((line) => !line.deleted);
+  return lines.find(({ id, index }) => id === jump?.id && top <= index && index <= bottom) ?? lines.at(-1);
 }
 
 /** Each thread has a pane id, so that it has its own draft. @param {string} root */

@@ -44,8 +44,8 @@ public final class Examples {
   }
 
   /** Returns times of reminders as people type them, and what they mean. */
-  public static JsonNode reminderTimes() {
-    return read("reminder-times");
+  public static JsonNode times() {
+    return read("times");
   }
 
   private static ObjectNode read(String kind, String name) {

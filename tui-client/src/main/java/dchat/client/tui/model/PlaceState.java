@@ -81,13 +81,6 @@ public record PlaceState(
     return loaded.message(id);
   }
 
-  /** Returns a person's last message that wasn't deleted. */
-  public Optional<Line> lastSaidBy(String user) {
-    return lines().reversed().stream()
-        .filter(l -> l.isSaid() && !l.isTakenBack() && l.user().equals(user))
-        .findFirst();
-  }
-
   /** Returns the first message of others that the reader hasn't seen, among the loaded ones. */
   public OptionalLong firstUnread(Reader reader) {
     return loaded.ofOthersAfter(reading.seen(), reader.name()).stream()

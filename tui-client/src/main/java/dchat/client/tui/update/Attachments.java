@@ -17,6 +17,7 @@ import dchat.client.tui.outbox.Upload;
 import dchat.client.tui.text.Emoji;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -141,24 +142,24 @@ final class Attachments {
     return waits ? model.outbox(model.outbox().withoutUpload(id)).error(reason) : model;
   }
 
-  /** {@code /save}: saves the latest file with this name, or the latest ones. */
-  static Step save(Model model, String name) {
-    return model.chat().shown().lines().reversed().stream()
-        .map(line -> named(line.details().files(), name))
-        .filter(files -> !files.isEmpty())
-        .findFirst()
+  /** {@code /save}: saves a message's files, or the one with this name. */
+  static Step save(Model model, String name, Picker picker) {
+    return picker
+        .target(model, line -> !named(line, name).isEmpty())
+        .map(line -> named(line, name))
         .map(files -> save(model, files, false))
         .orElseGet(
             () ->
                 Step.of(model.error(name.isEmpty() ? "there is no file here" : "no file " + name)));
   }
 
-  /** {@code /view}: shows the beginning of the latest text file, or of the one with this name. */
-  static Step view(Model model, String name) {
-    return model.chat().shown().lines().reversed().stream()
-        .flatMap(line -> named(line.details().files(), name).stream())
-        .filter(SharedFile::hasPreview)
-        .findFirst()
+  /** {@code /view}: shows the beginning of a message's text file, or of the one with this name. */
+  static Step view(Model model, String name, Picker picker) {
+    Function<Line, Optional<SharedFile>> text =
+        line -> named(line, name).stream().filter(SharedFile::hasPreview).findFirst();
+    return picker
+        .target(model, line -> text.apply(line).isPresent())
+        .flatMap(text)
         .map(file -> view(model, file))
         .orElseGet(
             () ->
@@ -184,8 +185,8 @@ final class Attachments {
         : model.mode(new Mode.Preview(file, text.answer(), 0));
   }
 
-  private static List<SharedFile> named(List<SharedFile> files, String name) {
-    return files.stream()
+  private static List<SharedFile> named(Line line, String name) {
+    return line.details().files().stream()
         .filter(file -> name.isEmpty() || file.shownName().equalsIgnoreCase(name))
         .toList();
   }

@@ -11,6 +11,7 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Question;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.text.Emoji;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -124,7 +125,7 @@ final class DirectMessages {
     Model told = isElsewhere ? model.note("sending to " + conversation.label()) : model;
     return obstacle(model, conversation)
         .map(why -> Step.of(model.error(why)))
-        .orElseGet(() -> Outgoing.say(told, newId.get(), conversation, text));
+        .orElseGet(() -> Outgoing.say(told, newId.get(), conversation, Emoji.written(text)));
   }
 
   /** Returns the conversation with the people in a list such as {@code bob,@carl}. */
@@ -153,15 +154,13 @@ final class DirectMessages {
         : Step.of(model.error("add at least two characters: /users al"));
   }
 
-  /** {@code /del}: asks whether to delete the reader's last message here. */
-  Step askToTakeBack(Model model) {
+  /** {@code /del}: asks whether to delete one of the reader's messages. */
+  Step askToTakeBack(Model model, Picker picker) {
     if (!(model.identity() instanceof Identity.Member)) {
       return Step.of(model.error("sign in to delete messages"));
     }
-    return model
-        .chat()
-        .shown()
-        .lastSaidBy(model.me().orElse(""))
+    return picker
+        .target(model, model.me().orElse(""))
         .map(line -> Step.of(askToTakeBack(model, line, newId.get())))
         .orElseGet(() -> Step.of(model.error("you have no message here")));
   }

@@ -309,9 +309,11 @@ public final class Keys {
   }
 
   private Step command(Model model, String text) {
-    // A command doesn't take the reader away from unread messages.
-    Model cleared =
-        model.chat().shown().reading().hasNews() ? taken(model, text) : toNow(taken(model, text));
+    // A command doesn't take the reader away from unread messages, or from the one it acts on.
+    boolean stays =
+        model.chat().shown().reading().hasNews()
+            || SlashCommands.actsOnMessage(text) && picker.highlighted(model).isPresent();
+    Model cleared = stays ? taken(model, text) : toNow(taken(model, text));
     return commands
         .run(cleared, text)
         .orElseGet(

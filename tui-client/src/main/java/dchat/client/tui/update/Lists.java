@@ -15,6 +15,7 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.text.Filter;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.ListPage;
 import java.util.Comparator;
@@ -60,9 +61,15 @@ final class Lists {
 
   /** {@code /rooms}. Guests have every public room, so they only get the names. */
   static Step directory(Model model, String filter) {
-    return model.hasOwnRooms()
-        ? open(model, new Source.Directory(), filter)
-        : Step.of(model.note("rooms: #" + String.join(" #", model.chat().roomNames())));
+    if (model.hasOwnRooms()) {
+      return open(model, new Source.Directory(), filter);
+    }
+    List<String> names =
+        model.chat().roomNames().stream()
+            .map(name -> "#" + name)
+            .filter(name -> new Filter(filter).rank(List.of(name), "").isPresent())
+            .toList();
+    return Step.of(model.note("rooms: " + (names.isEmpty() ? "none" : String.join(" ", names))));
   }
 
   static Step search(Model model, String words) {

@@ -23,15 +23,19 @@ import java.util.stream.Stream;
 final class MessageLinks {
   private MessageLinks() {}
 
-  /** {@code ^O}: opens the last link of the conversation. */
+  /** {@code ^O}: opens the last link of the highlighted message, or of the conversation. */
   static Step openLast(Model model, Picker picker) {
-    return model.chat().shown().lines().reversed().stream()
-        .filter(Line::isSaid)
-        .flatMap(line -> Paragraph.pieces(line.text(), KnownNames.NOTHING).reversed().stream())
-        .flatMap(piece -> piece.url().stream())
-        .findFirst()
+    return picker
+        .target(model, line -> lastUrl(line).isPresent())
+        .flatMap(MessageLinks::lastUrl)
         .map(url -> follow(model, url, picker))
         .orElseGet(() -> Step.of(model.note("there is no link here")));
+  }
+
+  private static Optional<String> lastUrl(Line line) {
+    return Paragraph.pieces(line.text(), KnownNames.NOTHING).reversed().stream()
+        .flatMap(piece -> piece.url().stream())
+        .findFirst();
   }
 
   /** Opens the link or the room in a message. If there are several, offers each in turn. */
@@ -95,19 +99,11 @@ final class MessageLinks {
     };
   }
 
-  /** {@code /link}: copies the link of the last message here, or of somebody's last one. */
-  static Step copy(Model model, String name) {
-    return last(model, name)
+  /** {@code /link}. */
+  static Step copy(Model model, String name, Picker picker) {
+    return picker
+        .target(model, name)
         .map(line -> Step.of(model, new Cmd.CopyLink(line.index())))
         .orElseGet(() -> Step.of(model.error("there is no such message here")));
-  }
-
-  /** Returns the last message here, or the last one of a person if the name isn't empty. */
-  static Optional<Line> last(Model model, String name) {
-    String author = name.replaceFirst("^@", "");
-    return model.chat().shown().lines().reversed().stream()
-        .filter(line -> line.isSaid() && !line.isTakenBack())
-        .filter(line -> author.isEmpty() || author.equalsIgnoreCase(line.user()))
-        .findFirst();
   }
 }

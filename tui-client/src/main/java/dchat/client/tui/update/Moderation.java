@@ -1,5 +1,6 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Names;
 import dchat.client.api.accounts.AccountCalls;
 import dchat.client.api.accounts.OffboardingCalls;
@@ -257,14 +258,15 @@ final class Moderation {
   }
 
   /** {@code /leave}. */
-  static Step leave(Model model) {
-    return isRoom(model) && model.identity() instanceof Identity.Member
+  static Step leave(Model model, ConversationId room) {
+    return !room.isDirect() && model.identity() instanceof Identity.Member
         ? weigh(
             model,
+            room.name(),
             Warnings::leaving,
             ApiAction.of(
-                RoomCalls.removeMember(room(model), model.me().orElse("")),
-                "you are no longer a member of #" + room(model)))
+                RoomCalls.removeMember(room.name(), model.me().orElse("")),
+                "you are no longer a member of " + room.label()))
         : error(
             model,
             "/leave ends your membership in a private room; /close takes any room off your list");
@@ -274,6 +276,7 @@ final class Moderation {
     return isRoom(model)
         ? weigh(
             model,
+            room(model),
             Warnings::makingPrivate,
             ApiAction.of(
                 RoomCalls.makePrivate(room(model)),
@@ -297,16 +300,15 @@ final class Moderation {
         : error(model, "/slow 10 allows each person one message in 10 s; /slow off ends it");
   }
 
-  /** Reports the last message of a person in this room. */
-  Step report(Model model, String argument) {
+  /** Reports a message of a person in this room. */
+  Step report(Model model, String argument, Picker picker) {
     String[] words = argument.split("\\s+", 2);
-    String name = words[0].startsWith("~") ? words[0].substring(1) : words[0];
+    String name = words[0].replaceFirst("^[~@]+", "");
     if (name.isEmpty() || !isRoom(model)) {
       return error(model, "/report NAME [REASON] reports the last message of NAME in this room");
     }
-    return model.chat().shown().lines().reversed().stream()
-        .filter(line -> line.isSaid() && line.user().equals(name) && !line.isTakenBack())
-        .findFirst()
+    return picker
+        .target(model, name)
         .map(
             line ->
                 Actions.ask(
@@ -355,8 +357,8 @@ final class Moderation {
   }
 
   private static Step weigh(
-      Model model, Function<RoomPreview, List<String>> warnings, ApiAction<?> change) {
-    return Actions.weigh(model, new ApiAction<>(RoomCalls.preview(room(model)), warnings), change);
+      Model model, String room, Function<RoomPreview, List<String>> warnings, ApiAction<?> change) {
+    return Actions.weigh(model, new ApiAction<>(RoomCalls.preview(room), warnings), change);
   }
 
   private static String room(Model model) {

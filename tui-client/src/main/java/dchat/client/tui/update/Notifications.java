@@ -7,8 +7,8 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Level;
 import dchat.client.api.rooms.QuietHours;
-import dchat.client.text.EndTime;
 import dchat.client.text.Formats;
+import dchat.client.text.TypedTime;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
@@ -247,13 +247,13 @@ final class Notifications {
                   .map(Notifications::paused)
                   .orElse(usage)));
     }
-    if ("off".equals(word)) {
+    if ("off".equalsIgnoreCase(word)) {
       return Actions.ask(
           model, ApiAction.of(ProfileCalls.resume(), "notifications are no longer paused"));
     }
-    return EndTime.parse(word, model.now().atZone(ZoneId.systemDefault()))
+    return TypedTime.end(word, model.now().atZone(ZoneId.systemDefault()))
         .map(end -> Actions.ask(model, ApiAction.of(ProfileCalls.pause(end), paused(end))))
-        .orElseGet(() -> Step.of(model.error(usage)));
+        .orElseGet(() -> Step.of(model.error(TypedTime.question(word).orElse(usage))));
   }
 
   private static String paused(Instant end) {

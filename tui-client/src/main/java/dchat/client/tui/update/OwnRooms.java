@@ -57,16 +57,17 @@ final class OwnRooms {
         : Step.of(model);
   }
 
-  /** {@code /leave}. It asks first in a private room, because that ends the access. */
-  static Step leave(Model model) {
-    ConversationId id = model.chat().current();
-    if (!model.hasOwnRooms()) {
-      return Moderation.leave(model);
+  /** {@code /leave}. In a private room, that ends the access. */
+  static Step leave(Model model, ConversationId id) {
+    Optional<String> gone = Rooms.obstacle(model, id);
+    if (gone.isPresent()) {
+      return Step.of(model.error(gone.get()));
     }
-    if (id.isDirect()
-        || id.equals(ConversationId.GENERAL)
-        || model.chat().currentRoom().isArchived()) {
-      return Step.of(Rooms.close(model));
+    if (!model.hasOwnRooms()) {
+      return Moderation.leave(model, id);
+    }
+    if (id.isDirect() || id.equals(ConversationId.GENERAL) || model.chat().room(id).isArchived()) {
+      return Step.of(Rooms.close(model, id));
     }
     String request = "leave " + id.key();
     return Step.of(
@@ -79,12 +80,10 @@ final class OwnRooms {
                   case Outcome.Failed<?> failed ->
                       Step.of(m.error("can't leave " + id.label() + ": " + failed.detail()));
                   case Outcome.Done(RoomCalls.RoomInfo room) when !room.isPrivate() ->
-                      leavePublic(
-                          Moves.isAwaited(m, request) ? Rooms.enter(m, ConversationId.GENERAL) : m,
-                          id);
+                      leavePublic(Moves.isAwaited(m, request) ? Rooms.exit(m, id) : m, id);
                   case Outcome.Done(RoomCalls.RoomInfo room) ->
                       Moves.isAwaited(m, request)
-                          ? Moderation.leave(m)
+                          ? Moderation.leave(m, id)
                           : Step.of(m.error(id.label() + " is private; /leave there asks first"));
                 }));
   }
@@ -100,19 +99,11 @@ final class OwnRooms {
   }
 
   /** {@code /star} and {@code /unstar}. */
-  static Step star(Model model, String argument, boolean starred) {
-    Optional<ConversationId> meant =
-        argument.isEmpty()
-            ? Optional.of(model.chat().current())
-            : RoomCommands.listed(model, argument);
-    if (!model.hasOwnRooms() || meant.isEmpty()) {
-      return Step.of(
-          model.hasOwnRooms()
-              ? model.error("there is no conversation " + argument)
-              : unavailable(model));
-    }
-    String done = meant.get().label() + (starred ? " is starred" : " is no longer starred");
-    return Actions.ask(model, ApiAction.of(AttentionCalls.setStarred(meant.get(), starred), done));
+  static Step star(Model model, ConversationId id, boolean starred) {
+    String done = id.label() + (starred ? " is starred" : " is no longer starred");
+    return model.hasOwnRooms()
+        ? Actions.ask(model, ApiAction.of(AttentionCalls.setStarred(id, starred), done))
+        : Step.of(unavailable(model));
   }
 
   /** {@code /default}: whether people start in the current room. */

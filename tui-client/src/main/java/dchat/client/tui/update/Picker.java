@@ -17,11 +17,13 @@ import dchat.client.tui.model.Step;
 import dchat.client.tui.model.ThreadTarget;
 import dchat.client.tui.view.Timeline;
 import dchat.client.tui.view.Viewport;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -38,20 +40,39 @@ final class Picker {
     this.newId = newId;
   }
 
+  /**
+   * Chooses the message that a key or command acts on: the highlighted one while it is on the
+   * screen, otherwise the last in the given order.
+   */
+  Optional<Line> target(Model model, Predicate<Line> eligible, Comparator<Line> order) {
+    List<Line> candidates = messages(model).stream().filter(eligible).toList();
+    return highlighted(model)
+        .filter(candidates::contains)
+        .or(() -> candidates.stream().max(order.thenComparing(Line::index)));
+  }
+
+  /** Chooses among the messages that aren't deleted, falling back to the newest. */
+  Optional<Line> target(Model model, Predicate<Line> eligible) {
+    return target(
+        model, eligible.and(line -> !line.isTakenBack()), Comparator.comparing(Line::index));
+  }
+
+  /** Chooses among a person's messages, or among all if the name is empty. */
+  Optional<Line> target(Model model, String name) {
+    String author = DirectMessages.bare(name);
+    return target(model, line -> author.isEmpty() || author.equalsIgnoreCase(line.user()));
+  }
+
+  Optional<Line> highlighted(Model model) {
+    return Viewport.of(timeline, model).chosen();
+  }
+
   /** Selects the highlighted message if it is on the screen, and otherwise the lowest one there. */
   Model open(Model model) {
-    List<Line> shown =
-        Viewport.of(timeline, model).shown().stream().filter(Line::isChoosable).toList();
-    List<Line> messages = shown.isEmpty() ? messages(model) : shown;
-    return messages.isEmpty()
-        ? model.error("there is no message here")
-        : show(
-            model,
-            messages.stream()
-                .filter(line -> model.pane().chosen().equals(OptionalLong.of(line.index())))
-                .findFirst()
-                .orElse(messages.getLast())
-                .index());
+    List<Line> shown = Viewport.of(timeline, model).shown();
+    return target(model, line -> true, Comparator.comparing(shown::contains))
+        .map(line -> show(model, line.index()))
+        .orElseGet(() -> model.error("there is no message here"));
   }
 
   /** Goes to a message. A reply is shown in its thread. */

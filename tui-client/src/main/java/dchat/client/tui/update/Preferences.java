@@ -23,7 +23,12 @@ final class Preferences {
         .map(v -> use(model, settings.ringing(v), "notify", v))
         .orElseGet(
             () ->
-                which(model, "notify", settings.ringing(), Settings.words(Settings.Ringing.class)));
+                which(
+                    model,
+                    word,
+                    "notify",
+                    settings.ringing(),
+                    Settings.words(Settings.Ringing.class)));
   }
 
   /** {@code /theme}. */
@@ -32,7 +37,8 @@ final class Preferences {
     Optional<Theme> value = Settings.value(Theme.class, word);
     return value
         .map(v -> use(model, settings.theme(v), "theme", v))
-        .orElseGet(() -> which(model, "theme", settings.theme(), Settings.words(Theme.class)));
+        .orElseGet(
+            () -> which(model, word, "theme", settings.theme(), Settings.words(Theme.class)));
   }
 
   /** {@code /set}. */
@@ -118,8 +124,9 @@ final class Preferences {
         new Cmd.KeepSetting("notify-command", next.orElse("")));
   }
 
-  private static Step which(Model model, String name, Enum<?> now, String all) {
-    return Step.of(model.note(name + " is " + Settings.word(now) + "; it can be " + all));
+  private static Step which(Model model, String typed, String name, Enum<?> now, String all) {
+    String choices = name + " is " + Settings.word(now) + "; it can be " + all;
+    return Step.of(typed.isEmpty() ? model.note(choices) : model.error(choices));
   }
 
   private static Step use(Model model, Settings settings, String changed, Enum<?> value) {

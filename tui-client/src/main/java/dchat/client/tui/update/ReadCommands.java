@@ -68,17 +68,14 @@ final class ReadCommands {
   static Step read(Model model, String argument) {
     long upTo = model.chat().lastIndex();
     ConversationId here = model.chat().current();
-    return switch (argument) {
-      case "" ->
-          Step.of(
-              Keys.toNow(model.changeShown(room -> room.cleared(upTo)))
-                  .marks(model.marks().hurried())
-                  .note(
-                      (model.chat().place().isThread() ? "the thread" : here.label())
-                          + " is marked as read"));
-      case "all" -> readAll(model, upTo);
-      default -> Step.of(model.error("/read marks this conversation as read, /read all marks all"));
-    };
+    return argument.isEmpty()
+        ? Step.of(
+            Keys.toNow(model.changeShown(room -> room.cleared(upTo)))
+                .marks(model.marks().hurried())
+                .note(
+                    (model.chat().place().isThread() ? "the thread" : here.label())
+                        + " is marked as read"))
+        : readAll(model, upTo);
   }
 
   private static Step readAll(Model model, long upTo) {

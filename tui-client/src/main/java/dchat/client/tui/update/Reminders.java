@@ -4,7 +4,7 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageLink;
 import dchat.client.api.messages.SavedCalls;
 import dchat.client.text.Formats;
-import dchat.client.text.ReminderTime;
+import dchat.client.text.TypedTime;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Request;
@@ -27,8 +27,9 @@ final class Reminders {
   private Reminders() {}
 
   /** {@code /remind}. */
-  static Step command(Model model, String typed) {
-    return MessageLinks.last(model, "")
+  static Step command(Model model, String typed, Picker picker) {
+    return picker
+        .target(model, "")
         .map(line -> set(model, line.index(), typed, model))
         .orElseGet(() -> Step.of(model.error("there is no message here to remind you of")));
   }
@@ -39,9 +40,9 @@ final class Reminders {
    * @param refused shows why the time is wrong, so that it can be corrected there
    */
   static Step set(Model model, long index, String typed, Model refused) {
-    Optional<Instant> at = ReminderTime.parse(typed, model.now().atZone(ZoneId.systemDefault()));
+    Optional<Instant> at = TypedTime.parse(typed, model.now().atZone(ZoneId.systemDefault()));
     if (at.isEmpty() && !"off".equalsIgnoreCase(typed.strip())) {
-      return Step.of(refused.error(USAGE));
+      return Step.of(refused.error(TypedTime.question(typed).orElse(USAGE)));
     }
     if (at.filter(time -> !time.isAfter(model.now())).isPresent()) {
       return Step.of(refused.error(Formats.time(at.get()) + " is in the past"));

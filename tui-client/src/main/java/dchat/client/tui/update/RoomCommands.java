@@ -126,7 +126,7 @@ final class RoomCommands {
     Mode.Choosing similar =
         Mode.Choosing.of(new Source.Switcher(joins), Loaded.NONE).filter("#" + name);
     String missing = "there is no room #" + name + "; ";
-    String create = "/create " + name + " makes it";
+    String create = Names.isValid(name) ? "/create " + name + " makes it" : "/rooms lists them";
     return Choices.of(model, similar)
         .chosen()
         .filter(Entry.Chatting.class::isInstance)
@@ -148,10 +148,7 @@ final class RoomCommands {
   }
 
   static Step archive(Model model, String argument) {
-    // Otherwise "/archive ops" would archive whichever room is open.
-    return argument.isEmpty()
-        ? change(model, "archived", room -> RoomCalls.setArchived(room, true))
-        : Step.of(model.error("/archive archives the open room; go there first"));
+    return change(model, "archived", room -> RoomCalls.setArchived(room, true));
   }
 
   /** Changes the current room. The event stream shows the result. */
@@ -207,6 +204,11 @@ final class RoomCommands {
       String known = model.chat().currentRoom().topic();
       return Step.of(model.note(known.isEmpty() ? room.label() + " has no topic" : known));
     }
+    String first = topic.split("\\s")[0];
+    if (first.startsWith("#") && (first.equals(topic) || model.chat().has(meant(model, first)))) {
+      return Step.of(
+          model.error("/topic is for the open room; go to " + first + " and omit its name"));
+    }
     if (model.identity() instanceof Identity.Guest) {
       return Step.of(model.error("sign in to set a topic"));
     }
@@ -215,7 +217,9 @@ final class RoomCommands {
       return Step.of(model.error(readOnly.get()));
     }
     return Outgoing.add(
-        model, Command.Change.topic(newId.get(), model.me().orElse(""), room, topic));
+        model,
+        Command.Change.topic(
+            newId.get(), model.me().orElse(""), room, "-".equals(topic) ? "" : topic));
   }
 
   /** Lists the pinned messages, or decides who may pin. */

@@ -33,14 +33,18 @@ final class Rooms {
         .ui(model.ui().settings(settings.closed(Settings.with(settings.closed(), room, false))));
   }
 
-  /** {@code /close}: takes the current conversation off the list. */
-  static Model close(Model model) {
-    ConversationId name = model.chat().current();
+  /** Goes to #general if this conversation is the open one. */
+  static Model exit(Model model, ConversationId id) {
+    return model.chat().isOpen(id) ? enter(model, ConversationId.GENERAL) : model;
+  }
+
+  /** {@code /close}: takes a conversation off the list. */
+  static Model close(Model model, ConversationId name) {
     if (name.equals(ConversationId.GENERAL)) {
       return model.error("#general always stays; /mute silences it");
     }
-    Model away = enter(model, ConversationId.GENERAL);
-    if (model.chat().currentRoom().gone().isPresent() || model.chat().currentRoom().isArchived()) {
+    Model away = exit(model, name);
+    if (model.chat().room(name).gone().isPresent() || model.chat().room(name).isArchived()) {
       return away;
     }
     Settings settings = away.ui().settings();

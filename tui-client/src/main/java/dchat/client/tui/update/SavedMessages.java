@@ -16,7 +16,7 @@ final class SavedMessages {
   private SavedMessages() {}
 
   /** {@code /saved}. Its arguments serve the plain chat, which can't choose a message. */
-  static Step command(Model model, String argument) {
+  static Step command(Model model, String argument, Picker picker) {
     if (argument.isEmpty()) {
       return Lists.open(model, new Source.Saved(), "");
     }
@@ -26,7 +26,8 @@ final class SavedMessages {
     return MessageLink.parse(which)
         .or(
             () ->
-                MessageLinks.last(model, which)
+                picker
+                    .target(model, which)
                     .map(line -> new MessageLink(Optional.empty(), line.index())))
         .filter(link -> adds || "remove".equals(words[0]))
         .map(

@@ -15,6 +15,7 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.model.Usage;
+import dchat.client.tui.text.Emoji;
 import dchat.client.tui.view.Timeline;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -46,13 +48,13 @@ final class SlashCommands {
     addThreads(picker);
     addConversations(new RoomCommands(newId), new DirectMessages(newId), picker);
     addClient();
-    addPeople(new Moderation(newId));
+    addPeople(new Moderation(newId), picker);
     // What people know from IRC.
     Map.of(
             "/query", "/dm", "/names", "/who", "/part", "/close", "/nick", "/name", "/j", "/join",
             "/buffer", "/room")
         .forEach((alias, name) -> handlers.put(alias, handlers.get(name)));
-    handlers.put("/away", handlers.get("/status"));
+    handlers.put("/away", member((m, a) -> Statuses.command(m, a.isEmpty() ? "-" : a)));
   }
 
   private void addAttention(Picker picker) {
@@ -71,25 +73,28 @@ final class SlashCommands {
     add("/join [ROOM]", "join a room and go there", OwnRooms::join);
     add("/room ROOM", "only go there; also by number: /room 2 or /2", RoomCommands::go);
     add(
-        "/leave",
+        "/leave [ROOM]",
         "leave this room or thread",
-        threadOr((m, a) -> ThreadPanes.follow(m, false), inRoom((m, a) -> OwnRooms.leave(m))));
+        threadOr((m, a) -> ThreadPanes.follow(m, false), onRoom(OwnRooms::leave)));
     add(
-        "/close",
+        "/close [ROOM]",
         "take this conversation off the list; close a thread",
         threadOr(
             local((m, a) -> ThreadPanes.close(m)),
-            (m, a) -> Step.of(Rooms.close(m)).then(OwnRooms::moveToAccount)));
+            onRoom((m, id) -> Step.of(Rooms.close(m, id)).then(OwnRooms::moveToAccount))));
     add(
         "/star [ROOM]",
         "put this conversation at the top of the list",
-        (m, a) -> OwnRooms.star(m, a, true));
-    add("/unstar [ROOM]", "undo that", (m, a) -> OwnRooms.star(m, a, false));
+        onRoom((m, id) -> OwnRooms.star(m, id, true)));
+    add("/unstar [ROOM]", "undo that", onRoom((m, id) -> OwnRooms.star(m, id, false)));
     add("/notify [LEVEL]", "what rings here: all, mentions, muted, nothing", Notifications::level);
-    add("/mute", "show only mentions and replies from here", muteOr(true, restrict("mute")));
-    add("/unmute", "undo that", muteOr(false, lift("mute")));
+    add(
+        "/mute [NAME]",
+        "show only mentions and replies here; mute NAME",
+        muteOr(true, restrict("mute")));
+    add("/unmute [NAME]", "undo that", muteOr(false, lift("mute")));
     add("/pause [END or off]", "pause notifications: /pause 2h, /pause 9:00", Notifications::pause);
-    add("/quiet [HOURS or off]", "quiet hours: /quiet mon-fri 22:00-7:00", QuietCommand::run);
+    add("/quiet [HOURS or off]", "quiet hours: /quiet daily 22:00-7:00", QuietCommand::run);
   }
 
   private void addThreads(Picker picker) {
@@ -116,7 +121,7 @@ final class SlashCommands {
     add("/unarchive [ROOM]", "reopen an archived room", member(RoomCommands::unarchive));
     add("/archived", "list the archived rooms", (m, a) -> RoomCommands.listArchived(m));
     add("/delete-room [ROOM]", "delete a room for everyone", RoomCommands::askToDelete);
-    add("/topic [TEXT]", "set the room's topic", inRoom(rooms::topic));
+    add("/topic [TEXT]", "set the room's topic; - clears it", inRoom(rooms::topic));
     add("/dm NAMES", "open direct messages: /dm bob,carl", directs::openOrSay);
     add("/msg NAMES TEXT", "send one message to people, or to a #room", directs::say);
     add("/ignore NAME", "silence someone's direct messages", DirectMessages::ignore);
@@ -133,23 +138,35 @@ final class SlashCommands {
         "/upload FILE [-- TEXT]",
         "send files, with a caption",
         inRoom((m, a) -> Attachments.upload(m, newId.get(), a)));
-    add("/save [FILE]", "save the last file of this conversation", Attachments::save);
-    add("/view [FILE]", "show the beginning of the last text file", Attachments::view);
+    add(
+        "/save [FILE]",
+        "save the last file of this conversation",
+        (m, a) -> Attachments.save(m, a, picker));
+    add(
+        "/view [FILE]",
+        "show the beginning of the last text file",
+        (m, a) -> Attachments.view(m, a, picker));
     add("/pins [WHO]", "list pins; let moderators or members pin here", RoomCommands::pins);
     add(
         "/open LINK",
         "go to a message, by its link or number",
         (m, a) -> MessageLinks.open(m, a, picker));
-    add("/link [NAME]", "copy the link of the last message", MessageLinks::copy);
+    add(
+        "/link [NAME]",
+        "copy the link of the highlighted or last message",
+        (m, a) -> MessageLinks.copy(m, a, picker));
     add(
         "/saved [add or remove]",
         "list the messages saved for later",
-        member(SavedMessages::command));
+        member((m, a) -> SavedMessages.command(m, a, picker)));
     add(
         "/remind [WHEN]",
-        "be reminded of the last message: 20m, fri 14:00, off",
-        member(Reminders::command));
-    add("/del", "delete your last message here", inRoom((m, a) -> directs.askToTakeBack(m)));
+        "be reminded of a message: 20m, fri 14:00, off",
+        member((m, a) -> Reminders.command(m, a, picker)));
+    add(
+        "/del",
+        "delete your highlighted or last message",
+        inRoom((m, a) -> directs.askToTakeBack(m, picker)));
     add("/retry [all]", "send a rejected message again", Waiting::retry);
     add("/edit", "edit a waiting message", (m, a) -> Waiting.edit(m, picker));
     add("/drop [all]", "discard a waiting message", Waiting::drop);
@@ -188,8 +205,11 @@ final class SlashCommands {
     add("/quit", "leave", (m, a) -> Leaving.leaveUnlessPending(m));
   }
 
-  private void addPeople(Moderation moderation) {
-    people("/report NAME [REASON]", "report a last message", inRoom(member(moderation::report)));
+  private void addPeople(Moderation moderation, Picker picker) {
+    people(
+        "/report NAME [REASON]",
+        "report a message",
+        inRoom(member((m, a) -> moderation.report(m, a, picker))));
     people(
         "/invite [N or NAMES]",
         "invite N people; add people to this room",
@@ -241,7 +261,21 @@ final class SlashCommands {
   private void add(String section, String syntax, String help, Handler handler) {
     String name = syntax.split(" ")[0];
     usages.add(new Usage(section, name, syntax, help));
-    handlers.put(name, handler);
+    handlers.put(name, checked(syntax, help, handler));
+  }
+
+  /** Refuses an argument for which the syntax has no place. */
+  private static Handler checked(String syntax, String help, Handler handler) {
+    Predicate<String> fits =
+        a -> syntax.endsWith(" [all]") ? a.equals("all") : syntax.contains(" ");
+    return (m, a) ->
+        a.isEmpty() || fits.test(a)
+            ? handler.run(m, a)
+            : Step.of(m.error("unexpected \"%s\"; use %s (%s)".formatted(a, syntax, help)));
+  }
+
+  static boolean actsOnMessage(String command) {
+    return command.matches("(?s)/(thread|link|remind|saved|save|view|del|report)(\\s.*)?");
   }
 
   /** Returns all commands, those of the surrounding program first. */
@@ -262,7 +296,9 @@ final class SlashCommands {
     String name = parts[0].substring(1);
     String argument = parts.length > 1 ? parts[1].strip() : "";
     if (name.matches("\\d{1,4}")) {
-      return Optional.of(RoomCommands.go(model, name));
+      return Optional.of(
+          checked(parts[0], "go to that room", (m, a) -> RoomCommands.go(m, name))
+              .run(model, argument));
     }
     // The demo's /pause takes a node, and the chat's own /pause a duration.
     boolean isForANode = !model.extras().isEmpty() && argument.matches("leader|node\\d+");
@@ -297,8 +333,16 @@ final class SlashCommands {
             .orElseGet(() -> handler.run(model, argument));
   }
 
+  /** Runs a command on the conversation that it names, or otherwise on the open one. */
+  private static Handler onRoom(BiFunction<Model, ConversationId, Step> action) {
+    return (m, a) ->
+        (a.isEmpty() ? Optional.of(m.chat().current()) : RoomCommands.listed(m, a))
+            .map(id -> action.apply(m, id))
+            .orElseGet(() -> Step.of(m.error("there is no conversation " + a)));
+  }
+
   private static Handler threadOr(Handler inThread, Handler otherwise) {
-    return (m, a) -> (m.chat().place().isThread() ? inThread : otherwise).run(m, a);
+    return (m, a) -> (m.chat().place().isThread() && a.isEmpty() ? inThread : otherwise).run(m, a);
   }
 
   private static Handler member(Handler handler) {
@@ -339,7 +383,10 @@ final class SlashCommands {
         .orElseGet(
             () ->
                 Outgoing.sayHere(
-                    model, newId.get(), Timeline.action(model.me(), what), Optional.empty()));
+                    model,
+                    newId.get(),
+                    Timeline.action(model.me(), Emoji.written(what)),
+                    Optional.empty()));
   }
 
   /** {@code /node}: shows the serving node, or switches to another one. */

@@ -3,7 +3,7 @@ package dchat.client.tui.update;
 import dchat.client.api.ConversationId;
 import dchat.client.api.accounts.ProfileCalls;
 import dchat.client.api.accounts.ProfileCalls.Status;
-import dchat.client.text.EndTime;
+import dchat.client.text.TypedTime;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Step;
@@ -34,12 +34,14 @@ final class Statuses {
       return Actions.ask(model, ApiAction.of(ProfileCalls.clearStatus(), "your status is cleared"));
     }
     String[] words = argument.split("\\s+", 2);
-    if (!EndTime.isMeant(words[0])) {
+    if (!TypedTime.isMeant(words[0])) {
       return set(model, new Status(argument, Optional.empty()));
     }
-    Optional<Instant> until = EndTime.parse(words[0], model.now().atZone(ZoneId.systemDefault()));
+    Optional<Instant> until = TypedTime.end(words[0], model.now().atZone(ZoneId.systemDefault()));
     if (until.isEmpty()) {
-      return Step.of(model.error(words[0] + " isn't a time in the future"));
+      return Step.of(
+          model.error(
+              TypedTime.question(words[0]).orElse(words[0] + " isn't a time in the future")));
     }
     return words.length == 1
         ? Step.of(model.error("add a text: /status " + words[0] + " in a meeting"))

@@ -65,15 +65,16 @@ final class ThreadPanes {
             other ->
                 Step.of(
                     Prompts.back(model.chat(PaneChanges.focusing(model.chat(), other.place())))))
-        .orElseGet(() -> openNewest(model, picker));
+        .orElseGet(() -> openTarget(model, picker));
   }
 
-  /** Opens a thread with new replies, or otherwise that of the latest message or reply. */
-  private static Step openNewest(Model model, Picker picker) {
+  /** Without a highlighted message, prefers a thread with new replies, then the latest. */
+  private static Step openTarget(Model model, Picker picker) {
     Conversation room = model.chat().currentRoom();
-    return room.main().lines().stream()
-        .filter(Line::isChoosable)
-        .max(
+    return picker
+        .target(
+            model.focus(Place.of(room.id())),
+            line -> true,
             Comparator.comparing((Line line) -> ThreadChanges.isNew(room, line))
                 .thenComparing(line -> Math.max(line.index(), line.summary().lastReply())))
         .map(line -> ThreadTarget.of(room.id(), line))
@@ -86,7 +87,7 @@ final class ThreadPanes {
    */
   static Step command(Model model, String argument, Picker picker) {
     if (argument.isEmpty()) {
-      return openNewest(model, picker);
+      return openTarget(model, picker);
     }
     ConversationId here = model.chat().current();
     Optional<MessageLink> link = MessageLink.parse(argument);
@@ -100,7 +101,8 @@ final class ThreadPanes {
                             && link.get().base().isEmpty()
                             && line.index() == link.get().index())
                 .findFirst()
-            : MessageLinks.last(model.focus(Place.of(here)), argument)
+            : picker
+                .target(model.focus(Place.of(here)), argument)
                 .or(() -> model.chat().currentRoom().main().message(argument));
     if (loaded.isPresent()) {
       return open(model, ThreadTarget.of(here, loaded.get()).withoutReply(), picker);

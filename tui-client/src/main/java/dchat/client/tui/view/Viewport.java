@@ -187,6 +187,14 @@ public record Viewport(
     return first;
   }
 
+  /** Returns the selected or highlighted message if a part of it is on the screen. */
+  public Optional<Line> chosen() {
+    return window.placed().stream()
+        .filter(one -> isChosen(one) && one.end() > 0 && one.top() < height)
+        .map(Window.Placed::line)
+        .findFirst();
+  }
+
   private boolean isChosen(Window.Placed one) {
     return model.pane().chosen().equals(OptionalLong.of(one.line().index()));
   }

@@ -61,7 +61,8 @@ class ArchivedRoomsTest {
   @Test
   void the_commands_call_the_api() {
     assertThat(c.enter("/archive").lastNote()).isEqualTo("#general can't be archived");
-    assertThat(c.enter("/join ops").enter("/archive lunch").lastNote()).contains("go there first");
+    assertThat(c.enter("/join ops").enter("/archive lunch").lastNote())
+        .contains("unexpected \"lunch\"; use /archive");
     assertThat(c.enter("/unarchive").lastNote()).startsWith("#ops isn't an archived room");
     c.enter("/archive").enter("/archived");
     assertThat(c.actions())

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 import java.util.Locale;
 import java.util.Optional;
@@ -15,10 +16,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Reads the time of a reminder as people type it: {@code 20m}, {@code in 2 hours}, {@code tomorrow
- * 9:00}, {@code fri 5pm}. The browser client is tested against the same examples.
+ * Reads a time as people type it: {@code 20m}, {@code in 2 hours}, {@code tomorrow 9:00}, {@code
+ * fri 5pm}. The browser client is tested against the same examples.
  */
-public final class ReminderTime {
+public final class TypedTime {
   private static final LocalTime MORNING = LocalTime.of(9, 0);
 
   private static final Pattern AMOUNT =
@@ -32,35 +33,77 @@ public final class ReminderTime {
   private static final Pattern CLOCK =
       Pattern.compile("(?:at )?(\\d\\d?)(?:[:.](\\d\\d))? ?(am|pm)?");
 
-  private ReminderTime() {}
+  private static final Pattern WITH_OFFSET = Pattern.compile("[\\d-]{10}t[\\d:.]+(z|[+-][\\d:]+)");
 
-  /** Returns empty if the text isn't understood. The time may be in the past. */
+  /** These could well mean the afternoon or evening, unlike 7:00 or 06:00. */
+  private static final Pattern AMBIGUOUS = Pattern.compile("(?:at )?([1-6](?:[:.][0-5]\\d)?|7)");
+
+  /** Narrower than the grammar, because "3D printing" and "Friday off" are texts. */
+  private static final Pattern LEADING_WORD =
+      Pattern.compile(
+          "(\\d{1,4}[mhdw])+|\\d\\d?(:\\d\\d|(:\\d\\d)?[ap]m)|\\d{4}-\\d\\d-\\d\\d(T[\\d:.Z+-]+)?");
+
+  private TypedTime() {}
+
+  /** Returns whether the first word of a status is meant as its end, even if it is invalid. */
+  public static boolean isMeant(String word) {
+    return LEADING_WORD.matcher(word).matches();
+  }
+
+  /** Returns the question to ask if the hour is ambiguous. */
+  public static Optional<String> question(String typed) {
+    String text = normalized(typed);
+    return Optional.of(AMBIGUOUS.matcher(withoutDay(text)))
+        .filter(hour -> hour.matches() && text.length() > 1)
+        .map(hour -> "%1$sam or %1$spm? Add am or pm.".formatted(hour.group(1)));
+  }
+
+  /** Returns the end of a pause or status, if it is in the future. A date means its beginning. */
+  public static Optional<Instant> end(String typed, ZonedDateTime now) {
+    return parse(normalized(typed).replaceFirst("^[\\d-]{10}$", "$0 00:00"), now)
+        // "1M" may be meant as a month.
+        .filter(end -> end.isAfter(now.toInstant()) && !typed.matches("\\d+M"));
+  }
+
+  /** Returns empty if the text is ambiguous or isn't understood. The time may be in the past. */
   public static Optional<Instant> parse(String typed, ZonedDateTime now) {
-    String text =
-        typed
-            .toLowerCase(Locale.ROOT)
-            .replaceAll("(?U)[\\s,]+", " ")
-            .strip()
-            .replaceFirst("^(me )?(in )?", "");
+    String text = normalized(typed);
     // A number alone may mean minutes or a time of day.
-    if (text.matches("\\d*")) {
+    if (text.matches("\\d*") || question(typed).isPresent()) {
       return Optional.empty();
     }
     if (AMOUNT.matcher(text).replaceAll("").isEmpty()) {
       return AMOUNT
           .matcher(text)
           .results()
-          .map(ReminderTime::duration)
+          .map(TypedTime::duration)
           .reduce(Duration::plus)
           .map(now.toInstant()::plus);
     }
     try {
-      return clock(DAY.matcher(text).replaceFirst("").strip())
+      if (WITH_OFFSET.matcher(text).matches()) {
+        return Optional.of(OffsetDateTime.parse(text).toInstant());
+      }
+      return clock(withoutDay(text))
           .flatMap(time -> onDay(DAY.matcher(text), time, now))
           .map(ZonedDateTime::toInstant);
     } catch (DateTimeException e) {
       return Optional.empty();
     }
+  }
+
+  private static String normalized(String typed) {
+    return typed
+        .toLowerCase(Locale.ROOT)
+        .replaceAll("(?U)[\\s,]+", " ")
+        .strip()
+        .replaceFirst("^(me )?(in |for |until )?", "")
+        .replaceFirst("\\b(12 )?noon\\b", "12pm")
+        .replaceFirst("([ap])\\.m\\.?", "$1m");
+  }
+
+  private static String withoutDay(String text) {
+    return DAY.matcher(text).replaceFirst("").strip();
   }
 
   private static Duration duration(MatchResult amount) {
