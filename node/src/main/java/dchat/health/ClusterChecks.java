@@ -46,8 +46,8 @@ final class ClusterChecks {
               ? NodeChecks.withAsideAdvice(
                   "Check the node's log: see `dchat manual operate/troubleshooting`.", node)
               : "Check the node's machine, its network and its log, and start it again. It catches"
-                  + " up by itself. If the machine is lost, replace it: see"
-                  + " `dchat manual operate/membership`.",
+                  + " up by itself. If the machine is lost, replace it: see `dchat manual"
+                  + " operate/membership`. If most are lost, see `dchat manual operate/restore`.",
           absence.compareTo(periods.absence()) >= 0);
     }
 

@@ -50,6 +50,7 @@ final class Findings {
                     new NameChecks.Unnamed(names),
                     new NameChecks.Records(names),
                     new SsoCheck(sso),
+                    new SettingsChecks.Differences(),
                     new NodeChecks.Repaired(),
                     new ClusterChecks.Backup()),
                 Stream.of(ofChat))

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.ChatView;
+import dchat.chat.account.LinkQueries;
 import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.HealthCommand.UpdateMatters;
 import dchat.chat.command.Role;
@@ -49,6 +50,7 @@ public final class HealthWatch {
 
   private final Services services;
   private final Supplier<Machine> machine;
+  private final Map<String, String> settings;
   private final Periods periods;
   private final Observations seen;
   private final Findings findings;
@@ -66,14 +68,26 @@ public final class HealthWatch {
    *
    * @param machine may block on the disk
    * @param absence how long a node may be away before owners are warned
+   * @param settings as in {@link NodeReport}
    */
-  public HealthWatch(Services services, Supplier<Machine> machine, Duration absence) {
+  public HealthWatch(
+      Services services,
+      Supplier<Machine> machine,
+      Duration absence,
+      Map<String, String> settings) {
     this.services = services;
     this.machine = machine;
+    this.settings = settings;
     periods = new Periods(absence);
     seen = new Observations(periods, services.consensus().status());
     findings =
-        new Findings(periods, services.sso(), services.names()::of, new HoldingsCheck(services));
+        new Findings(
+            periods,
+            services.sso(),
+            services.names()::of,
+            new HoldingsCheck(services),
+            new SettingsChecks.NoProvider(
+                services.sso(), () -> new LinkQueries(services.history()).issuers()));
   }
 
   /** Returns the pause between two calls of {@link #look}. */
@@ -186,7 +200,8 @@ public final class HealthWatch {
         hadLeader,
         files,
         services.warnings(consensusWarnings).stream()
-            .collect(groupingBy(one -> one.kind().name(), mapping(Warning::text, toList()))));
+            .collect(groupingBy(one -> one.kind().name(), mapping(Warning::text, toList()))),
+        settings);
   }
 
   private String trouble(RaftStatus status) {

@@ -16,6 +16,7 @@ import java.util.Objects;
  * @param files what its checks of files have shown
  * @param warnings the texts of its warnings by the name of their kind, of which a later version may
  *     have more
+ * @param settings hashes of those that must agree, by key; empty before 0.6.0
  */
 public record NodeReport(
     String trouble,
@@ -25,11 +26,13 @@ public record NodeReport(
     long outageMillis,
     boolean hadLeader,
     Files files,
-    Map<String, List<String>> warnings) {
+    Map<String, List<String>> warnings,
+    Map<String, String> settings) {
 
   /** Fills in what earlier versions don't report. */
   public NodeReport {
     files = Objects.requireNonNullElse(files, Files.UNKNOWN);
+    settings = Objects.requireNonNullElse(settings, Map.of());
     warnings = Objects.requireNonNullElse(warnings, Map.of());
   }
 
@@ -43,6 +46,7 @@ public record NodeReport(
           0,
           false,
           Files.UNKNOWN,
+          Map.of(),
           Map.of());
 
   /**

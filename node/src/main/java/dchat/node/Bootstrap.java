@@ -3,6 +3,7 @@ package dchat.node;
 import dchat.lifecycle.JoinedCluster;
 import dchat.lifecycle.Lifecycle;
 import dchat.lifecycle.Stage;
+import dchat.node.config.FirstStartMarker;
 import dchat.node.config.NodeSettings;
 import dchat.node.config.Peer;
 import dchat.node.config.StartException;
@@ -66,7 +67,8 @@ record Bootstrap(
             settings.id());
       }
       lifecycle.opened(wasEmpty, joined.isPresent());
-      boolean founds = lifecycle.stage() instanceof Stage.New;
+      boolean founds =
+          lifecycle.stage() instanceof Stage.New && !FirstStartMarker.isUsedUp(settings);
       List<Peer> peers = peers(settings, founds);
       if (founds && peers.isEmpty()) {
         refuseIfFormerMember(settings);

@@ -1,5 +1,6 @@
 package dchat.node;
 
+import dchat.node.config.FirstStartMarker;
 import dchat.node.config.NodeSettings;
 import dchat.node.config.Peer;
 import dchat.raft.cluster.Member;
@@ -14,9 +15,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Decides with which members a node starts. They only count until its log contains members. */
 final class FirstStart {
+  private static final Logger LOG = LoggerFactory.getLogger(FirstStart.class);
+
   private final NodeSettings settings;
   private final Bootstrap origin;
   private final InitialMembers stored;
@@ -29,6 +34,13 @@ final class FirstStart {
 
   /** Returns the members, or empty if the peers have to be asked for their ids first. */
   Optional<Membership> decide() throws SQLException {
+    Optional<Membership> members = members();
+    // The members are stored by now, so a crash can't leave a new node waiting.
+    FirstStartMarker.useUp(settings);
+    return members;
+  }
+
+  private Optional<Membership> members() throws SQLException {
     if (origin.joined().isPresent()) {
       return Optional.of(new Membership(origin.joined().get().members()));
     }
@@ -37,7 +49,15 @@ final class FirstStart {
       // The configuration may name other peers by now, or a cluster to join.
       return Optional.of(withSelf(voters(recorded)));
     }
-    if (!settings.founder()) {
+    boolean hasLostData = recorded.isEmpty() && FirstStartMarker.isUsedUp(settings);
+    if (hasLostData && origin.withoutData()) {
+      LOG.warn(
+          "{} has lost its data and waits for the leader to send it. If no other server has the"
+              + " chat, mount the disk and restart, or run 'dchat setup --restore FILE'. For a new,"
+              + " empty chat, run 'dchat setup --start-over'",
+          settings.id());
+    }
+    if (!settings.founder() || hasLostData) {
       // The log contains the members. If it doesn't, this node must not form a cluster alone.
       return Optional.of(Membership.of(settings.asNewcomer()));
     }

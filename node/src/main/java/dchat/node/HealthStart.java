@@ -6,6 +6,7 @@ import dchat.health.NodeReport.Certificate;
 import dchat.health.NodeReport.Machine;
 import dchat.node.config.NodeSettings;
 import dchat.service.Services;
+import dchat.service.SharedSettings;
 import dchat.storage.DataPlace;
 import dchat.storage.NodeData;
 import dchat.storage.SetAside;
@@ -27,8 +28,10 @@ final class HealthStart {
       NodeSettings settings, Services services, NodeData data, NodeTls tls, Executor blocking) {
     Duration absence = settings.config().getDuration("dchat.node.warn-of-absence-after");
     var tables = new TableSize(data.chat());
+    var shared = new SharedSettings(settings.config(), settings.accounts().oidc());
     var watch =
-        new HealthWatch(services, () -> machine(settings.data(), data, tables, tls), absence);
+        new HealthWatch(
+            services, () -> machine(settings.data(), data, tables, tls), absence, shared.digests());
     watch.serve();
     services.jobs().every("health check", watch.pause(), blocking, watch::look);
     return watch;

@@ -4,6 +4,8 @@ import static org.apache.pekko.http.javadsl.server.Directives.concat;
 
 import dchat.http.HttpServer;
 import dchat.http.api.Context;
+import dchat.http.endpoint.cluster.SettingsEndpoint;
+import dchat.node.setup.SetupBackups;
 import dchat.push.PushEndpoint;
 import dchat.push.PushSender;
 import dchat.sso.AccessChecks;
@@ -17,12 +19,13 @@ import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.server.Route;
 
-/** Adds single sign-on, push notifications and webhooks to the HTTP server. */
+/** Adds single sign-on, push notifications, webhooks and their settings to the HTTP server. */
 public record Integrations(ActorSystem<?> system) implements HttpServer.Extension {
 
   @Override
   public Route routes(Context context) {
     return concat(
+        new SettingsEndpoint(context, system.settings().config(), SetupBackups::current).routes(),
         new SsoEndpoints(context).routes(),
         new LinkEndpoints(context).routes(),
         new PushEndpoint(context).routes(),

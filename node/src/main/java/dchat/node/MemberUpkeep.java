@@ -62,6 +62,8 @@ final class MemberUpkeep {
       follow(settings.statefulSet().get(), cluster);
     } else if (settings.founder() && !settings.join().isEmpty()) {
       rejoinIf(now -> now.removed() && now.lastLogIndex() == 0);
+    } else if (!settings.join().isEmpty()) {
+      rejoinIf(RaftStatus::awaitsCluster);
     }
   }
 

@@ -71,8 +71,8 @@ final class LostDisks {
         ("has the chat, but it can't continue, because too many voters have lost their disks, among"
                 + " them %s. If their data still exists, start them with it. Otherwise keep this"
                 + " node's data: run 'dchat backup --local FILE' here, restore that file into a new"
-                + " cluster with 'dchat restore', and let the others join it with empty data"
-                + " folders. If that was done already, empty this node's folder and let it join")
+                + " cluster ('dchat manual operate/restore'), and let the others join it."
+                + " If that was done already, move this node's data aside and let it join")
             .formatted(Candidate.names(lost)));
   }
 

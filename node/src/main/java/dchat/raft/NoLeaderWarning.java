@@ -118,9 +118,9 @@ final class NoLeaderWarning {
             .formatted(Candidate.names(survivors));
     return Optional.of(
         ("can't get a leader, because voters without data don't count: %s. Start %s with its data."
-                + " If that data is lost for good, run 'dchat backup --local FILE' on %s, restore"
-                + " that file into a new cluster with 'dchat restore', and let the others join it"
-                + " after moving their data folders aside")
+             + " If that data is lost for good, run 'dchat backup --local FILE' on %s, restore that"
+             + " file into a new cluster ('dchat manual operate/restore'), and let the others join"
+             + " it after moving their data folders aside")
             .formatted(Candidate.names(running), Candidate.names(missing), source));
   }
 
@@ -131,8 +131,8 @@ final class NoLeaderWarning {
         .map(
             peer ->
                 ("has no data, and has heard that %1$s has a chat, so it doesn't begin a new one."
-                        + " Start %1$s and see its log. If that chat is gone for good, stop all"
-                        + " nodes, empty their data folders or databases, and start them again")
+                     + " Start %1$s and see its log. If that chat is gone for good, stop all nodes,"
+                     + " move their data folders or databases aside, and start them again")
                     .formatted(peer));
   }
 

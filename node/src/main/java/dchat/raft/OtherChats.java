@@ -131,6 +131,11 @@ final class OtherChats {
     return lostDisks.trouble().or(() -> claimant.map(this::claimOf));
   }
 
+  /** Returns whether this node is the one that has to give up its chat. */
+  boolean hasWrongChat() {
+    return hasAdvisedToJoin;
+  }
+
   private String claimOf(NodeId peer) {
     return "%s has another chat than %s, which counts this node as a member"
         .formatted(replica.self(), peer);

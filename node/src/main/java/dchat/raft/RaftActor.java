@@ -548,7 +548,7 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
             .or(otherChats::trouble)
             .or(noLeaderWarning::trouble)
             .or(replica.standstill()::trouble),
-        catchUp.update(replica));
+        otherChats.hasWrongChat() ? RaftStatus.Progress.DIVERGED : catchUp.update(replica));
   }
 
   private void publishStatus() {

@@ -107,6 +107,11 @@ public final class OutboundProxy {
     return new OutboundProxy(server, exceptions, server.isEmpty());
   }
 
+  /** Returns whether the configuration may name this proxy. */
+  public static boolean isUrl(String url) {
+    return server(url.strip()).isPresent();
+  }
+
   private static Optional<Server> server(String url) {
     Matcher parts = URL.matcher(url);
     if (!parts.matches()) {

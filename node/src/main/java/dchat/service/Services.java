@@ -92,6 +92,13 @@ public record Services(
 
   /** Returns why the node must not answer from its tables; empty if it may. Cheap. */
   public Optional<String> wrongTables() {
+    RaftStatus status = consensus.status();
+    if (status.progress() == RaftStatus.Progress.DIVERGED) {
+      return status.trouble();
+    }
+    if (status.awaitsCluster()) {
+      return Optional.of("This node has lost its data, and is waiting for the leader to send it.");
+    }
     return verification.get().outvoted()
         ? Optional.of("This node's tables are wrong, and it is waiting to be repaired.")
         : Optional.empty();

@@ -7,9 +7,9 @@ import java.util.stream.Stream;
 
 /** Recognizes damaged databases, and says what to do with a node whose data can't be used. */
 public final class Damage {
-  /** The other nodes have everything, so nobody has to repair anything. */
+  /** Never advises deleting, because damaged data may be the last copy. */
   public static final String REPLACE_NODE =
-      "remove this node, empty its data folder and add it again";
+      "move this node's data aside, then let it rejoin, or restore a backup if it is the only node";
 
   /** SQLITE_CORRUPT and SQLITE_NOTADB. */
   private static final Set<Integer> SQLITE_CODES = Set.of(11, 26);

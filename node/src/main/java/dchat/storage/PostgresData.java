@@ -97,7 +97,7 @@ public final class PostgresData implements NodeData {
       throw new StorageException(
           settings
               + " has a schema chat but no schema journal, so this node's votes and log entries are"
-              + " lost; empty the database and add it as a new node");
+              + " lost; keep this database, and add it as a new node with an empty one");
     }
   }
 

@@ -60,7 +60,7 @@ final class WriteAheadLog implements AutoCloseable {
       throw new StorageException(
           wal
               + " was deleted, so this node's latest votes and log entries are lost. If the other"
-              + " nodes have their data, empty this node's data folder and start it again. To start"
+              + " nodes have their data, move this node's data aside and start it again. To start"
               + " without those entries instead, delete "
               + shm);
     }

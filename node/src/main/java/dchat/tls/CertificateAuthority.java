@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
@@ -250,6 +251,30 @@ public final class CertificateAuthority {
     return Base64.getUrlEncoder()
         .withoutPadding()
         .encodeToString(mac.doFinal(purpose.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** Returns proof that the holder of {@code token} also has this CA's secret. */
+  public String proof(String token) throws GeneralSecurityException {
+    Signature signature = Signature.getInstance("SHA256withECDSA");
+    signature.initSign(keys.getPrivate());
+    signature.update(proofText(token));
+    return Base64.getUrlEncoder().encodeToString(signature.sign());
+  }
+
+  /** Returns whether the first CA in this PEM file has made the {@link #proof}. */
+  public static boolean isProof(String proof, String token, Path ca) {
+    try {
+      Signature signature = Signature.getInstance("SHA256withECDSA");
+      signature.initVerify(Pem.certificates(Files.readString(ca), ca).getFirst().getPublicKey());
+      signature.update(proofText(token));
+      return signature.verify(Base64.getUrlDecoder().decode(proof));
+    } catch (GeneralSecurityException | IOException | IllegalArgumentException | TlsException e) {
+      return false;
+    }
+  }
+
+  private static byte[] proofText(String token) {
+    return ("dchat join proof " + token).getBytes(StandardCharsets.UTF_8);
   }
 
   private X509Certificate sign(

@@ -201,6 +201,30 @@ paths:
           description: The state, the matters, the nodes and the last backup
           content: {application/json: {schema: {$ref: "#/components/schemas/ClusterHealth"}}}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/cluster/settings:
+    get:
+      operationId: getSharedSettings
+      summary: The settings that a joining server copies from this node (administrators)
+      description: >-
+        Secrets are included only for `dchat setup --join`, which proves that it also has the join code.
+      security: [{admin: []}]
+      responses:
+        "200":
+          description: The shared settings that differ from their defaults
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [settings, withheld, backups]
+                properties:
+                  settings: {type: object, description: "values by key; `ca-file` has the certificates instead of their path"}
+                  withheld: {type: array, items: {type: string}, description: the keys of secrets and unreadable files}
+                  publicHost: {type: string}
+                  backups:
+                    type: object
+                    description: the package's nightly backups; empty if this server makes none
+                    properties: {folder: {type: string}, options: {type: string}}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/cluster/verification:
     post:
       operationId: verifyReplicas

@@ -45,6 +45,8 @@ class FindingsTest {
   private final Map<String, Watcher> running = new TreeMap<>();
   private final Map<String, Machine> machines = new HashMap<>();
   private final Map<String, NodeName> names = new HashMap<>();
+  private final Map<String, Map<String, String>> settings = new HashMap<>();
+  private final List<String> issuers = new ArrayList<>();
   private final Map<String, String> troubles = new HashMap<>();
   private final Map<String, NodeReport.Files> files = new HashMap<>();
   private final Map<String, Map<String, List<String>>> warnings = new HashMap<>();
@@ -88,7 +90,8 @@ class FindingsTest {
             new Findings(
                 PERIODS,
                 new SingleSignOn(false),
-                node -> Optional.ofNullable(names.get(node.value())))));
+                node -> Optional.ofNullable(names.get(node.value())),
+                new SettingsChecks.NoProvider(new SingleSignOn(false), () -> issuers))));
   }
 
   private void elect(String id) {
@@ -123,7 +126,8 @@ class FindingsTest {
         seen.outageMillis(),
         seen.hadLeader(),
         files.getOrDefault(id, NodeReport.Files.UNKNOWN),
-        warnings.getOrDefault(id, Map.of()));
+        warnings.getOrDefault(id, Map.of()),
+        settings.getOrDefault(id, Map.of()));
   }
 
   private void pass(int seconds) {
@@ -618,5 +622,36 @@ class FindingsTest {
     named("b", "", List.of(), 0);
     pass(8);
     assertThat(commands).containsExactly("+renewal:b", "-renewal:b");
+  }
+
+  @Test
+  void settings_that_differ_are_named_until_all_nodes_agree() {
+    settings.put("a", Map.of("issuer", "12ab", "client-id", "34cd", "contact", ""));
+    settings.put("b", settings.get("a"));
+    pass(120);
+    assertThat(commands).as("an older node reports no settings").isEmpty();
+
+    settings.put("c", Map.of("issuer", "", "client-id", "", "contact", ""));
+    pass(120);
+    assertThat(health().matters())
+        .extracting(Matter::text)
+        .containsExactly("Settings differ between nodes: client-id, issuer (a, b versus c).");
+    running.remove("c");
+    pass(120);
+    assertThat(commands).containsExactly("+settings");
+
+    settings.put("c", settings.get("a"));
+    start("c");
+    pass(120);
+    assertThat(commands).containsExactly("+settings", "-settings");
+  }
+
+  @Test
+  void linked_accounts_without_a_provider_are_reported() {
+    issuers.add("https://id.test");
+    pass(120);
+    issuers.clear();
+    pass(120);
+    assertThat(commands).containsExactly("+sso-provider", "-sso-provider");
   }
 }

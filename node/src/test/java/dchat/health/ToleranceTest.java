@@ -169,7 +169,15 @@ class ToleranceTest {
     var machine = new Machine(freeBytes, 10 * TABLE_BYTES, TABLE_BYTES, "", "", List.of());
     var replicas = new Replicas(List.of(), List.of());
     return new NodeReport(
-        "", machine, replicas, seen.absentMillis(), 0, true, NodeReport.Files.UNKNOWN, Map.of());
+        "",
+        machine,
+        replicas,
+        seen.absentMillis(),
+        0,
+        true,
+        NodeReport.Files.UNKNOWN,
+        Map.of(),
+        Map.of());
   }
 
   private static RaftStatus status(World world, int node) {

@@ -214,6 +214,29 @@ class HealthTest extends HttpTest {
     return status(role, Optional.empty(), Membership.of(NODE0, NODE1), Optional.of(trouble));
   }
 
+  @Test
+  void a_node_with_the_wrong_chat_sends_clients_away_but_answers_about_the_cluster() {
+    node.status.set(
+        new RaftStatus(
+            NODE0.id(),
+            Role.LEADER,
+            1,
+            Optional.of(NODE0),
+            1,
+            1,
+            1,
+            1,
+            Membership.of(NODE0),
+            true,
+            false,
+            Optional.of("node0 has another chat than node1"),
+            Progress.DIVERGED));
+
+    assertThat(node.get("/v1/accounts/me").status()).isEqualTo(503);
+    assertThat(node.get("/messages").status()).isEqualTo(503);
+    assertThat(node.get("/instances").status()).isEqualTo(200);
+  }
+
   private static RaftStatus status(
       Role role, Optional<Member> leader, Membership membership, Optional<String> trouble) {
     return new RaftStatus(

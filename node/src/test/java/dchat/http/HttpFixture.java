@@ -220,7 +220,7 @@ final class HttpFixture implements AutoCloseable {
             new PublicNames(consensus::status, peers, ownName::get),
             new Jobs(kit.system().scheduler(), () -> TimeUnit.MILLISECONDS.toNanos(nowMillis)),
             clock);
-    watch = new HealthWatch(services, () -> Machine.UNKNOWN, Duration.ofMinutes(5));
+    watch = new HealthWatch(services, () -> Machine.UNKNOWN, Duration.ofMinutes(5), Map.of());
     server = start(settings).toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 

@@ -28,6 +28,7 @@ final class LeakReads {
       Map.of(
           "/openapi.yaml", "a file that never changes",
           "/v1/cluster/backup", "contains all conversations, and only administrators get it",
+          "/v1/cluster/settings", "contains only configuration",
           "/v1/device-codes/{code}", "describes a device that waits to sign in");
 
   static final List<String> ROUTES = routes();

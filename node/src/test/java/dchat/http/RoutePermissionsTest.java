@@ -67,6 +67,7 @@ class RoutePermissionsTest extends HttpTest {
       GET /v1/policy | 200 200 200 200 200 200 403 401 401
       PATCH /v1/policy {"rooms.max":5000} | 401 403 403 403 200 403 403 401 401
       GET /v1/cluster/health | 401 403 403 403 200 403 403 401 401
+      GET /v1/cluster/settings | 401 401 401 401 401 401 401 401 401
       GET /v1/clock | 401 403 403 200 200 403 403 401 401
       POST /v1/clock/confirm {"time":"2023-11-14T22:13:20Z"} | 401 403 403 403 200 403 403 401 401
       POST /v1/clock/confirm {"time":"now"} | 401 400 400 400 400 400 403 401 401

@@ -18,7 +18,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("disks")
 class LostDataTest {
   private static final String REPLACE_IT =
-      "damaged; remove this node, empty its data folder and add it again";
+      "damaged; move this node's data aside, then let it rejoin, or restore a backup if it is the"
+          + " only node";
 
   @RegisterExtension final ProcessCluster cluster = new ProcessCluster(1);
   private NodeProcess node;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
+import dchat.raft.cluster.RaftStatus.Progress;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ class OtherChatsTest extends ReplicaTest {
       claim(replica, A);
 
       assertThat(log.containing(COMMAND)).hasSize(1);
+      assertThat(replica.settle().status().progress()).isEqualTo(Progress.DIVERGED);
     }
   }
 
@@ -75,6 +77,7 @@ class OtherChatsTest extends ReplicaTest {
 
       assertThat(log.containing("dchat recover")).isEmpty();
       assertThat(log.containing("read the log of a")).hasSize(1);
+      assertThat(replica.settle().status().progress()).isNotEqualTo(Progress.DIVERGED);
     }
   }
 

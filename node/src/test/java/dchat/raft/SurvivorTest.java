@@ -113,6 +113,6 @@ class SurvivorTest extends ReplicaTest {
     replica.advance(NoLeaderWarning.PATIENCE);
     replica.expectNone(PeerMessage.PreVoteRequest.class);
     assertThat(replica.settle().status().trouble().orElseThrow())
-        .contains("has heard that a has a chat", "empty their data folders");
+        .contains("has heard that a has a chat", "move their data folders or databases aside");
   }
 }

@@ -201,8 +201,8 @@ class DataFolderTest {
         temp,
         NODE0,
         temp.resolve(name)
-            + ": the database is damaged; remove this node, empty its data folder and add it"
-            + " again");
+            + ": the database is damaged; move this node's data aside, then let it rejoin, or"
+            + " restore a backup if it is the only node");
   }
 
   @Test

@@ -26,6 +26,18 @@ public final class LinkQueries {
                 .list());
   }
 
+  /** Returns the providers that accounts are linked to. */
+  public List<String> issuers() {
+    return reading.withHandle(
+        handle ->
+            handle
+                .select(
+                    "SELECT DISTINCT issuer FROM chat_sso_link WHERE account IN (SELECT id FROM"
+                        + " chat_account WHERE deleted_at IS NULL) ORDER BY issuer")
+                .map((row, context) -> row.getString(1))
+                .list());
+  }
+
   /** Returns the doubts by account. */
   public Map<Long, Doubt> doubts() {
     return reading.withHandle(

@@ -1,6 +1,7 @@
 package dchat.node.join;
 
 import dchat.lifecycle.JoinedCluster;
+import dchat.node.config.FirstStartMarker;
 import dchat.node.config.NodeSettings;
 import dchat.node.config.Peer;
 import dchat.node.config.StartException.InTheWay;
@@ -54,7 +55,8 @@ public final class JoinLookup {
           case View.Nothing(var reason) -> reasons.add(node + " " + reason);
         }
       }
-      if (mayFound(reasons)) {
+      // The servers that a node once joined may be gone, but the leader knows where the node is.
+      if (FirstStartMarker.isUsedUp(settings) && !settings.observer() || mayFound(reasons)) {
         return Optional.empty();
       }
       String all = String.join("; ", reasons);

@@ -1,7 +1,9 @@
 package dchat.node.setup;
 
+import dchat.http.api.AdminToken;
 import dchat.node.config.StartException.InTheWay;
 import dchat.tls.CertificateAuthority;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -32,6 +34,16 @@ record JoinCode(String cluster, byte[] secret, String address, boolean open) {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("this Java has no P-256", e);
     }
+  }
+
+  /** Returns the cluster's admin token, unless an administrator has replaced it. */
+  AdminToken firstAdminToken() throws GeneralSecurityException {
+    return AdminToken.of(authority().derive(SetupPlan.ADMIN_TOKEN));
+  }
+
+  /** Returns the member's URL. */
+  URI url() {
+    return URI.create("https://" + address);
   }
 
   /** Returns the code with another address of the member. */

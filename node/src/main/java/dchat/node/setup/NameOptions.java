@@ -47,7 +47,8 @@ final class NameOptions {
   @Option(
       names = "--acme",
       description =
-          "Get and renew the certificate for both names from Let's Encrypt. Uses ports 443 and 80.")
+          "Get and renew the certificate for both names from Let's Encrypt. Uses ports 443 and 80."
+              + " On its own, retries a failed order now.")
   private boolean acme;
 
   @Option(names = "--no-acme", description = "Stop ordering certificates.")
@@ -93,8 +94,8 @@ final class NameOptions {
   }
 
   /**
-   * Combines the options with what the machine has. What they don't mention stays, as long as the
-   * common name does.
+   * Combines the options with what the machine has. What they don't mention stays, except for the
+   * certificate and node name of a former name.
    *
    * @param ask returns the administrator's answer to a question, or an empty text
    * @throws BadSettings if they contradict each other, or a file can't be used
@@ -113,14 +114,17 @@ final class NameOptions {
     Optional<String> own =
         nodeName
             .map(given -> given.strip().equals(SetupName.OFF) ? SetupName.OFF : host(given))
-            .or(() -> kept.flatMap(SetupName::nodeHost));
+            .or(() -> kept.flatMap(SetupName::nodeHost))
+            .or(() -> present.flatMap(SetupName::nodeHost).filter(SetupName.OFF::equals));
     if (own.equals(common)) {
       throw new BadSettings("--node-name must differ from --name, which resolves to all machines.");
     }
     Optional<SetupName.Acme> orders =
         ordersCertificates()
             ? Optional.of(authority(present.flatMap(SetupName::acme), clock, ask))
-            : kept.flatMap(SetupName::acme).filter(earlier -> !stopsAcme);
+            : (certificate.isPresent() ? kept : present)
+                .flatMap(SetupName::acme)
+                .filter(earlier -> !stopsAcme);
     if (orders.isPresent() && certificate.isPresent()) {
       throw new BadSettings(
           "This node orders its own certificates. Delete the cron job or hook that runs this"
@@ -158,6 +162,10 @@ final class NameOptions {
 
   private SetupName.Acme authority(
       Optional<SetupName.Acme> earlier, InstantSource clock, UnaryOperator<String> ask) {
+    // --acme alone asks for another attempt, and must not switch to another CA.
+    if (earlier.isPresent() && acmeUrl.isEmpty() && name.isEmpty() && !acceptsTerms) {
+      return earlier.get();
+    }
     try {
       URI directory =
           AcmeSettings.directory(acmeUrl.orElse(AcmeSettings.LETS_ENCRYPT), "--acme-url");

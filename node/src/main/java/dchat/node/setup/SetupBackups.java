@@ -2,13 +2,18 @@ package dchat.node.setup;
 
 import dchat.node.config.StartException.BadSettings;
 import dchat.node.config.StartException.InTheWay;
+import dchat.node.setup.SetupFiles.Content;
+import dchat.node.setup.SetupFiles.Reader;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -16,12 +21,18 @@ import java.util.regex.Pattern;
  *
  * @param folder empty to make none any longer
  */
-record SetupBackups(Optional<Path> folder) {
+public record SetupBackups(Optional<Path> folder) {
   /** Shows the service that the folder's disk is mounted. */
   static final String MARKER = ".dchat-backups";
 
   private static final String UNIT = "dchat-backup.service";
   private static final Path DROP_IN = Path.of("/etc/systemd/system", UNIT + ".d", "folder.conf");
+
+  /** The services' environment file. */
+  static final Path DEFAULTS = Path.of("/etc/default/dchat");
+
+  private static final Pattern FOLDER = Pattern.compile("(?m)^Environment=\"DCHAT_BACKUPS=(.+)\"$");
+  private static final Pattern OPTIONS = Pattern.compile("(?m)^\\h*DCHAT_BACKUP_OPTIONS=(.+)$");
 
   /** These have a meaning in a unit file. */
   private static final Pattern SPECIAL = Pattern.compile("[\\p{Cntrl}\"'\\\\%$:]");
@@ -30,7 +41,7 @@ record SetupBackups(Optional<Path> folder) {
   private static final List<Path> TEMPORARY = List.of(Path.of("/tmp"), Path.of("/var/tmp"));
 
   /**
-   * @param own the node's folders, which are deleted with the package
+   * @param own the node's folders, which may be lost together
    * @throws BadSettings if backups wouldn't be safe there
    */
   static SetupBackups of(String given, List<Path> own) {
@@ -49,6 +60,41 @@ record SetupBackups(Optional<Path> folder) {
               .formatted(folder));
     }
     return new SetupBackups(Optional.of(folder));
+  }
+
+  /** Returns the "folder" and any "options" of this machine's backups; empty if it makes none. */
+  public static Map<String, String> current() {
+    return read(DROP_IN, DEFAULTS);
+  }
+
+  static Map<String, String> read(Path dropIn, Path defaults) {
+    Map<String, String> found = new TreeMap<>();
+    last(FOLDER, dropIn).ifPresent(folder -> found.put("folder", folder));
+    if (!found.isEmpty()) {
+      // The file may be readable only by root, but systemd has passed it on to the node.
+      last(OPTIONS, defaults)
+          .or(() -> Optional.ofNullable(System.getenv("DCHAT_BACKUP_OPTIONS")))
+          .ifPresent(options -> found.put("options", options));
+    }
+    return found;
+  }
+
+  /** Adds another machine's options to the environment file, unless that has its own. */
+  static void adoptOptions(String options, Path defaults) throws IOException {
+    if (last(OPTIONS, defaults).isEmpty()) {
+      String text = Files.exists(defaults) ? Files.readString(defaults) : "";
+      String line = "\nDCHAT_BACKUP_OPTIONS=" + options.replaceAll("\\R", " ") + "\n";
+      SetupFiles.replace(defaults, new Content(Reader.AS_BEFORE, text + line));
+    }
+  }
+
+  private static Optional<String> last(Pattern line, Path file) {
+    try {
+      String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
+      return line.matcher(text).results().map(match -> match.group(1)).reduce((one, next) -> next);
+    } catch (IOException e) {
+      return Optional.empty();
+    }
   }
 
   /**
@@ -108,6 +154,9 @@ record SetupBackups(Optional<Path> folder) {
         Files.deleteIfExists(DROP_IN);
       } else {
         Files.createDirectories(DROP_IN.getParent());
+        // The node reads it for joining machines, whatever root's umask is.
+        Files.setPosixFilePermissions(
+            DROP_IN.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
         SetupFiles.replace(
             DROP_IN, new SetupFiles.Content(SetupFiles.Reader.EVERYBODY, dropIn(folder.get())));
       }

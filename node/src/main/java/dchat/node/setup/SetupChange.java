@@ -82,13 +82,13 @@ record SetupChange(Path folder, NodeSettings before) {
       SetupFiles.update(folder.resolve(file.getKey()), file.getValue());
     }
     boolean changed =
-        SetupFiles.update(main, new Content(Reader.EVERYBODY, SetupName.included(oldMain)))
+        SetupFiles.update(main, new Content(Reader.AS_BEFORE, SetupName.included(oldMain)))
             || !oldNames.equals(names());
     try {
       SetupName.settings(main);
       return changed;
     } catch (BadSettings e) {
-      SetupFiles.replace(main, new Content(Reader.EVERYBODY, oldMain));
+      SetupFiles.replace(main, new Content(Reader.AS_BEFORE, oldMain));
       SetupFiles.replace(names, new Content(Reader.EVERYBODY, oldNames));
       throw e;
     }

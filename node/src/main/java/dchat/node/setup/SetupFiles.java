@@ -1,7 +1,9 @@
 package dchat.node.setup;
 
+import dchat.io.DurableFile;
 import dchat.node.config.StartException.InTheWay;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 import java.util.Comparator;
@@ -28,7 +31,9 @@ final class SetupFiles {
   enum Reader {
     EVERYBODY("rw-r--r--"),
     THE_SERVICE("rw-r-----"),
-    THE_OWNER("rw-------");
+    THE_OWNER("rw-------"),
+    /** For a file to which an administrator may have added secrets. */
+    AS_BEFORE("rw-r--r--");
 
     private final String mode;
 
@@ -48,10 +53,11 @@ final class SetupFiles {
       Files.createDirectories(parent);
       temporary = Files.createTempDirectory(parent, "." + folder.getFileName() + "-setup-");
       for (Map.Entry<String, Content> file : files.entrySet()) {
-        write(temporary.resolve(file.getKey()), file.getValue());
+        replace(temporary.resolve(file.getKey()), file.getValue());
       }
       Files.setPosixFilePermissions(temporary, PosixFilePermissions.fromString("rwxr-xr-x"));
       Files.move(temporary, folder, StandardCopyOption.ATOMIC_MOVE);
+      DurableFile.syncFolder(parent);
     } catch (AccessDeniedException e) {
       delete(Optional.ofNullable(temporary));
       throw new InTheWay(
@@ -67,10 +73,47 @@ final class SetupFiles {
 
   /** Writes a file anew, so that readers see either the old text or the new one. */
   static void replace(Path file, Content content) throws IOException {
-    Path next = file.resolveSibling("." + file.getFileName() + ".new");
-    Files.deleteIfExists(next);
-    write(next, content);
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    DurableFile.replace(
+        file,
+        content.text().getBytes(StandardCharsets.UTF_8),
+        next -> {
+          if (content.reader() == Reader.AS_BEFORE && Files.exists(file)) {
+            copyAccess(file, next);
+            return;
+          }
+          if (content.reader() == Reader.THE_SERVICE) {
+            giveToService(next);
+          }
+          Files.setPosixFilePermissions(
+              next, PosixFilePermissions.fromString(content.reader().mode));
+        });
+  }
+
+  /** Copies a file's owner, group and mode. */
+  static void copyAccess(Path from, Path to) throws IOException {
+    copyOwner(from, to);
+    Files.setPosixFilePermissions(to, Files.getPosixFilePermissions(from));
+  }
+
+  /** Gives a folder and its files to the owner of its parent, such as the service's user. */
+  static void inheritOwner(Path folder) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+        copyOwner(folder.getParent(), file);
+      }
+    }
+  }
+
+  private static void copyOwner(Path from, Path to) throws IOException {
+    var wanted = Files.readAttributes(from, PosixFileAttributes.class);
+    var view =
+        Files.getFileAttributeView(to, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+    try {
+      view.setGroup(wanted.group());
+      view.setOwner(wanted.owner());
+    } catch (FileSystemException e) {
+      // Only root can give files away. Other users run the node themselves.
+    }
   }
 
   /**
@@ -100,16 +143,6 @@ final class SetupFiles {
     return e instanceof FileSystemException f && f.getReason() != null
         ? f.getReason()
         : Optional.ofNullable(e.getMessage()).orElse(e.toString());
-  }
-
-  private static void write(Path file, Content content) throws IOException {
-    Files.createFile(
-        file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(file, content.text());
-    if (content.reader() == Reader.THE_SERVICE) {
-      giveToService(file);
-    }
-    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(content.reader().mode));
   }
 
   private static void giveToService(Path file) throws IOException {

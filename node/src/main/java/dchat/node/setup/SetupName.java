@@ -1,5 +1,6 @@
 package dchat.node.setup;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import dchat.acme.AcmeSettings;
@@ -163,7 +164,9 @@ record SetupName(
   }
 
   static NodeSettings settings(Path config) {
-    return NodeSettings.from(NodeConfig.load(Optional.of(config), ConfigFactory.empty()));
+    // DCHAT_ADMIN_TOKEN is meant for this command, and would contradict the node's token file.
+    Config noToken = ConfigFactory.parseMap(Map.of("dchat.http.admin-token", ""));
+    return NodeSettings.from(NodeConfig.load(Optional.of(config), noToken));
   }
 
   private static String read(Path file) {

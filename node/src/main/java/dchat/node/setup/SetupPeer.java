@@ -2,13 +2,16 @@ package dchat.node.setup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import dchat.http.api.AdminToken;
 import dchat.node.config.StartException.InTheWay;
 import dchat.node.join.NodeClient;
 import dchat.node.remove.RemoveCommand;
 import dchat.raft.cluster.NodeId;
+import dchat.service.SharedSettings;
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateExpiredException;
@@ -37,13 +40,20 @@ final class SetupPeer implements AutoCloseable {
   /** Removing a member may have to wait for an election. */
   private static final Duration REMOVAL = Duration.ofSeconds(30);
 
+  private static final String SETTINGS = "/v1/cluster/settings";
+
   private final NodeClient client;
+  private final String proof;
 
   /**
    * @param code a join code from any member
    */
   SetupPeer(JoinCode code) throws GeneralSecurityException {
-    AdminToken token = AdminToken.of(code.authority().derive(SetupPlan.ADMIN_TOKEN));
+    this(code, code.firstAdminToken());
+  }
+
+  SetupPeer(JoinCode code, AdminToken token) throws GeneralSecurityException {
+    proof = code.authority().proof(token.text());
     client =
         new NodeClient(Optional.of(code.authority().clientContext()), Optional.of(token), CONNECT);
   }
@@ -61,7 +71,7 @@ final class SetupPeer implements AutoCloseable {
    * @throws InTheWay if this machine can't join through it, with what to do
    */
   List<Peer> members(URI node, Instant now) {
-    HttpResponse<String> answer = get(node);
+    HttpResponse<String> answer = get(node, "/v1/cluster");
     requireSameTime(node, answer, now);
     try {
       JsonNode members = new ObjectMapper().readTree(answer.body()).path("members");
@@ -80,15 +90,40 @@ final class SetupPeer implements AutoCloseable {
     } catch (IOException | IllegalArgumentException e) {
       // Reported below.
     }
-    throw new InTheWay(
-        "%s answered %d, which no member of this cluster would. Create the join code again there."
-            .formatted(node, answer.statusCode()));
+    throw unexpected(node, answer);
+  }
+
+  /** Returns whether the node accepts the admin token. */
+  boolean isAuthorized(URI node) {
+    int status = get(node, SETTINGS).statusCode();
+    // Versions before 0.6.0 lack that route.
+    return (status == 404 ? get(node, "/v1/cluster").statusCode() : status) != 401;
+  }
+
+  /** Returns the node's shared settings, or a missing node if its version can't send them. */
+  JsonNode settings(URI node) {
+    HttpResponse<String> answer = get(node, SETTINGS);
+    return answer.statusCode() == 404
+        ? MissingNode.getInstance()
+        : NodeClient.json(answer.body())
+            .filter(body -> answer.statusCode() == 200)
+            .orElseThrow(() -> unexpected(node, answer));
+  }
+
+  private static InTheWay unexpected(URI node, HttpResponse<String> answer) {
+    return new InTheWay(node + " " + NodeClient.describe(answer, NodeClient.json(answer.body())));
   }
 
   /** Removes a lost member, so that another machine can take its place. */
   void remove(List<URI> members, NodeId lost) {
     try {
       RemoveCommand.remove(client, members, lost, REMOVAL);
+    } catch (InTheWay e) {
+      throw new InTheWay(
+          e.getMessage().replaceFirst("\\.?$", ".")
+              + " If most servers are lost for good, use --restore instead: see 'dchat manual"
+              + " operate/restore'.",
+          e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InTheWay("interrupted", e);
@@ -109,9 +144,10 @@ final class SetupPeer implements AutoCloseable {
         || failure.getCause() != null && isAboutTime(failure.getCause());
   }
 
-  private HttpResponse<String> get(URI node) {
+  private HttpResponse<String> get(URI node, String path) {
     try {
-      return client.get(node, "/v1/cluster").join();
+      var request = HttpRequest.newBuilder(node.resolve(path));
+      return client.send(request.header(SharedSettings.PROOF_HEADER, proof)).join();
     } catch (CompletionException e) {
       throw new InTheWay(advice(e.getCause()).formatted(node), e);
     }
@@ -120,7 +156,7 @@ final class SetupPeer implements AutoCloseable {
   private static String advice(Throwable failure) {
     if (!(failure instanceof SSLException)) {
       return "%s doesn't answer. Check that DChat runs there and that this machine may connect to"
-          + " its port.";
+          + " its port. If that server is lost, use /etc/dchat/join-command from another.";
     }
     return isAboutTime(failure)
         ? "The certificate of %s isn't currently valid. Compare the clocks of both machines."

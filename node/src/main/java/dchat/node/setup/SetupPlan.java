@@ -1,15 +1,19 @@
 package dchat.node.setup;
 
+import dchat.http.api.AdminToken;
 import dchat.node.setup.SetupFiles.Content;
 import dchat.node.setup.SetupFiles.Reader;
 import dchat.tls.CertificateAuthority;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -20,6 +24,7 @@ import java.util.stream.Stream;
  * @param members URLs of the members to join; empty for the first machine
  * @param name that people use instead of the address
  * @param folder of the configuration
+ * @param data the node's data folder
  */
 record SetupPlan(
     String id,
@@ -49,20 +54,62 @@ record SetupPlan(
     return URI.create("https://" + address + ":" + httpPort);
   }
 
-  Map<String, Content> files(JoinCode code) throws GeneralSecurityException {
+  /** Returns the code with which others join through this machine. */
+  JoinCode code(byte[] secret) {
+    return new JoinCode(cluster, secret, address + ":" + httpPort, open);
+  }
+
+  private Map<String, Content> keys(JoinCode code, AdminToken token)
+      throws GeneralSecurityException {
     CertificateAuthority authority = code.authority();
     CertificateAuthority.Issued keys = authority.issue(id, hosts());
     Map<String, Content> files = new LinkedHashMap<>();
-    files.put(
-        CONFIG,
-        new Content(Reader.EVERYBODY, name.isPresent() ? SetupName.included(config()) : config()));
     files.put(AUTHORITY, new Content(Reader.EVERYBODY, authority.certificate()));
     files.put(CERTIFICATE, new Content(Reader.EVERYBODY, keys.certificate()));
     files.put("node-key.pem", new Content(Reader.THE_SERVICE, keys.key()));
-    files.put(ADMIN_TOKEN, new Content(Reader.THE_SERVICE, authority.derive(ADMIN_TOKEN) + "\n"));
+    files.put(ADMIN_TOKEN, new Content(Reader.THE_SERVICE, token.text() + "\n"));
+    return files;
+  }
+
+  /** Returns the files that move a configured machine to this cluster. All else stays. */
+  Map<String, Content> changedFiles(JoinCode code, AdminToken token)
+      throws GeneralSecurityException, IOException {
+    Map<String, Content> files = keys(code, token);
+    Path old = folder.resolve(JOIN_COMMAND);
+    // The old command has the paths of certificates as they are on a new machine.
+    String command = Files.exists(old) ? Files.readString(old) : command(code) + "\n";
+    files.put(
+        JOIN_COMMAND,
+        new Content(
+            Reader.THE_OWNER, command.replaceFirst("--join \\S+", "--join " + code.text())));
+    String config = Files.readString(folder.resolve(CONFIG));
+    config = withNodeSetting(config, "cluster-name", "\"" + cluster + "\"");
+    config = withNodeSetting(config, "join", "[" + join() + "]");
+    files.put(CONFIG, new Content(Reader.AS_BEFORE, config));
+    return files;
+  }
+
+  /**
+   * Changes the line that this class wrote, or appends one if an administrator has edited that.
+   * Config's own editor, ConfigDocument, corrupts {@code include required(...)}.
+   */
+  private static String withNodeSetting(String config, String key, String value) {
+    var line = Pattern.compile("(?m)^(    " + key + " = )(\"[^\"]*\"|\\[.*\\])$").matcher(config);
+    boolean isUnique = Pattern.compile(key + "\\h*[=:]").matcher(config).results().count() == 1;
+    return isUnique && line.find()
+        ? config.substring(0, line.end(1)) + value + config.substring(line.end())
+        : "%s\ndchat.node.%s = %s\n".formatted(config, key, value);
+  }
+
+  /** Returns all files of a new machine. */
+  Map<String, Content> files(JoinCode code, AdminToken token) throws GeneralSecurityException {
+    Map<String, Content> files = keys(code, token);
+    files.put(
+        CONFIG,
+        new Content(Reader.EVERYBODY, name.isPresent() ? SetupName.included(config()) : config()));
     files.put(CLIENT_ENVIRONMENT, new Content(Reader.EVERYBODY, clientEnvironment()));
     files.put(JOIN_COMMAND, new Content(Reader.THE_OWNER, command(code) + "\n"));
-    var machine = new SetupName.Machine(httpPort, false, 0, folder, data.resolve(id));
+    var machine = new SetupName.Machine(httpPort, false, 0, folder, data);
     name.ifPresent(chosen -> files.putAll(chosen.contents(machine)));
     return files;
   }
@@ -80,8 +127,11 @@ record SetupPlan(
         .toList();
   }
 
+  private String join() {
+    return members.stream().map(url -> "\"" + url + "\"").collect(Collectors.joining(", "));
+  }
+
   private String config() {
-    String join = members.stream().map(url -> "\"" + url + "\"").collect(Collectors.joining(", "));
     return """
     # This machine's node, written by 'dchat setup'. Restart the service after a change.
     # All settings with their defaults: reference.conf, in /usr/share/doc/dchat or in the archive.
@@ -90,7 +140,7 @@ record SetupPlan(
         id = "%s"
         cluster-name = "%s"
         data = "%s"
-        # Used at the first start only.
+        # Used only while the node has no data.
         join = [%s]
       }
       raft {
@@ -121,8 +171,8 @@ record SetupPlan(
         .formatted(
             id,
             cluster,
-            data.resolve(id),
-            join,
+            data,
+            join(),
             address,
             raftPort,
             folder.resolve(CERTIFICATE),

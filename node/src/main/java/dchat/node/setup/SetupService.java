@@ -15,6 +15,9 @@ final class SetupService {
   /** The only folder that the service may write to. */
   static final Path DATA = Path.of("/var/lib/dchat");
 
+  /** The folder with the service's configuration. */
+  static final Path CONFIG = Path.of("/etc/dchat");
+
   private static final String NAME = "dchat.service";
 
   /** How the node's last line begins if it can't start. */
@@ -52,7 +55,7 @@ final class SetupService {
     if (!started) {
       String reason = reason();
       output("systemctl", "disable", "--now", NAME);
-      throw new InTheWay("The node doesn't start: " + reason + " Nothing was kept.");
+      throw new InTheWay("The node doesn't start: " + reason);
     }
     return true;
   }
@@ -66,6 +69,14 @@ final class SetupService {
     if (output("systemctl", "try-restart", NAME).isEmpty()) {
       throw new InTheWay("The node didn't restart: " + reason());
     }
+  }
+
+  /** Stops the node, and clears its failures so that {@link #start} sees only new ones. */
+  static void stop() {
+    if (output("systemctl", "stop", NAME).isEmpty()) {
+      throw new InTheWay("Can't stop the service. Run this with sudo.");
+    }
+    output("systemctl", "reset-failed", NAME);
   }
 
   /** Makes systemd read changed units. */

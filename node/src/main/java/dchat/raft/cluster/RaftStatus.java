@@ -83,7 +83,9 @@ public record RaftStatus(
     /** Lacks what was committed a long time ago, or while it was away. */
     CATCHING_UP,
     /** Catches up by receiving or installing a snapshot. */
-    RECEIVING_SNAPSHOT;
+    RECEIVING_SNAPSHOT,
+    /** Can't follow the cluster that counts it as a member, because it has another history. */
+    DIVERGED;
 
     public boolean isCatchingUp() {
       return this == CATCHING_UP || this == RECEIVING_SNAPSHOT;
@@ -107,6 +109,11 @@ public record RaftStatus(
    */
   public boolean isBehind(long maxLag) {
     return isCatchingUp() || progress == Progress.DELAYED && lag() > maxLag;
+  }
+
+  /** Returns whether this node has no data and knows no voter, so a leader has to contact it. */
+  public boolean awaitsCluster() {
+    return role != Role.RECOVERING && lastLogIndex == 0 && membership.voters().isEmpty();
   }
 
   public boolean isLeader() {

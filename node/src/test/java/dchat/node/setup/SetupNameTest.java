@@ -171,6 +171,20 @@ class SetupNameTest {
   }
 
   @Test
+  void a_new_name_and_a_retry_keep_the_ca() throws Exception {
+    assertThat(setup("--name", NAME)).as("%s", err).isZero();
+    String acme = "acme { url = \"https://ca.test/dir\", accept-terms = yes, folder = keys }";
+    Files.writeString(path("name.conf"), "dchat.http." + acme, StandardOpenOption.APPEND);
+
+    assertThat(setup("--name", "talk.example.org")).as("%s", err).isZero();
+    assertThat(out.toString()).contains(NAME + " no longer works", "webhooks");
+    assertThat(path("name.conf")).content().contains("https://ca.test/dir");
+
+    assertThat(setup("--acme")).as("%s", err).isZero();
+    assertThat(path("name.conf")).content().contains("https://ca.test/dir");
+  }
+
+  @Test
   void the_address_in_the_cluster_cannot_get_a_public_certificate() {
     String address = "one." + NAME;
 
