@@ -259,11 +259,16 @@ final class Moderation {
 
   /** {@code /leave}. */
   static Step leave(Model model, ConversationId room) {
+    // Only the open room's title shows that it is private.
+    List<String> loss =
+        model.chat().isOpen(room)
+            ? List.of()
+            : List.of("you lose access to " + room.label() + " until you are added again");
     return !room.isDirect() && model.identity() instanceof Identity.Member
         ? weigh(
             model,
             room.name(),
-            Warnings::leaving,
+            preview -> Formats.join(loss, Warnings.leaving(preview)),
             ApiAction.of(
                 RoomCalls.removeMember(room.name(), model.me().orElse("")),
                 "you are no longer a member of " + room.label()))

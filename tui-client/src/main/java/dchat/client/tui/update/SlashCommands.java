@@ -201,7 +201,7 @@ final class SlashCommands {
 
     add("/theme [THEME]", "choose colours", Preferences::theme);
     add("/set [KEY VALUE]", "show or change settings", Preferences::set);
-    add("/help", "show this page", (m, a) -> Step.of(help(m)));
+    add("/help [WORD]", "show this page, or matching commands", local(this::help));
     add("/quit", "leave", (m, a) -> Leaving.leaveUnlessPending(m));
   }
 
@@ -288,6 +288,20 @@ final class SlashCommands {
 
   Model help(Model model) {
     return model.mode(new Mode.Help(usages(model), 0));
+  }
+
+  private Model help(Model model, String word) {
+    if (word.isEmpty()) {
+      return help(model);
+    }
+    List<String> found =
+        usages(model).stream()
+            .map(one -> one.syntax() + ": " + one.help())
+            .filter(line -> line.contains(word))
+            .toList();
+    return found.isEmpty()
+        ? model.error("no command matches; /help lists all")
+        : Actions.show(model, found);
   }
 
   /** Runs a command. Returns empty if there is none of that name. */

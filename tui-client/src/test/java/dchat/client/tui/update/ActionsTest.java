@@ -78,6 +78,12 @@ class ActionsTest {
   }
 
   private void leave(int members) {
+    preview(members);
+    enter("/room plans");
+    enter("/leave");
+  }
+
+  private void preview(int members) {
     cluster.node(0).respond("/v1/rooms", "{\"index\":7}");
     cluster
         .node(0)
@@ -85,8 +91,6 @@ class ActionsTest {
             "/v1/rooms/plans/preview",
             "{\"messages\":1200,\"people\":3,\"members\":%d,\"keepDeleted\":\"30d\"}"
                 .formatted(members));
-    enter("/room plans");
-    enter("/leave");
   }
 
   @Test
@@ -103,6 +107,14 @@ class ActionsTest {
     enter("/delete-room plans");
     assertThat(c.lastNote())
         .contains("its 1 message by 1 person disappear", "/restore them for 30 days");
+  }
+
+  @Test
+  void leaving_another_private_room_needs_confirmation() {
+    preview(3);
+    enter("/leave #plans");
+    assertThat(c.screen()).contains("you lose access to #plans", "go on? y/n");
+    assertThat(cluster.node(0).requests()).noneMatch(sent -> sent.method().equals("DELETE"));
   }
 
   @Test

@@ -137,4 +137,9 @@ class CommandTargetsTest {
         .contains("no room")
         .doesNotContain("/create");
   }
+
+  @Test
+  void help_explains_a_named_command() {
+    assertThat(ann.connect().c.enter("/help remind").lastNote()).startsWith("/remind [WHEN]: ");
+  }
 }
