@@ -76,6 +76,7 @@ class ArchitectureTest {
           "dchat.audit",
           "dchat.slack",
           "dchat.backup",
+          "dchat.net",
           "dchat.io");
 
   /** The state machine and its features are one layer, because they share each transaction. */
@@ -243,13 +244,14 @@ class ArchitectureTest {
   static final ArchRule what_the_client_compiles_too_needs_only_jackson =
       classes()
           .that()
-          .resideInAnyPackage("dchat.audit", "dchat.slack", "dchat.backup", "dchat.io")
+          .resideInAnyPackage("dchat.audit", "dchat.slack", "dchat.backup", "dchat.net", "dchat.io")
           .should()
           .onlyDependOnClassesThat()
           .resideInAnyPackage(
               "dchat.audit",
               "dchat.slack",
               "dchat.backup",
+              "dchat.net",
               "dchat.io",
               "java..",
               "com.fasterxml.jackson..");

@@ -4,7 +4,7 @@ import dchat.http.api.ClientAddress;
 import dchat.http.api.HttpSettings;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
-import dchat.service.Subnet;
+import dchat.net.Subnet;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Map;

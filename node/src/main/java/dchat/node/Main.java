@@ -3,6 +3,7 @@ package dchat.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dchat.export.ExportCommand;
+import dchat.net.ProxyRules;
 import dchat.node.config.CommandRunner;
 import dchat.node.config.NodeConfig;
 import dchat.node.config.NodeSettings;
@@ -12,7 +13,6 @@ import dchat.node.recover.RecoverCommand;
 import dchat.node.remove.RemoveCommand;
 import dchat.node.restore.RestoreCommand;
 import dchat.node.setup.SetupCommand;
-import dchat.service.OutboundProxy;
 import dchat.storage.StorageException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -134,7 +134,7 @@ final class Main implements Callable<Integer> {
   public static void main(String[] args) {
     // Otherwise numbers in SQL, settings and messages would get local digits and separators.
     Locale.setDefault(Locale.US);
-    OutboundProxy.allowCredentials();
+    ProxyRules.allowCredentials();
     System.exit(
         switch (args.length == 0 ? "" : args[0]) {
           case "inspect" -> tool(new InspectCommand(System.out), args);

@@ -1,6 +1,7 @@
 package dchat.service;
 
 import dchat.chat.command.Restriction;
+import dchat.net.Subnet;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 

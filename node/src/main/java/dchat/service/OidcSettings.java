@@ -2,11 +2,11 @@ package dchat.service;
 
 import com.typesafe.config.Config;
 import dchat.chat.command.SsoCommand;
+import dchat.net.Subnet;
 import dchat.tls.Credentials;
 import dchat.tls.TlsException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -88,15 +88,7 @@ public record OidcSettings(
   public static boolean isSafe(URI url) {
     return url.getHost() != null
         && ("https".equalsIgnoreCase(url.getScheme())
-            || "http".equalsIgnoreCase(url.getScheme()) && isLoopback(url.getHost()));
-  }
-
-  /** Returns whether the host of a URL is this machine, without asking DNS. */
-  public static boolean isLoopback(String host) {
-    return host.equalsIgnoreCase("localhost")
-        || Subnet.address(host.replaceAll("[\\[\\]]", ""))
-            .filter(InetAddress::isLoopbackAddress)
-            .isPresent();
+            || "http".equalsIgnoreCase(url.getScheme()) && Subnet.isLoopback(url.getHost()));
   }
 
   /** People also paste the URL of the description, which providers show more often. */

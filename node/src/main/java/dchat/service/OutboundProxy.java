@@ -1,23 +1,13 @@
 package dchat.service;
 
 import com.typesafe.config.Config;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
-import java.net.ProxySelector;
-import java.net.SocketAddress;
+import dchat.net.ProxyRules;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * dchat.http.outbound-proxy}, are documented in {@code reference.conf}.
  */
 public final class OutboundProxy {
-  public static final OutboundProxy NONE = new OutboundProxy(Optional.empty(), List.of(), false);
+  public static final OutboundProxy NONE = new OutboundProxy(new ProxyRules("", ""), false);
 
   private static final Logger LOG = LoggerFactory.getLogger(OutboundProxy.class);
 
@@ -36,47 +26,12 @@ public final class OutboundProxy {
       " must be a URL such as http://proxy.example.org:3128 or http://USER:PASSWORD@HOST:PORT."
           + " SOCKS and TLS to the proxy aren't supported";
 
-  /** Not {@link URI}, which rejects unescaped passwords and quotes them in its exception. */
-  private static final Pattern URL =
-      Pattern.compile(
-          "(?i)(?:http://|(?![a-z0-9]+://))(?:(.+)@)?([\\w.-]+|\\[[0-9a-f:.]+])(?::(\\d{1,5}))?/?");
-
-  private static final Pattern WITH_PORT = Pattern.compile("([^:]+|\\[.+]):(\\d{1,5})");
-
-  private final Optional<Server> server;
-  private final List<Predicate<URI>> exceptions;
+  private final ProxyRules rules;
   private final boolean ignoresVariable;
 
-  /**
-   * A proxy server.
-   *
-   * @param credentials the token for Basic authentication
-   */
-  public record Server(String host, int port, Optional<String> credentials) {
-    /** Returns an unresolved address, so that each connection follows changes in DNS. */
-    public InetSocketAddress address() {
-      return InetSocketAddress.createUnresolved(bare(host), port);
-    }
-
-    @Override
-    public String toString() {
-      return host + ":" + port;
-    }
-  }
-
-  private OutboundProxy(
-      Optional<Server> server, List<Predicate<URI>> exceptions, boolean ignoresVariable) {
-    this.server = server;
-    this.exceptions = exceptions;
+  private OutboundProxy(ProxyRules rules, boolean ignoresVariable) {
+    this.rules = rules;
     this.ignoresVariable = ignoresVariable;
-  }
-
-  /**
-   * Lets Java's HTTP client send a password to a proxy. Java reads this property only once, so call
-   * this before the first client is built.
-   */
-  public static void allowCredentials() {
-    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
   }
 
   /**
@@ -91,79 +46,30 @@ public final class OutboundProxy {
     if (url.isEmpty()) {
       return NONE;
     }
-    Optional<Server> server = server(url);
+    Object except = config.getAnyRef("except");
+    Stream<?> entries = except instanceof List<?> list ? list.stream() : Stream.of(except);
+    var rules = new ProxyRules(url, entries.map(Object::toString).collect(Collectors.joining(",")));
     // The variable may be meant for other programs, so it must not keep a node from starting.
-    if (server.isEmpty()
+    if (rules.server().isEmpty()
         && !config.getValue("url").origin().description().equals("env variables")) {
       throw new IllegalArgumentException("dchat.http.outbound-proxy.url" + RULE);
     }
-    Object except = config.getAnyRef("except");
-    List<Predicate<URI>> exceptions =
-        (except instanceof List<?> list ? list.stream() : Stream.of(except))
-            .flatMap(text -> Stream.of(text.toString().toLowerCase(Locale.ROOT).split("[,;|\\s]+")))
-            .filter(entry -> !entry.isEmpty())
-            .map(OutboundProxy::exception)
-            .toList();
-    return new OutboundProxy(server, exceptions, server.isEmpty());
+    return new OutboundProxy(rules, rules.server().isEmpty());
   }
 
   /** Returns whether the configuration may name this proxy. */
   public static boolean isUrl(String url) {
-    return server(url.strip()).isPresent();
-  }
-
-  private static Optional<Server> server(String url) {
-    Matcher parts = URL.matcher(url);
-    if (!parts.matches()) {
-      return Optional.empty();
-    }
-    int port = Optional.ofNullable(parts.group(3)).map(Integer::parseInt).orElse(80);
-    Optional<String> credentials = Optional.ofNullable(parts.group(1)).map(OutboundProxy::basic);
-    return port < 1 || port > 65_535
-        ? Optional.empty()
-        : Optional.of(new Server(parts.group(2), port, credentials));
-  }
-
-  private static String basic(String userInfo) {
-    // A plus, and a percent sign that begins no escape, stand for themselves.
-    String escaped = userInfo.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B");
-    String pair =
-        URLDecoder.decode(escaped, StandardCharsets.UTF_8) + (userInfo.contains(":") ? "" : ":");
-    return Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
-  }
-
-  /** Parses an entry of {@code NO_PROXY}. As in curl, one that makes no sense matches nothing. */
-  private static Predicate<URI> exception(String entry) {
-    Matcher parts = WITH_PORT.matcher(entry);
-    if (parts.matches()) {
-      int port = Integer.parseInt(parts.group(2));
-      return exception(parts.group(1))
-          .and(url -> port == (url.getPort() < 0 ? 443 : url.getPort()));
-    }
-    if (entry.equals("*")) {
-      return url -> true;
-    }
-    try {
-      Subnet network = Subnet.parse(bare(entry));
-      return url -> Subnet.address(bare(url.getHost())).filter(network::contains).isPresent();
-    } catch (IllegalArgumentException notANetwork) {
-      String domain = "." + bare(entry).replaceFirst("^\\*?\\.", "");
-      return url -> ("." + bare(url.getHost())).endsWith(domain);
-    }
-  }
-
-  private static String bare(String host) {
-    return host.toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]|\\.$", "");
+    return new ProxyRules(url, "").server().isPresent();
   }
 
   /** Returns the proxy for this URL, or empty for a direct connection. */
-  public Optional<Server> serverFor(URI url) {
-    boolean isDirect =
-        !"https".equalsIgnoreCase(url.getScheme())
-            || url.getHost() == null
-            || OidcSettings.isLoopback(url.getHost())
-            || exceptions.stream().anyMatch(exception -> exception.test(url));
-    return isDirect ? Optional.empty() : server;
+  public Optional<ProxyRules.Server> serverFor(URI url) {
+    return rules.serverFor(url);
+  }
+
+  /** Adds the proxy's credentials. */
+  public HttpRequest.Builder authorize(HttpRequest.Builder request, URI url) {
+    return rules.authorize(request, url);
   }
 
   /** Returns words for an error message, such as " through the proxy HOST:PORT", or none. */
@@ -177,40 +83,14 @@ public final class OutboundProxy {
    */
   public HttpClient.Builder newClient() {
     HttpClient.Builder builder = HttpClient.newBuilder();
-    return server.isEmpty() ? builder : builder.proxy(new Selector());
-  }
-
-  /**
-   * Adds the proxy's credentials, which Java sends to the proxy only. An {@code Authenticator}
-   * won't do: with one, Java 21 drops the {@code Authorization} header meant for the server.
-   */
-  public HttpRequest.Builder authorize(HttpRequest.Builder request, URI url) {
-    serverFor(url)
-        .flatMap(Server::credentials)
-        .ifPresent(token -> request.setHeader("Proxy-Authorization", "Basic " + token));
-    return request;
+    return rules.server().isEmpty() ? builder : builder.proxy(rules);
   }
 
   /** Logs which proxy is used, or why the environment's is not. */
   public void log() {
-    server.ifPresent(proxy -> LOG.info("outbound HTTPS goes through the proxy {}", proxy));
+    rules.server().ifPresent(proxy -> LOG.info("outbound HTTPS goes through the proxy {}", proxy));
     if (ignoresVariable) {
       LOG.warn("HTTPS_PROXY is ignored: it{}", RULE);
-    }
-  }
-
-  private final class Selector extends ProxySelector {
-    @Override
-    public List<Proxy> select(URI url) {
-      return List.of(
-          serverFor(url)
-              .map(proxy -> new Proxy(Proxy.Type.HTTP, proxy.address()))
-              .orElse(Proxy.NO_PROXY));
-    }
-
-    @Override
-    public void connectFailed(URI url, SocketAddress proxy, IOException failure) {
-      // There is no other proxy to try, and the caller gets the failure.
     }
   }
 }

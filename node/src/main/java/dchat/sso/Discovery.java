@@ -2,6 +2,7 @@ package dchat.sso;
 
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import dchat.net.Subnet;
 import dchat.service.OidcSettings;
 import dchat.sso.ProviderException.Kind;
 import java.net.URI;
@@ -82,7 +83,7 @@ final class Discovery {
   private void requireSafe(URI endpoint) {
     boolean isEncrypted = "https".equalsIgnoreCase(endpoint.getScheme());
     if (!OidcSettings.isSafe(endpoint)
-        || !isEncrypted && !OidcSettings.isLoopback(URI.create(issuer).getHost())) {
+        || !isEncrypted && !Subnet.isLoopback(URI.create(issuer).getHost())) {
       throw wrong("the provider's endpoint " + endpoint + " doesn't use https");
     }
   }

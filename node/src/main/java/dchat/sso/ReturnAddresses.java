@@ -2,8 +2,8 @@ package dchat.sso;
 
 import dchat.http.api.Context;
 import dchat.http.api.HttpSettings;
+import dchat.net.Subnet;
 import dchat.raft.cluster.RaftStatus;
-import dchat.service.OidcSettings;
 import java.net.URI;
 import java.util.List;
 import java.util.Locale;
@@ -59,8 +59,7 @@ final class ReturnAddresses {
     return known.getScheme().equals(origin.getScheme())
         && port(known) == port(origin)
         && (known.getHost().equals(origin.getHost())
-            || OidcSettings.isLoopback(known.getHost())
-                && OidcSettings.isLoopback(origin.getHost()));
+            || Subnet.isLoopback(known.getHost()) && Subnet.isLoopback(origin.getHost()));
   }
 
   private static int port(URI url) {

@@ -7,7 +7,7 @@ import dchat.http.HttpFixture.Reply;
 import dchat.http.api.AdminToken;
 import dchat.http.api.ClientAddress;
 import dchat.http.api.HttpSettings;
-import dchat.service.Subnet;
+import dchat.net.Subnet;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetAddress;

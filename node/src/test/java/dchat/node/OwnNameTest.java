@@ -3,10 +3,10 @@ package dchat.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import dchat.net.Subnet;
 import dchat.node.config.NodeConfig;
 import dchat.node.config.NodeSettings;
 import dchat.service.NodeName;
-import dchat.service.Subnet;
 import dchat.tls.CertificateAuthority;
 import dchat.tls.Credentials;
 import dchat.tls.TlsFiles;

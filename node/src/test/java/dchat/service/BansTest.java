@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dchat.chat.command.Restriction;
 import dchat.chat.moderation.Moderation;
+import dchat.net.Subnet;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import com.typesafe.config.ConfigFactory;
+import dchat.net.ProxyRules;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -35,7 +36,7 @@ class OutboundProxyTest {
     "token@proxy:3128, proxy:3128, token:"
   })
   void urls_are_understood(String url, String address, String credentials) {
-    OutboundProxy.Server server = proxy(url, "").serverFor(OUTSIDE).orElseThrow();
+    ProxyRules.Server server = proxy(url, "").serverFor(OUTSIDE).orElseThrow();
 
     assertThat(server).hasToString(address);
     assertThat(

@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dchat.http.api.HttpSettings;
 import dchat.http.api.TargetClient;
+import dchat.net.ProxyRules;
 import dchat.service.OutboundProxy;
 import dchat.storage.RootCause;
 import dchat.tls.Authority;
@@ -222,7 +223,7 @@ class ThroughProxyTest {
     private Calls() {}
 
     public static void main(String[] args) {
-      OutboundProxy.allowCredentials();
+      ProxyRules.allowCredentials();
       Path ca = Path.of(args[0]);
       SSLContext.setDefault(Credentials.clientContext(ca, InstantSource.system()));
       HttpSettings settings =

@@ -2,7 +2,7 @@ package dchat.http.api;
 
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
-import dchat.service.Subnet;
+import dchat.net.Subnet;
 import java.net.InetAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

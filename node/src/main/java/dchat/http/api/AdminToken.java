@@ -3,7 +3,7 @@ package dchat.http.api;
 import com.typesafe.config.Config;
 import dchat.chat.command.Sha256;
 import dchat.io.DurableFile;
-import dchat.service.Subnet;
+import dchat.net.Subnet;
 import dchat.service.Tokens;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,7 +3,7 @@ package dchat.http.api;
 import dchat.chat.command.ChatSyntax;
 import dchat.http.message.ProblemException;
 import dchat.http.message.ProblemType;
-import dchat.service.Subnet;
+import dchat.net.Subnet;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dchat.http.api;
 
-import dchat.service.Subnet;
+import dchat.net.Subnet;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dchat.http.api;
 
+import dchat.net.Subnet;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
-import dchat.service.Subnet;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;

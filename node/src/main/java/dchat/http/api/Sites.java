@@ -2,9 +2,9 @@ package dchat.http.api;
 
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
+import dchat.net.Subnet;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.RaftStatus;
-import dchat.service.Subnet;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;

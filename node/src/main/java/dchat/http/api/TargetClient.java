@@ -1,5 +1,6 @@
 package dchat.http.api;
 
+import dchat.net.ProxyRules;
 import dchat.service.OutboundProxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -108,7 +109,7 @@ public final class TargetClient {
         .orElseGet(() -> ClientTransport.withCustomResolver((host, port) -> lookUp(url)));
   }
 
-  private static ClientTransport tunnel(OutboundProxy.Server server) {
+  private static ClientTransport tunnel(ProxyRules.Server server) {
     return server
         .credentials()
         .map(
@@ -119,7 +120,7 @@ public final class TargetClient {
   }
 
   /** Given the name, the proxy would look it up again, and might get a private address. */
-  private ClientTransport tunnelToCheckedAddress(OutboundProxy.Server server, URI url) {
+  private ClientTransport tunnelToCheckedAddress(ProxyRules.Server server, URI url) {
     return new ClientTransport() {
       @Override
       public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> connectTo(

@@ -3,7 +3,7 @@ package dchat.http.message;
 import dchat.chat.command.ChatSyntax;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.ThreadRef;
-import dchat.service.Subnet;
+import dchat.net.Subnet;
 import java.net.InetAddress;
 import java.text.Normalizer;
 import java.util.List;

@@ -4,9 +4,9 @@ import static dchat.node.config.StartException.BadSettings.named;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueType;
+import dchat.net.Subnet;
 import dchat.node.config.StartException.BadSettings;
 import dchat.raft.cluster.NodeId;
-import dchat.service.Subnet;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;

@@ -3,7 +3,7 @@ package dchat.http.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dchat.service.Subnet;
+import dchat.net.Subnet;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -29,6 +29,7 @@ import dchat.client.demo.Demo;
 import dchat.client.importer.ImportCommand;
 import dchat.client.local.PrivateFile;
 import dchat.client.local.Shell;
+import dchat.net.ProxyRules;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.OutputStreamWriter;
@@ -120,6 +121,7 @@ public final class Main implements Runnable {
   public static void main(String[] args) {
     // Otherwise numbers in URLs and messages would get local digits and separators.
     Locale.setDefault(Locale.US);
+    ProxyRules.allowCredentials();
     // Don't use System.out, because output must be UTF-8 in every locale.
     PrintWriter out = writer(FileDescriptor.out);
     PrintWriter err = writer(FileDescriptor.err);

@@ -9,6 +9,7 @@ import dchat.client.api.transport.Backoff;
 import dchat.client.api.transport.Failures;
 import dchat.client.api.transport.Json;
 import dchat.client.api.transport.LongAnswer;
+import dchat.client.api.transport.Routes;
 import dchat.client.api.transport.StreamBody;
 import java.io.IOException;
 import java.net.URI;
@@ -290,8 +291,7 @@ public final class EventStream implements AutoCloseable {
   private HttpResponse<Opening> request(URI node, String query)
       throws IOException, InterruptedException {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(node.resolve("/v1/events" + query))
-            .header("Accept", "text/event-stream");
+        Routes.request(node.resolve("/v1/events" + query)).header("Accept", "text/event-stream");
     reader.ifPresent(s -> request.header("Authorization", s.authorization()));
     if (lastSeen != NOTHING) {
       request.header("Last-Event-ID", Long.toString(lastSeen));

@@ -31,7 +31,7 @@ public final class ChatIds {
   /** Returns the id of the chat at {@code node}, or empty while the node doesn't know it itself. */
   public Optional<String> ask(URI node) throws IOException, InterruptedException {
     HttpRequest request =
-        HttpRequest.newBuilder(node.resolve("/v1/cluster")).timeout(patience).GET().build();
+        Routes.request(node.resolve("/v1/cluster")).timeout(patience).GET().build();
     return learn(node, http.get().send(request, TextBody.of(request)));
   }
 

@@ -95,8 +95,8 @@ public final class Failures {
         : "answered " + status;
   }
 
-  /** Returns host and port of a node. */
+  /** Returns host and port of a node, and the proxy that leads to it. */
   public static String show(URI node) {
-    return node.getHost() + (node.getPort() < 0 ? "" : ":" + node.getPort());
+    return node.getHost() + (node.getPort() < 0 ? "" : ":" + node.getPort()) + Routes.via(node);
   }
 }

@@ -113,7 +113,7 @@ public final class Request {
   }
 
   public HttpRequest.Builder to(URI node) {
-    HttpRequest.Builder request = HttpRequest.newBuilder(node.resolve(path)).method(method, body);
+    HttpRequest.Builder request = Routes.request(node.resolve(path)).method(method, body);
     headers.forEach(request::header);
     session.ifPresent(s -> request.header("Authorization", s.authorization()));
     return request;

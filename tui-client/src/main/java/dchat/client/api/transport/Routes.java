@@ -2,6 +2,7 @@ package dchat.client.api.transport;
 
 import dchat.client.api.ClientSettings;
 import dchat.client.api.transport.Race.State;
+import dchat.net.ProxyRules;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,6 +15,7 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -40,6 +42,9 @@ public final class Routes extends ProxySelector implements AutoCloseable {
   private static final int MAX_HEADER_LINES = 64;
   private static final Duration BETWEEN_CHOICES = Duration.ofSeconds(1);
 
+  private static final ProxyRules PROXY =
+      new ProxyRules(variable("https_proxy"), variable("no_proxy"));
+
   private final ClientSettings settings;
   private final List<URI> seeds;
   private final Map<URI, InetAddress> chosen = new ConcurrentHashMap<>();
@@ -50,6 +55,21 @@ public final class Routes extends ProxySelector implements AutoCloseable {
   public Routes(ClientSettings settings) {
     this.settings = settings;
     seeds = settings.seeds().stream().map(Addresses::origin).toList();
+  }
+
+  private static String variable(String name) {
+    return System.getenv()
+        .getOrDefault(name, System.getenv().getOrDefault(name.toUpperCase(Locale.ROOT), ""));
+  }
+
+  /** Begins a request, with the credentials for the user's proxy. */
+  public static HttpRequest.Builder request(URI url) {
+    return PROXY.authorize(HttpRequest.newBuilder(url), url);
+  }
+
+  /** Names the user's proxy for an error message, if requests to a node use it. */
+  static String via(URI node) {
+    return PROXY.serverFor(node).map(proxy -> " (via proxy " + proxy + ")").orElse("");
   }
 
   private static List<InetAddress> lookUp(String host) {
@@ -134,8 +154,9 @@ public final class Routes extends ProxySelector implements AutoCloseable {
             .flatMap(Function.identity())
             .distinct()
             .toList();
+    // Probes would bypass the proxy.
     Place best =
-        all.size() == 1
+        all.size() == 1 || PROXY.serverFor(late.node()).isPresent()
             ? late
             : Race.winner(
                 all,
@@ -159,7 +180,8 @@ public final class Routes extends ProxySelector implements AutoCloseable {
   }
 
   private static List<Proxy> usual(URI request) {
-    return Optional.ofNullable(ProxySelector.getDefault())
+    return Optional.ofNullable(
+            PROXY.serverFor(request).isPresent() ? PROXY : ProxySelector.getDefault())
         .map(selector -> selector.select(request))
         .filter(proxies -> !proxies.isEmpty())
         .orElse(List.of(Proxy.NO_PROXY));

@@ -1,4 +1,4 @@
-package dchat.service;
+package dchat.net;
 
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -105,5 +105,13 @@ public final class Subnet {
       }
     }
     return true;
+  }
+
+  /** Returns whether the host of a URL is this machine, without asking DNS. */
+  public static boolean isLoopback(String host) {
+    return host.equalsIgnoreCase("localhost")
+        || address(host.replaceAll("[\\[\\]]", ""))
+            .filter(InetAddress::isLoopbackAddress)
+            .isPresent();
   }
 }
