@@ -152,3 +152,12 @@ test('a page that the browser brings back keeps what is typed afterwards', async
   await page.does(typed('half a sentence'));
   assert.equal(draftOf((await tab(store)).model).text, 'half a sentence');
 });
+
+test('a tab learns of a draft that another one stores while it is reading the store', async () => {
+  const reads = [];
+  const page = await tab({ connect: () => ({ read: () => new Promise((resolve) => reads.push(resolve)), write: async () => true }) }, MEMBER);
+  page.keeper.take([[['drafts', 'c1', 'ann', '#general'], { text: 'late' }]]);
+  for (const resolve of reads) resolve([]);
+  await settled();
+  assert.equal(draftOf(page.model).text, 'late');
+});

@@ -79,6 +79,8 @@ export class Keeper {
     /** What is stored for this person, as JSON. @type {Map<string, string> | null} */
     this.stored = null;
     this.owner = '';
+    /** What other tabs have written while this one was reading the store. @type {Item[]} */
+    this.missed = [];
     /** Writes that the store hasn't confirmed. @type {Set<Item[]>} */
     this.writing = new Set();
     /** Those of them that localStorage has, too. @type {Set<Item[]>} */
@@ -100,13 +102,16 @@ export class Keeper {
     if (carried.length) this.store.write(carried.map((chat) => [['drafts', ...ownerOf(before), chat], undefined]));
     const owner = (this.owner = String(ownerOf(after)));
     this.stored = null;
+    this.missed = [];
     if (!after.cluster) return;
     await this.recover();
-    const found = await Promise.all([this.store.read('line'), this.store.read('reply'), ...PARTS.map((part) => this.store.read(part, ...ownerOf(after)))]);
+    const read = await Promise.all([this.store.read('line'), this.store.read('reply'), ...PARTS.map((part) => this.store.read(part, ...ownerOf(after)))]);
     if (this.owner !== owner) return;
+    const latest = new Map([...read.flat(), ...this.missed.splice(0)].map((item) => [JSON.stringify(item[0]), item]));
+    const found = [...latest.values()].filter(([, value]) => value !== undefined);
     const model = this.model();
-    const items = [...found.flat(), ...earlier(model)].filter((item) => concerns(model, item));
-    this.stored = new Map(found.flat().filter((item) => concerns(model, item)).map(([key, value]) => [String(JSON.stringify(key)), JSON.stringify(value)]));
+    const items = [...found, ...earlier(model)].filter((item) => concerns(model, item));
+    this.stored = new Map(found.filter((item) => concerns(model, item)).map(([key, value]) => [String(JSON.stringify(key)), JSON.stringify(value)]));
     const present = new Set(itemsOf(model).map(([key]) => JSON.stringify(key)));
     this.dispatch({ type: 'kept', kept: withItems(model, items.flatMap((item) => joined(model, item, present)), false) });
     this.save(this.model());
@@ -158,7 +163,7 @@ export class Keeper {
   /** Another tab has written something. A text that is being typed here stays. @param {Item[]} items */
   take(items) {
     const model = this.model();
-    if (!this.stored) return;
+    if (!this.stored) return void this.missed.push(...items);
     const mine = new Map(itemsOf(model).map(([key, value]) => [JSON.stringify(key), JSON.stringify(value)]));
     const news = items.filter((item) => concerns(model, item)).filter(([key]) =>
       isLine(key[0]) || mine.get(JSON.stringify(key)) === this.stored?.get(JSON.stringify(key)));
