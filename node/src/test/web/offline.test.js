@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import './offline/copier.js';
 import { MAX_CHARACTERS, MAX_LINES, MAX_LISTED, MAX_WITH_MESSAGES, bounded } from './offline/copy.js';
 import { offline } from './offline/offline.js';
+import { presented } from './offline/reading.js';
 import { MEMBER, ROOMS, kept, line, sent, shown, snapshot, texts, typed } from './sample.js';
 import { firstModel } from './state/model.js';
 import { openThread } from './state/panes.js';
@@ -101,26 +101,82 @@ async function openedOffline(device) {
 
 test('without a network, the page shows rooms and threads that were never opened', async () => {
   const page = await openedOffline((await visited()).device);
-  assert.deepEqual(texts(page.model), ['line 1', 'line 2']);
+  assert.deepEqual(onScreen(page), ['line 1', 'line 2']);
   await page.tell({ type: 'open', chat: '#ops', thread: 'm3' });
-  assert.deepEqual(texts(page.model, '#ops'), ['line 3']);
-  const { root, lines, problem } = openThread(page.model);
+  assert.deepEqual(onScreen(page, '#ops'), ['line 3']);
+  const { root, lines, problem } = openThread(presented(page.model));
   assert.deepEqual([root.text, lines[0].text, problem], ['line 3', 'line 4', '']);
 });
 
-test('the copy appears if the network hangs, but not before', async () => {
-  const { device } = await visited();
+/** Returns a page that has started from the copy, and then got a snapshot with only these messages. */
+async function returned(device, lines = [], ...before) {
+  device.ticks = [];
   const page = await device.open();
+  await page.tell(...before);
+  await page.receive(snapshot({ ...START[1], cursor: 9, lines }));
+  return page;
+}
+
+const onScreen = (page, key) => texts(presented(page.model), key);
+
+test('the copy appears before the network answers, and stays until the conversation has arrived', async () => {
+  const { device } = await visited();
+  assert.deepEqual(onScreen(await device.open()), ['line 1', 'line 2']);
+  const page = await returned(device, [line(9)]);
+  assert.deepEqual(onScreen(page), ['line 1', 'line 2', 'line 9']);
+  await page.tell({ type: 'page', chat: '#general', place: 'latest', lines: [line(2), line(9)], more: false });
+  assert.deepEqual([onScreen(page), page.model.fallback], [['line 2', 'line 9'], null]);
+});
+
+test('short visits keep all conversations, and take turns in refreshing them', async () => {
+  const { device } = await visited();
+  await returned(device);
+  assert.deepEqual(device.stored(), ['line 1', 'line 2', 'line 3', 'line 4']);
+  device.lines = [line(2), line(3, { room: 'ops' })];
+  for (let visit = 0; visit < 2; visit++) {
+    const page = await returned(device);
+    await device.pass(500);
+    await page.tell({ type: 'cut' });
+  }
+  assert.deepEqual(device.stored(), ['line 2', 'line 3']);
+});
+
+test('messages that no visit has refreshed for two weeks leave the copy', async () => {
+  const { device } = await visited();
+  for (const count of [4, 0]) {
+    device.now += 8 * 24 * HOUR;
+    await returned(device);
+    assert.equal(device.stored().length, count);
+  }
+});
+
+test('a slow conversation falls back to the copy, which follows deletions, and a failed one is requested again', async () => {
+  const { device } = await visited();
+  const page = await returned(device, [line(1), line(2)]);
+  await page.tell({ type: 'open', chat: '#ops' }, { type: 'loading', chat: '#ops' });
+  assert.deepEqual(onScreen(page, '#ops'), []);
+  page.commands = [];
   await device.pass(1000);
-  assert.equal(page.model.copiedAt, 0);
-  await device.pass(5000);
-  assert.deepEqual(texts(page.model), ['line 1', 'line 2']);
+  assert.deepEqual([onScreen(page, '#ops'), page.commands], [['line 3'], []]);
+  await page.tell({ type: 'page-failed', chat: '#ops' });
+  await device.pass(1000, 2);
+  assert.deepEqual(page.commands, ['open']);
+  await page.receive(['message_delete', { index: 10, room: 'ops', message: 'm3' }]);
+  assert.deepEqual(onScreen(page, '#ops'), ['']);
+});
+
+test('the current messages open at the first unread one, unless the reader has scrolled in the copy', async () => {
+  const { device } = await visited();
+  const placed = shown(2, 2, { copied: true, moved: true, atEnd: true });
+  const startAfter = async (...reports) => (await returned(device, [], ...reports)).model.panes.main.start;
+  assert.deepEqual(await startAfter(placed), { index: 2 });
+  assert.deepEqual(await startAfter(placed, shown(1, 1, { copied: true, atEnd: false })), { index: 1, exact: true });
 });
 
 test('the copy marks nothing as read, and what is written there has its conversation’s id', async () => {
   const page = await openedOffline((await visited()).device);
   const started = page.model.panes.main.start;
-  await page.tell(shown(1, 2, { started, atEnd: true }), { type: 'catch-up' }, { type: 'mark-read', chat: '#general' });
+  await page.tell(shown(1, 2, { started, atEnd: true, copied: true }), { type: 'catch-up' }, { type: 'mark-read', chat: '#general' });
   await page.tell({ type: 'mark-all-read' }, typed('here'), sent('here', { who: 'ann' }));
   assert.deepEqual(
     page.commands.filter((name) => /read/.test(name)),
@@ -137,9 +193,9 @@ test('a room that was lost leaves the copy and the screen', async () => {
   const { device } = await visited();
   const page = await openedOffline(device);
   await page.tell({ type: 'open', chat: '#ops' });
-  await page.receive(snapshot({ rooms: ROOMS.slice(0, 1), lines: [line(2)] }));
-  assert.deepEqual(device.stored(), ['line 2']);
-  assert.deepEqual([page.model.copiedAt, texts(page.model, '#ops')], [0, []]);
+  await page.receive(snapshot({ rooms: ROOMS.slice(0, 1) }));
+  assert.deepEqual(device.stored(), ['line 1', 'line 2']);
+  assert.deepEqual([page.model.fallback, onScreen(page, '#ops')], [null, []]);
 });
 
 test('erased messages, which no event reports, leave after a long interruption and after some hours', async () => {
@@ -229,9 +285,9 @@ test('signing out without a network clears the screen', async () => {
 test('a tab that has slept doesn’t bring back a deleted message', async () => {
   const { device, page } = await visited();
   device.now += HOUR;
-  await (await device.open()).receive(snapshot({ lines: [line(2)] }));
+  await (await device.open()).receive(snapshot({ lines: [line(1)] }));
   await page.tell({ type: 'cut' });
-  assert.deepEqual(device.stored(), ['line 2']);
+  assert.deepEqual(device.stored(), ['line 1']);
 });
 
 test('a copy that a full disk can’t update is deleted', async () => {

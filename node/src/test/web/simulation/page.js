@@ -9,6 +9,7 @@ import { Reach } from '../api/reach.js';
 import { Outbox } from '../composer/outbox.js';
 import { Markers } from '../messages/markers.js';
 import { offline } from '../offline/offline.js';
+import { presented } from '../offline/reading.js';
 import { requests } from '../page/requests.js';
 import { counts } from '../reading/counts.js';
 import { effects } from '../state/effects.js';
@@ -110,7 +111,7 @@ export class Page {
 
   /** Returns the conversation and the open thread, each with its pane, its screen and a way to send it messages. */
   views() {
-    const { model } = this;
+    const model = presented(this.model);
     const main = model.panes[MAIN];
     const thread = openThread(model);
     const views = [{ chat: chatOf(model, main.chat), pane: main }, ...(thread ? [viewOf(model, thread)] : [])];
@@ -161,13 +162,15 @@ export class Page {
     const row = Math.max(0, Math.min(wanted, chat.lines.length - ROWS));
     screen.lines = chat.lines.slice(row, row + ROWS);
     screen.top = screen.lines[0]?.index ?? 0;
-    if (this.isVisible) screen.lines.forEach(this.onShown);
+    // The offline copy may show a text that was edited since, so it excuses nothing.
+    if (this.isVisible && !chat.copied) screen.lines.forEach(this.onShown);
     const shown = { from: screen.top, to: screen.lines.at(-1)?.index ?? 0 };
-    tell({ type: 'scrolled', shown, ...(chat.live && { atEnd: row + ROWS >= chat.lines.length }), ...more });
+    tell({ type: 'scrolled', shown, copied: chat.copied, ...(chat.live && { atEnd: row + ROWS >= chat.lines.length }), ...more });
   }
 
   fill(view) {
     const { chat, screen, tell } = view;
+    if (chat.copied) return;
     screen.filled = true;
     if (topRow(view) + ROWS + 2 > chat.lines.length && !chat.live) tell({ type: 'more', newer: true });
     else if (topRow(view) < 2 && chat.older) tell({ type: 'more' });

@@ -45,7 +45,7 @@ export function act(page, dice, referee) {
 
   function switchWindows() {
     page.isVisible = !page.isVisible;
-    if (page.isVisible) for (const one of page.views()) one.screen.lines?.forEach(page.onShown);
+    if (page.isVisible) for (const one of page.views()) if (!one.chat.copied) one.screen.lines?.forEach(page.onShown);
     page.dispatch({ type: 'visible', visible: page.isVisible });
   }
 

@@ -118,6 +118,7 @@ export class Referee {
       this.checkPart(model, `thread ${thread.id}`, thread, root.replies, thread);
       assert.deepEqual(looks(model, thread.root), looks(null, this.node.line(root)), `stale message: root ${root.id}`);
     }
+    assert.equal(model.fallback, null, 'stuck: in the offline copy');
     const waiting = model.outbox.filter(({ state }) => state !== 'rejected');
     assert.deepEqual(waiting, [], 'stuck: the outbox');
   }
@@ -159,11 +160,21 @@ export class Referee {
     }
   }
 
-  /** A page that was opened without a network shows the copy. */
-  checkOffline(model, copy) {
+  /** A conversation that stays in the copy never loses all of its messages. */
+  checkKept(before, after) {
+    for (const { key, conversationId, lines } of after.chats.filter((chat) => chat.conversationId !== undefined)) {
+      const old = before?.chats.find((chat) => chat.conversationId === conversationId);
+      assert.ok(lines.length || !old?.lines.length, `emptied copy: ${key}`);
+    }
+  }
+
+  checkStart(model, copy) {
     const keys = copy?.chats.map(({ key }) => key) ?? [];
     assert.ok(!copy || model.copiedAt === copy.at, 'copy not shown');
     assert.deepEqual(Object.keys(model.chats), keys, 'copy not shown: its conversations');
+    const { chat } = model.panes[MAIN];
+    const stored = copy?.chats.find(({ key }) => key === chat)?.lines.filter((line) => !line.thread || line.alsoInRoom);
+    assert.deepEqual(model.chats[chat]?.lines, stored, 'copy not shown: its messages');
   }
 
   checkBadges(model, fresh) {

@@ -6,6 +6,7 @@
  */
 
 import { COPY } from '../offline/copier.js';
+import { presented } from '../offline/reading.js';
 import { firstModel } from '../state/model.js';
 import { MAIN } from '../state/panes.js';
 import { update } from '../state/update.js';
@@ -28,8 +29,7 @@ async function simulate(seed, trace) {
   network.onChange = (request) => referee.beforeChange(request);
   console.error = (error) => referee.problems.push(error);
   let page;
-  // The offline copy may show a text that was edited since, so it excuses nothing.
-  const onShown = ({ index }) => page.model.copiedAt || referee.shown.add(index);
+  const onShown = ({ index }) => referee.shown.add(index);
 
   function onUpdate(message, commands) {
     trace(message, commands);
@@ -41,17 +41,18 @@ async function simulate(seed, trace) {
     page = new Page({ profile, current, origin: dice.pick(URLS), onShown, trace: onUpdate });
   }
 
-  function reload() {
+  /** The page has to show what it has stored before a node answers. */
+  async function reload() {
     page.close();
-    load(page.profile, page.model.panes[MAIN].chat);
+    const copy = storedCopy();
+    await step(() => load(page.profile, page.model.panes[MAIN].chat));
+    referee.check(() => referee.checkStart(presented(page.model), copy));
   }
 
-  /** The page has to show what it has stored, and the reader goes on with that. */
   async function reloadOffline() {
     network.offline = true;
-    reload();
+    await reload();
     for (let round = 0; round < 3; round++) await step(() => network.pass(500));
-    referee.check(() => referee.checkOffline(page.model, storedCopy()));
     for (let left = dice.below(12); left > 0; left--) await step(dice.pick([change, use]));
     network.offline = dice.chance(0.2);
   }
@@ -65,9 +66,11 @@ async function simulate(seed, trace) {
   }
 
   async function step(action) {
+    const before = storedCopy();
     await action();
     await settle();
     page.paint();
+    if (before !== storedCopy()) referee.check(() => referee.checkKept(before, storedCopy()));
   }
 
   /** Delivers everything until even the slowest timer has run. */
@@ -96,7 +99,7 @@ async function simulate(seed, trace) {
     [5, () => network.replicate(network.follower.index + dice.below(20))],
     [1, () => network.breakStreams()],
     [1, () => (network.offline = !network.offline && dice.chance(0.5)) && network.breakStreams()],
-    [0.3, reload],
+    [1, reload],
     [0.3, reloadOffline],
     [seed % 3 ? 0 : 2, () => change(randomReminder)],
   ];

@@ -12,6 +12,7 @@ import { Markers } from './messages/markers.js';
 import { calls, firstModel, isModerator, threadsCalling, whoOf } from './state/model.js';
 import { Nodes } from './api/nodes.js';
 import { isSeen } from './notifications/notify.js';
+import { presented } from './offline/reading.js';
 import { offline } from './offline/offline.js';
 import { Outbox, newId } from './composer/outbox.js';
 import { pushes } from './notifications/push.js';
@@ -27,7 +28,7 @@ import { roomActions } from './rooms/room-actions.js';
 import { App } from './page/view.js';
 import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
 import { GENERAL, keyIn } from './state/conversation.js';
-import { MAIN, inputId, linesIn, openThread, threadOf, threadPane } from './state/panes.js';
+import { MAIN, inputId, linesIn, openThread, startAt, threadOf, threadPane, withPane } from './state/panes.js';
 import { hashOf, routeOf } from './page/route.js';
 import { acceptFiles } from './composer/composer.js';
 import { api } from './api/calls.js';
@@ -59,6 +60,7 @@ let model = firstModel({
 
 const narrow = matchMedia('(max-width: 700px)');
 model = { ...model, narrow: narrow.matches, linked: route.linked, admin: route.admin ?? null };
+if (route.line) model = withPane(model, MAIN, { ...startAt(route.line.index), jump: { id: route.line.id } });
 if (route.thread) [model] = update(model, { type: 'thread', thread: route.thread });
 narrow.addEventListener('change', () => actions.set({ narrow: narrow.matches }));
 
@@ -135,7 +137,7 @@ function actionsIn(pane, handlers) {
     archived: () => Boolean(model.chats[here()]?.archived),
     about: (what, line) => tell({ type: 'about', about: { act: what, line } }),
     toQuoted(line) {
-      const quoted = linesIn(model, here()).find((other) => other.id === line.replyTo);
+      const quoted = linesIn(presented(model), here()).find((other) => other.id === line.replyTo);
       if (thread && line.replyTo === thread) tell({ type: 'first' });
       else if (quoted?.thread && (thread || !quoted.alsoInRoom)) actions.openThread(quoted.thread, quoted);
       else if (quoted) tell({ type: 'open', pane: host, chat: here(), line: { id: quoted.id, index: quoted.index } });
@@ -262,11 +264,6 @@ function dispatch(message, handlers) {
     else paintSoon();
   }
   commands.forEach(run);
-  if (model.started && route.line) {
-    const { chat, line } = route;
-    route.line = null;
-    dispatch({ type: 'open', chat, line });
-  }
 }
 
 /** Whether typing goes to another place now, or means something else. @param {typeof model} before @param {typeof model} after */
@@ -288,7 +285,7 @@ function paintSoon() {
 }
 
 function paint() {
-  const draw = () => render(h(App, { model, actions }), /** @type {HTMLElement} */ (document.getElementById('app')));
+  const draw = () => render(h(App, { model: presented(model), actions }), /** @type {HTMLElement} */ (document.getElementById('app')));
   const drawn = model;
   draw();
   // What has just got on the screen is read, and must not flash as unread.

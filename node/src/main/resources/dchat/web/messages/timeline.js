@@ -208,12 +208,13 @@ export class Timeline extends Component {
     this.anchor = anchorIn(this.list, rows, [pane.thread?.id, pane.jump?.id], this.anchor);
     this.heights = `${this.list.scrollHeight} ${this.list.clientHeight}`;
     const shown = { from: chat.lines[first]?.index ?? chat.lines.at(-1)?.index ?? 0, to: chat.lines[next - 1]?.index ?? 0 };
-    actions.dispatch({ type: 'scrolled', shown, ...(chat.live && { atEnd: this.below() < 30 }), ...more });
+    actions.dispatch({ type: 'scrolled', shown, copied: chat.copied, ...(chat.live && { atEnd: this.below() < 30 }), ...more });
   }
 
   /** Loads more messages before the reader gets to the edge of the loaded ones. */
   fill() {
     const { chat, actions } = this.props;
+    if (chat.copied) return;
     this.filled = true;
     if (this.below() < NEAR && !chat.live) actions.dispatch({ type: 'more', newer: true });
     else if (this.list.scrollTop < NEAR && chat.older) actions.dispatch({ type: 'more' });

@@ -1,22 +1,21 @@
 // @ts-check
 /**
- * Keeps the offline copy up to date, and shows it if the page opens while no node answers. A snapshot replaces the whole
- * copy, so nothing outlasts a visit that a node hasn't stated again.
+ * Keeps the offline copy up to date. Visits on a phone are short, so a conversation's messages stay until they have been
+ * read again.
  *
  * @typedef {import('../page/requests.js').World} World
  * @typedef {Pick<typeof import('../storage/store.js'), 'read' | 'put'>} Store
- * @import { Copy, Part } from './copy.js'
- * @import { Chat, Line, Model } from '../state/model.js'
- * @import { Handlers, Message } from '../state/update.js'
+ * @import { Part } from './copy.js'
+ * @import { Chat, Model } from '../state/model.js'
+ * @import { Message } from '../state/update.js'
  */
 
 import { api } from '../api/calls.js';
-import { roomKey } from '../state/conversation.js';
 import { isInRoom } from '../state/lines.js';
 import { inLines, pageReader } from '../state/pages.js';
 import { recall } from '../storage/storage.js';
-import { MAX_LINES, advanced, bounded, copied, copyOf, ownerOf } from './copy.js';
-import { updateOffline, withCopy } from './reading.js';
+import { MAX_AGE, MAX_LINES, advanced, bounded, carried, copied, copyOf, ownerOf, partsOf } from './copy.js';
+import { withCopy } from './reading.js';
 
 export const COPY = ['copy'];
 
@@ -27,9 +26,6 @@ const SAVE_EVERY = 2000;
 /** After a read that has failed or was a repetition. When an outage ends, all browsers make those at once. */
 const REST = 5000;
 
-/** A bad network doesn't fail, it hangs. */
-const PATIENCE = 5000;
-
 /** A tab that has received nothing for so long would replace the newer copy of another one. */
 const ASLEEP = 30_000;
 
@@ -39,13 +35,11 @@ const READ_AGAIN = 6 * 3_600_000;
 /** After so long without events, everything is read again, too. A failover or a restart is shorter. */
 const LONG_ABSENCE = 10 * 60_000;
 
-/** By default, a session that wasn't used for so long has expired. */
-const MAX_AGE = 14 * 86_400_000;
-
 export class Copier {
   /** By the keys of conversations. @type {Map<string, Part>} */ parts = new Map();
-  /** The session to which they belong. @type {string | undefined} */ token;
-  /** What the page shows, or would. @type {Copy | null} */ found = null;
+  /** The session to which they belong. @type {string | undefined | null} */ token = null;
+  /** Settles when the stored copy has been read. */ restored = Promise.resolve();
+  hasSnapshot = false;
   /** What is stored, without its time. */ saved = '';
   savedAt = 0;
   heardAt = 0;
@@ -60,37 +54,41 @@ export class Copier {
     this.world = world;
     this.store = store;
     this.readPage = pageReader(world);
-    this.began = Date.now();
-    this.find();
     setInterval(() => this.tick(), PACE);
     addEventListener('pagehide', () => this.save(true));
     addEventListener('visibilitychange', () => document.hidden && this.save(true));
   }
 
-  async find() {
+  /** Starts over for another session. @param {string} [token] */
+  enter(token) {
+    if (this.token || !token) this.store.put(COPY, undefined);
+    else this.restored = this.restore();
+    Object.assign(this, { token, parts: new Map(), hasSnapshot: false });
+  }
+
+  async restore() {
     const [[, copy] = []] = await this.store.read(...COPY);
-    if (copy?.owner === ownerOf(this.world.model()) && Date.now() - copy.at < MAX_AGE) this.found = copy;
-    else if (copy && !this.token) this.store.put(COPY, undefined);
-    this.show();
+    const model = this.world.model();
+    if (copy?.owner === ownerOf(model) && Date.now() - copy.at < MAX_AGE) {
+      this.parts = partsOf(copy);
+      if (!model.started) this.world.dispatch({ type: 'copy' }, { copy: (before) => withCopy(before, copy) });
+    } else if (copy) this.store.put(COPY, undefined);
   }
 
-  show() {
-    const { found, world } = this;
-    const model = world.model();
-    if (!found || model.copiedAt) return;
-    if (model.started || found.owner !== ownerOf(model)) this.found = null;
-    else if (model.link.phase === 'offline' || Date.now() - this.began > PATIENCE) {
-      world.dispatch({ type: 'copy' }, { copy: (before) => withCopy(before, found) });
-    }
+  /** Returns the stored messages of a conversation, which may have been renamed. @param {Model} model @param {Chat} [chat] */
+  partOf(model, chat) {
+    if (!chat || chat.gone) return null;
+    const isSame = (/** @type {Part} */ { conversationId = -1 }) => conversationId === chat.conversationId;
+    const own = this.parts.get(chat.key);
+    const part = advanced(model, chat, own && isSame(own) ? own : ([...this.parts.values()].find(isSame) ?? own));
+    if (part) this.parts.set(chat.key, part);
+    return part;
   }
 
-  /** @param {Model} model @param {Message} message @param {Handlers} [own] */
-  update(model, message, own) {
-    return updateOffline(/** @type {Copy} */ (this.found), model, message, own);
-  }
-
-  /** @param {Message} message @param {string} [token] the session in which it was dispatched */
-  follow({ type, events = [], change }, token) {
+  /** @param {Message} message */
+  follow({ type, events = [], change }) {
+    const token = this.world.model().me?.token;
+    if (token !== this.token) this.enter(token);
     this.isChanged ||= events.some(isLogged) || type === 'unread' || type === 'rooms' || Boolean(change?.data);
     if (type === 'events') {
       if (Date.now() - this.heardAt > LONG_ABSENCE) this.backAt = Date.now();
@@ -101,44 +99,46 @@ export class Copier {
       this.cutAt = Date.now();
     }
     const snapshot = events.findLast((/** @type {{type: string}} */ event) => event.type === 'snapshot');
-    if (snapshot) this.begin(snapshot.data, token);
-    this.show();
+    if (!snapshot) return;
+    this.hasSnapshot = false;
+    this.restored.then(() => token && token === this.token && this.begin(snapshot.data));
   }
 
-  /** @param {{cursor: number, rooms: any[], lines: Line[]}} snapshot @param {string} [token] */
-  begin({ cursor, rooms, lines }, token) {
-    this.token = token;
+  /** @param {Parameters<typeof carried>[2]} snapshot */
+  begin(snapshot) {
+    const model = this.world.model();
+    const partFor = (/** @type {Chat} */ chat) => carried(chat, this.partOf(model, chat), snapshot, Date.now());
+    this.parts = new Map(copied(model).map((chat) => [chat.key, partFor(chat)]));
+    this.hasSnapshot = true;
     this.backAt = 0;
-    this.parts = new Map();
-    for (const { name, conversationId } of rooms) {
-      const own = bounded(inLines(lines.filter(({ room }) => room === name)));
-      this.parts.set(roomKey(name), { lines: own, conversationId, since: cursor, readAt: 0 });
-    }
     this.save(true);
   }
 
   /** Returns the state if the parts belong to it. */
   current() {
     const model = this.world.model();
-    return model.started && model.cursor && this.token && this.token === model.me?.token ? model : null;
+    return model.started && model.cursor && this.hasSnapshot && this.token === model.me?.token ? model : null;
   }
 
   tick() {
-    this.show();
     const model = this.current();
-    if (!model) return this.parts.clear();
+    if (!model) return;
     const now = Date.now();
     if (this.isChanged && Math.abs(now - this.savedAt) >= SAVE_EVERY) this.save();
     if (this.isReading || Math.abs(now - this.restsSince) < REST) return;
     if (model.link.phase === 'offline' || model.link.phase === 'electing') return;
+    const isCurrent = (/** @type {Chat} */ { key }) => this.parts.get(key)?.isStale === false;
     const readAt = (/** @type {Chat} */ { key }) => this.parts.get(key)?.readAt ?? 0;
-    const [oldest] = copied(model).sort((a, b) => readAt(a) - readAt(b));
-    if (!oldest || readAt(oldest) > Math.max(this.backAt, now - READ_AGAIN)) return;
+    const isBehind = (/** @type {Chat} */ chat) => chat.lastIndex > (this.parts.get(chat.key)?.lines.at(-1)?.index ?? 0);
+    const [next] = copied(model)
+      .filter((chat) => !isCurrent(chat) || readAt(chat) <= Math.max(this.backAt, now - READ_AGAIN))
+      .sort((a, b) => Number(isBehind(b)) - Number(isBehind(a)) || readAt(a) - readAt(b));
+    if (!next) return;
     this.isReading = true;
-    const isRepeated = readAt(oldest) > 0;
-    this.read(oldest).finally(() => {
+    const isRepeated = isCurrent(next);
+    this.read(next).finally(() => {
       this.isReading = false;
-      if (isRepeated || !readAt(oldest)) this.restsSince = Date.now();
+      if (isRepeated || !isCurrent(next)) this.restsSince = Date.now();
     });
   }
 
@@ -151,14 +151,14 @@ export class Copier {
     const isCrowded = all?.ok && all.data.more && all.data.messages.filter(isInRoom).length < MAX_LINES / 2;
     const inRoom = isCrowded ? await page({ threads: 'collapsed', before: all.data.messages[0].index }) : all;
     if (!all || !inRoom) return;
-    const since = all.since;
+    const fresh = { since: all.since, readAt, at: readAt, isStale: false };
     if (inRoom.ok) {
       const lines = bounded(inLines([...inRoom.data.messages, ...all.data.messages]));
       // A name may pass to another room between the two reads.
       const isOne = all.data.conversationId === inRoom.data.conversationId;
-      if (isOne) parts.set(key, { lines, conversationId: all.data.conversationId, since, readAt });
+      if (isOne) parts.set(key, { lines, conversationId: all.data.conversationId, ...fresh });
     } else if (!inRoom.passing) {
-      parts.set(key, { lines: [], conversationId, since, readAt, isRefused: true });
+      parts.set(key, { lines: [], conversationId, ...fresh, isRefused: true });
     }
     this.isChanged = true;
   }
@@ -169,11 +169,11 @@ export class Copier {
     if (!model || Date.now() - this.heardAt > ASLEEP) return;
     // Another tab may have signed out a moment ago.
     if (recall('me', null)?.token !== this.token) return;
-    const kept = copied(model).map((chat) => ({ chat, part: advanced(model, chat, this.parts.get(chat.key)) }));
+    const kept = copied(model).map((chat) => ({ chat, part: this.partOf(model, chat) }));
     this.parts.clear();
-    for (const { chat, part } of kept) if (part) this.parts.set(chat.key, part);
+    for (const { chat, part } of kept) if (part) this.parts.set(chat.key, part.isStale ? part : { ...part, at: this.heardAt });
     const copy = copyOf(model, this.parts, this.heardAt);
-    const text = JSON.stringify([copy.chats, copy.rest]);
+    const text = JSON.stringify([copy.chats, copy.rest, kept.map(({ part }) => part?.readAt)]);
     this.isChanged = false;
     this.savedAt = Date.now();
     if (text === this.saved && !always) return;

@@ -6,13 +6,16 @@
  * @prop {Line[]} lines
  * @prop {number} [conversationId]
  * @prop {number} since            the position in the stream up to which events were applied
- * @prop {number} readAt           when a node stated it, or 0 if it has to be read
+ * @prop {number} readAt           when it was last read from a node, or 0
+ * @prop {number} at               when it was up to date
+ * @prop {boolean} isStale         it has missed events, and has to be read again
  * @prop {boolean} [isRefused]     a node has denied that there is such a conversation
  *
  * @typedef {object} Copy
  * @prop {string} owner            see ownerOf
  * @prop {number} at               when it was up to date
  * @prop {Chat[]} chats            their lines include replies
+ * @prop {Record<string, Pick<Part, 'at' | 'readAt'>>} [times]   of the parts, since 0.6.0
  * @prop {Pick<Model, 'data' | 'membersOnly' | 'personal' | 'unreadThreads' | 'threadActivity'>} rest
  *
  * @import { Chat, Line, Model } from '../state/model.js'
@@ -21,11 +24,15 @@
 import { PEOPLE, guestsWrite } from '../accounts/directory.js';
 import { isInRoom, replayed } from '../state/lines.js';
 import { conversations, isOther, numberOf } from '../state/model.js';
+import { inLines } from '../state/pages.js';
 import { isOpen } from '../state/panes.js';
 import { isFollowing, summaryOf } from '../threads/threads.js';
 
 /** Changes when an earlier release's copy can't be shown any more. */
 const FORMAT = 1;
+
+/** By default, a session that wasn't used for so long has expired. */
+export const MAX_AGE = 14 * 86_400_000;
 
 export const MAX_LISTED = 500;
 export const MAX_WITH_MESSAGES = 50;
@@ -71,13 +78,33 @@ export function bounded(lines) {
   return all.filter((line) => kept.has(line));
 }
 
-/** Applies the events since. Returns null if the part has to be read again. @param {Model} model @param {Chat} chat @param {Part} [part] @returns {Part | null} */
+/** Applies the events since. Returns null for another conversation's part. @param {Model} model @param {Chat} chat @param {Part} [part] @returns {Part | null} */
 export function advanced(model, chat, part) {
   if (!part || isOther(chat, part)) return null;
   if (part.since >= model.cursor) return part;
   const lines = replayed(model, chat.key, { ...part, place: 'latest', more: false }, () => true);
-  return lines && { ...part, lines: lines === part.lines ? lines : bounded(lines), since: model.cursor };
+  if (!lines) return { ...part, since: model.cursor, isStale: true };
+  return { ...part, lines: lines === part.lines ? lines : bounded(lines), since: model.cursor };
 }
+
+/**
+ * Puts a snapshot's few messages after the stored ones.
+ *
+ * @param {Chat} chat @param {Part | null} old @param {{cursor: number, rooms: any[], lines: Line[]}} snapshot @param {number} now @returns {Part}
+ */
+export function carried({ kind, name, conversationId }, old, { cursor, rooms, lines }, now) {
+  // Later events may have passed the name to another room.
+  const isListed = kind === 'room' && rooms.some((room) => room.name === name && room.conversationId === conversationId);
+  const own = inLines(lines.filter(({ room }) => isListed && room === name));
+  const first = own[0]?.index ?? cursor + 1;
+  const earlier = old && now - old.at < MAX_AGE ? old.lines.filter(({ index }) => index < first) : [];
+  const times = { at: old && earlier.length ? old.at : now, readAt: old?.readAt ?? 0 };
+  return { lines: bounded([...earlier, ...own]), conversationId, since: cursor, isStale: true, ...times };
+}
+
+/** @param {Copy} copy @returns {Map<string, Part>} */
+export const partsOf = ({ chats, at, times }) =>
+  new Map(chats.map(({ key, lines, conversationId }) => [key, { lines, conversationId, since: 0, isStale: true, at, readAt: 0, ...times?.[key] }]));
 
 /** @param {Model} model @param {Line} line @returns {Line} */
 function withLatestSummary(model, line) {
@@ -107,5 +134,6 @@ export function copyOf(model, parts, at) {
   // This tells webhooks from guests.
   const membersOnly = !guestsWrite(model);
   const { personal, unreadThreads, threadActivity } = model;
-  return { owner: ownerOf(model), at, chats, rest: { data, membersOnly, personal, unreadThreads, threadActivity } };
+  const times = Object.fromEntries([...parts].map(([key, part]) => [key, { at: part.at, readAt: part.readAt }]));
+  return { owner: ownerOf(model), at, times, chats, rest: { data, membersOnly, personal, unreadThreads, threadActivity } };
 }

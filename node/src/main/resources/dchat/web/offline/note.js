@@ -3,14 +3,13 @@
 
 import { dayIn, timeOf } from '../messages/text.js';
 import { h } from '../preact.js';
-import { chatOf } from '../state/model.js';
-import { MAIN } from '../state/panes.js';
 
 /** @param {{model: import('../state/model.js').Model}} props */
 export function OfflineNote({ model }) {
-  const { copiedAt, now, outbox } = model;
-  const shown = chatOf(model, model.panes[MAIN].chat).lines.length
-    ? `You see messages as of ${dayIn(copiedAt, now)}, ${timeOf(copiedAt)}.`
+  const { fallback, link, now, outbox } = model;
+  if (link.phase !== 'offline') return h('p', { class: 'updating copy' }, h('span', null, 'Updating …'));
+  const shown = fallback?.lines.length
+    ? `You see messages as of ${dayIn(fallback.at, now)}, ${timeOf(fallback.at)}.`
     : 'This device has no messages of this conversation.';
   const sending = outbox.some(({ stored }) => stored === false)
     ? 'Keep this page open to send your messages.'

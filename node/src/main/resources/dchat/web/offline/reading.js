@@ -1,68 +1,92 @@
 // @ts-check
 /**
- * The page while it shows the offline copy. It hasn't `started`, so the first snapshot replaces everything. Pure.
+ * Shows the offline copy in place of messages that haven't arrived. Only views get its messages: it may lack edits and
+ * have gaps, so neither counts nor read markers may depend on it. Pure.
  *
  * @import { Copy } from './copy.js'
- * @import { Model } from '../state/model.js'
+ * @import { Line, Model } from '../state/model.js'
  * @import { Handlers, Message, Result } from '../state/update.js'
  */
 
-import { withStart } from '../reading/screen.js';
+import { missingStart, withStart } from '../reading/screen.js';
 import { followRenames } from '../rooms/renaming.js';
 import { isInRoom } from '../state/lines.js';
-import { withoutLines } from '../state/model.js';
-import { MAIN, openThread, withThread } from '../state/panes.js';
+import { chatOf, isShort, withChat, withoutLines } from '../state/model.js';
+import { MAIN, openThread, startAt, threadOf, withPane, withThread } from '../state/panes.js';
 import { update } from '../state/update.js';
 
-/** The copy lacks later messages and edits, and may have gaps, so no marker can be based on it. */
-const NEEDS_NODE = /^(load|replies|find-room|find-quoted|unread|read-items|mark-.*)$/;
+const NEEDS_SNAPSHOT = /^(load|replies|find-room|find-quoted|unread)$/;
 
-/** These mark as read by the way. */
-const READS = /^(scrolled|visible|catch-up|send)$/;
-
-/** @param {Model} model @param {Copy} copy @returns {Model} */
+/** Lists the stored conversations until the first snapshot replaces them. @param {Model} model @param {Copy} copy @returns {Model} */
 export function withCopy(model, copy) {
-  const shown = { older: true, live: true, loading: false, saving: 0, newAfter: null };
-  const chats = copy.chats.map((chat) => [chat.key, { ...chat, ...shown, lines: chat.lines.filter(isInRoom) }]);
-  const next = followRenames({
-    ...model,
-    ...copy.rest,
-    data: { ...model.data, ...copy.rest.data },
-    chats: Object.fromEntries(chats),
-    copiedAt: copy.at,
-    problem: '',
-  });
-  return withReplies(withStart(next, MAIN), copy);
+  const idle = { loading: false, saving: 0, newAfter: null };
+  const chats = Object.fromEntries(copy.chats.map((chat) => [chat.key, { ...withoutLines(chat), ...idle }]));
+  const data = { ...copy.rest.data, ...model.data };
+  const next = followRenames({ ...model, ...copy.rest, data, chats, copiedAt: copy.at, problem: '' });
+  return next.panes[MAIN].start ? next : withStart(next, MAIN);
 }
 
-/** Fills a thread that was just opened. @param {Model} model @param {Copy} copy */
-function withReplies(model, copy) {
-  const thread = openThread(model);
-  if (!thread || thread.root || thread.problem) return model;
-  const all = copy.chats.find(({ key }) => key === model.panes[MAIN].chat)?.lines ?? [];
-  const root = all.find(({ id }) => id === thread.id);
-  const lines = all.filter((line) => line.thread === thread.id);
-  const older = !root || lines.filter(({ deleted }) => !deleted).length < (root.replies ?? 0);
-  const problem = older ? `This device has ${lines.length ? 'only the latest' : 'no'} replies of this thread.` : '';
+/** Whether the open conversation is waiting for its first screen. @param {Model} model @param {Line[]} stored */
+export function lacksMessages(model, stored) {
+  const chat = chatOf(model, model.panes[MAIN].chat);
+  const first = chat.lines[0]?.index ?? Infinity;
+  const hasMore = isShort(chat) && stored.some((line) => line.index < first && isInRoom(line));
+  return hasMore || Boolean(missingStart(model, chat.key));
+}
+
+/** @param {Model} model */
+export const lacksReplies = (model, thread = openThread(model)) => Boolean(thread && !thread.root && !thread.gone);
+
+/** Returns the model for views. @param {Model} model @returns {Model} */
+export function presented(model) {
+  if (!model.fallback) return model;
+  const { lines } = model.fallback;
+  const next = lacksMessages(model, lines) ? withMessages(model, lines) : model;
+  return lacksReplies(model) ? withReplies(next, lines) : next;
+}
+
+/** @param {Model} model @param {Line[]} stored */
+function withMessages(model, stored) {
+  const { chat: key, jump, start, inCopy } = model.panes[MAIN];
+  const chat = chatOf(model, key);
+  const current = chat.live ? chat.lines : [];
+  const lines = [...stored.filter((line) => isInRoom(line) && line.index < (current[0]?.index ?? Infinity)), ...current];
+  const target = lines.some(({ id }) => id === jump?.id) ? jump : null;
+  const position = start && start === inCopy?.start ? { start: null, atEnd: inCopy.atEnd } : { atEnd: !start && !target };
+  const next = withChat(model, key, { lines, older: true, live: true, loading: false, copied: true });
+  return withPane(next, MAIN, { ...position, jump: target });
+}
+
+/** @param {Model} model @param {Line[]} stored */
+function withReplies(model, stored) {
+  const thread = openThread(model)?.id;
+  const root = stored.find(({ id }) => id === thread) ?? null;
+  const lines = stored.filter((line) => line.thread === thread);
+  const isWhole = root && lines.filter(({ deleted }) => !deleted).length >= (root.replies ?? 0);
+  const lack = `This device has ${lines.length ? 'only the latest' : 'no'} replies of this thread.`;
+  const problem = !isWhole && model.link.phase === 'offline' ? lack : '';
   const marker = lines.at(-1)?.index ?? root?.index ?? 0;
-  return withThread(model, { root: root ?? null, lines, older: !root, marker, problem, loading: false });
+  return withThread(model, { root, lines, older: !root, marker, problem, loading: false, copied: true });
 }
 
-/** Replaces `update`. @param {Copy} copy @param {Model} model @param {Message} message @param {Handlers} [own] @returns {Result} */
-export function updateOffline(copy, model, message, own) {
-  if (message.events?.some((/** @type {{type: string}} */ { type }) => type === 'snapshot')) {
-    // An open room would otherwise keep its messages although the reader has lost it.
-    const chats = Object.fromEntries(Object.values(model.chats).map((chat) => [chat.key, withoutLines(chat)]));
-    const panes = Object.fromEntries(Object.values(model.panes).map((pane) => [pane.id, { ...pane, noted: null }]));
-    return update({ ...model, chats, panes, copiedAt: 0, notice: '' }, message, own);
+/** If the reader scrolls in the copy, the current messages open at that place. @param {Model} model @param {Message} report */
+function scrolledInCopy(model, { pane, shown: { from: top }, atEnd, moved, started }) {
+  if (threadOf(pane ?? MAIN)) return atEnd === openThread(model)?.atEnd ? model : withThread(model, { atEnd });
+  const { inCopy } = model.panes[MAIN];
+  if (!started && top === inCopy?.top && atEnd === inCopy?.atEnd) return model;
+  if (moved || !inCopy) return withPane(model, MAIN, { inCopy: { top, atEnd, start: started ?? inCopy?.start } });
+  const position = atEnd ? { atEnd, start: null } : startAt(top);
+  return withPane(model, MAIN, { ...position, jump: null, inCopy: { top, atEnd, start: position.start } });
+}
+
+/** Wraps `update`. @param {Model} model @param {Message} message @param {Handlers} [own] @returns {Result} */
+export function updateWithCopy(model, message, own) {
+  if (message.copied) return [model.fallback ? scrolledInCopy(model, message) : model, []];
+  if (model.copiedAt && /^(mark-|follow$)/.test(message.type)) {
+    return [{ ...model, notice: 'You can do that once the chat is connected.' }, []];
   }
-  if (message.type.startsWith('mark-')) return [{ ...model, notice: 'You can do that when you are online again.' }, []];
   const [next, commands] = update(model, message, own);
-  if (!next.copiedAt || next === model) return [next, commands.filter(isPossible)];
-  const { chats, marks, threads, unreadThreads } = model;
-  const unread = READS.test(message.type) ? { ...next, chats, marks, threads, unreadThreads } : next;
-  return [withReplies(unread, copy), commands.filter(isPossible)];
+  if (!next.copiedAt) return [next, commands];
+  const around = commands.find((command) => command.do === 'load')?.around;
+  return [around ? withPane(next, MAIN, startAt(around)) : next, commands.filter((one) => !NEEDS_SNAPSHOT.test(one.do))];
 }
-
-/** @param {import('../state/update.js').Command} command */
-const isPossible = (command) => !NEEDS_NODE.test(command.do);

@@ -16,7 +16,7 @@ export const PATIENCE = 3000;
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function Trouble({ model, actions }) {
   return h('div', { role: 'status', class: 'troubles' },
-    model.proxyLogin ? h('p', { class: 'trouble' }, PROXY_LOGIN) : h(model.copiedAt ? OfflineNote : Outage, { model }),
+    model.proxyLogin ? h('p', { class: 'trouble' }, PROXY_LOGIN) : h(model.fallback ? OfflineNote : Outage, { model }),
     model.hidden.length > 0 && !model.hiddenSeen && model.link.phase !== 'offline' && h('p', { class: 'trouble note' },
       h('span', null, ONE_SERVER, links(model.hidden)),
       dismiss(() => actions.set({ hiddenSeen: true }))),

@@ -130,6 +130,7 @@ export function caughtUp(model, pane) {
   const chat = chatOf(model, model.panes[pane].chat);
   const { key } = chat;
   const index = chat.mentions ? Math.min(model.cursor, chat.firstMention - 1) : model.cursor;
+  if (model.fallback) return [model, []];
   // Until a node has answered, there may be mentions that aren't counted.
   if (!chat.unread || chat.estimated || !isCounted(chat) || model.panes[pane].held || index <= readTo(chat))
     return [model, []];

@@ -2,7 +2,7 @@
 /** Does what update.js asks for: everything that touches the network or the browser. */
 
 import { PEOPLE } from '../accounts/directory.js';
-import { whoOf } from './model.js';
+import { isShort, whoOf } from './model.js';
 import { isSeen, notifier } from '../notifications/notify.js';
 import { newId } from '../composer/outbox.js';
 import { keep } from '../storage/storage.js';
@@ -67,7 +67,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
     if (answer.ok) return { ...answer.data, since: answer.since };
     dispatch({ type: 'page-failed', chat, gone: answer.status === 404, reason: answer.reason, since: answer.since });
     // The event stream deals with the end of a session.
-    if (answer.status !== 404 && answer.status !== 401) set({ problem: answer.reason });
+    if (answer.status !== 404 && answer.status !== 401 && !(answer.passing && model().fallback)) set({ problem: answer.reason });
     return null;
   }
 
@@ -85,6 +85,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
       const start = known?.gone ? undefined : missingStart(model(), chat);
       if (start) await commands.load({ chat, around: start - 1 });
       else if (!known?.gone && (isBehind || (!known?.lines.length && known?.older !== false))) await commands.load({ chat, latest: true });
+      else if (model().fallback && known && isShort(known) && !known.loading) await commands.load({ chat });
       dispatch({ type: 'visible', visible: isSeen() });
     },
 

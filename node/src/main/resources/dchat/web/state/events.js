@@ -185,12 +185,14 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   // Only a copy of the chat, such as a restored backup, knows this session. So the texts were meant for it.
   const same = model.me?.token && model.cluster && model.cluster !== clusterId;
   const outbox = same ? model.outbox.map((line) => (line.cluster === model.cluster ? { ...line, cluster: clusterId } : line)) : model.outbox;
-  const fresh = { ...withoutThreads(model), chats, marks, cursor, journal: { from: cursor, events: [] }, outbox, cluster: clusterId, countedAt: 0, started: false };
+  const fresh = { ...withoutThreads(model), chats, marks, cursor, journal: { from: cursor, events: [] }, outbox, cluster: clusterId, countedAt: 0, copiedAt: 0, started: false };
   const [counted] = unread ? withCounts(fresh, { cursor, ...unread }) : [fresh];
   const next = followRenames({ ...counted, started: true });
   const listed = placed(Object.values(next.panes).reduce((rest, { chat }) => (next.chats[chat] ? rest : withUnlisted(rest, chat, model)), next));
-  const whole = Object.values(listed.panes).reduce((rest, { id, chat }) =>
-    withStart(withPane(rest, id, { screen: null, start: null, called: numberOf(rest, chatOf(rest, chat)) > 0 }), id), listed);
+  const whole = Object.values(listed.panes).reduce((rest, { id, chat, start, atEnd }) => {
+    const reset = withPane(rest, id, { screen: null, called: numberOf(rest, chatOf(rest, chat)) > 0 });
+    return start?.exact ? reset : withStart(withPane(reset, id, { start: null, atEnd: atEnd || Boolean(start) }), id);
+  }, listed);
   const opening = Object.values(whole.panes).map(({ chat }) => ({ do: whole.chats[chat] ? 'open' : 'find-room', chat }));
   const linked = model.linked ? [{ do: 'find-message', index: model.linked }] : [];
   return withLocalSaved([

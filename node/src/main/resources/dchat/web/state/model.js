@@ -37,6 +37,7 @@
  * @prop {boolean} older          there may be more before it
  * @prop {boolean} live           it reaches up to now
  * @prop {boolean} loading
+ * @prop {boolean} [copied]      only in views: the lines come from the offline copy
  * @prop {number} unread          for a room, it only matters whether this is 0
  * @prop {number} mentions        unread items of Activity
  * @prop {number} firstMention    the index of the oldest one's message
@@ -141,6 +142,8 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
   /** The id of the chat at this address. @type {string | null} */ cluster,
   /** The rooms are known. */ started: false,
   /** Until then, the page may show the offline copy from this time. */ copiedAt: 0,
+  /** The stored messages of the open conversation, while they replace missing ones. */
+  fallback: /** @type {{lines: Line[], at: number} | null} */ (null),
   cursor: 0,
   /** @type {import('./journal.js').Journal} */ journal: { from: 0, events: [] },
   /** @type {Record<string, Chat>} */ chats: {},
@@ -226,6 +229,9 @@ export const isFollowed = (model, chat) => chat.joined !== false || isOpen(model
 
 /** @param {Chat} chat @returns {Chat} */
 export const withoutLines = (chat) => ({ ...chat, lines: [], older: true, live: true });
+
+/** Whether the newest messages may be too few for a screen. @param {Chat} chat */
+export const isShort = ({ lines, older, live }) => older && live && lines.length < 20;
 
 /** Forgets the lines of a conversation unless they reach up to now or a pane shows them, so that it opens at its end. @param {Model} model @param {Key} key @returns {Model} */
 export function withoutPast(model, key) {

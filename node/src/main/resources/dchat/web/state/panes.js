@@ -12,6 +12,7 @@
  * @prop {number} [top]                 the first message on the screen, or the one to which the pane is about to jump
  * @prop {number} [bottom]              the last message on the screen
  * @prop {{from: number, to: number} | null} screen   the messages that were on the screen since the last jump
+ * @prop {{start?: Pane['start'], top: number, atEnd: boolean} | null} inCopy   the position in the offline copy, and the start that led there
  * @prop {boolean} held                 messages were marked as unread, so showing them doesn't read them
  * @prop {number[] | null} noted        messages whose mentions were reported as read
  * @prop {boolean} called               the conversation had a number when it was opened
@@ -32,6 +33,7 @@
  * @prop {boolean} [covers]             there is no room for the conversation beside it
  * @prop {string} [problem]             why a page is missing
  * @prop {boolean} [gone]
+ * @prop {boolean} [copied]
  * @prop {Record<string, number>} [typing]  when each person was last seen typing here
  *
  * @import { Key } from './conversation.js'
@@ -52,6 +54,7 @@ export const newPane = (id, chat, visit = 0) => ({
   held: false,
   noted: null,
   called: false,
+  inCopy: null,
   thread: null,
 });
 
@@ -107,6 +110,9 @@ export const threadOf = (pane) => (pane.startsWith('thread/') ? pane.slice('thre
 export function withPane(model, id, change) {
   return { ...model, panes: { ...model.panes, [id]: { ...model.panes[id], ...change } } };
 }
+
+/** Returns the position with a message at the top, which also outlasts a snapshot. @param {number} index */
+export const startAt = (index) => ({ start: { index, exact: true }, atEnd: false });
 
 /** Turns a pane to the end of a conversation. @param {Model} model @param {string} id @param {Key} chat */
 export const turned = (model, id, chat) => withPane(model, id, newPane(id, chat, (model.panes[id]?.visit ?? 0) + 1));
