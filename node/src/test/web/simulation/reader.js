@@ -34,7 +34,7 @@ export function act(page, dice, referee) {
     if (!item) return;
     referee.clicked(item);
     const jump = (to, thread) => page.dispatch({ type: 'open', chat: keyIn(to, READER), line: to, thread });
-    const actions = { open, jump, change: page.requests.change };
+    const actions = { open, jump, readItem: (index) => page.requests.change(api.readActivity(index)) };
     ActivityPanel({ model: page.model, actions }).props.row(item).props.onClick();
   }
 
