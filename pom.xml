@@ -59,6 +59,7 @@
     <typesafe-config.version>1.4.10</typesafe-config.version>
     <slf4j.version>2.0.20</slf4j.version>
     <scala.version>2.13.18</scala.version>
+    <closure-compiler.version>v20261118</closure-compiler.version>
     <google-java-format.version>1.35.0</google-java-format.version>
 
     <!-- What the formatter does: report and fail (default), or rewrite with -Pformat. -->

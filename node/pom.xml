@@ -18,6 +18,7 @@
     <dchat.image>dchat-node:dev</dchat.image>
     <!-- The client's files for the image. Packaging the client writes them. Jib fails without them. -->
     <dchat.image.client>${project.basedir}/../tui-client/target/image</dchat.image.client>
+    <bundler.directory>${project.build.directory}/bundler</bundler.directory>
   </properties>
 
   <dependencies>
@@ -208,6 +209,23 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <id>fetch-bundler</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>com.google.javascript</groupId>
+                  <artifactId>closure-compiler</artifactId>
+                  <version>${closure-compiler.version}</version>
+                </artifactItem>
+              </artifactItems>
+              <outputDirectory>${bundler.directory}</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
             <id>libraries</id>
             <phase>prepare-package</phase>
             <goals>
@@ -223,6 +241,50 @@
       <plugin>
         <artifactId>maven-antrun-plugin</artifactId>
         <executions>
+          <execution>
+            <id>prepare-bundle</id>
+            <phase>generate-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target xmlns:unless="ant:unless">
+                <condition property="bundle.current" else="false">
+                  <and>
+                    <resourcecontains resource="${bundler.directory}/result" substring="ok" />
+                    <uptodate targetfile="${project.build.outputDirectory}/dchat/web/bundle.js">
+                      <srcfiles dir="${project.basedir}/src" includes="build/* main/resources/dchat/web/**/*.js" />
+                      <srcfiles file="${project.basedir}/../pom.xml" />
+                    </uptodate>
+                  </and>
+                </condition>
+                <truncate file="${bundler.directory}/result" unless:true="${bundle.current}" />
+                <unzip src="${org.webjars.npm:preact:jar}" dest="${bundler.directory}">
+                  <patternset includes="**/preact/*/LICENSE **/dist/preact.module.js" />
+                  <flattenmapper />
+                </unzip>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <id>await-bundle</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <waitfor maxwait="5" maxwaitunit="minute" checkevery="100">
+                  <length file="${bundler.directory}/result" when="greater" length="0" />
+                </waitfor>
+                <condition property="bundle.ok">
+                  <resourcecontains resource="${bundler.directory}/result" substring="ok" />
+                </condition>
+                <fail unless="bundle.ok" message="The browser client couldn't be bundled: see above." />
+              </target>
+            </configuration>
+          </execution>
           <!-- An image must not get a client that is older than its node. -->
           <execution>
             <id>former-client</id>
@@ -242,6 +304,30 @@
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
+          <!-- Runs beside the Java compiler, which leaves a core idle. -->
+          <execution>
+            <id>bundle</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <skip>${bundle.current}</skip>
+              <async>true</async>
+              <executable>java</executable>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-XX:+UseSerialGC</argument>
+                <argument>-Xms512m</argument>
+                <argument>--class-path=${bundler.directory}/closure-compiler-${closure-compiler.version}.jar</argument>
+                <argument>src/build/Bundle.java</argument>
+                <argument>src/main/resources/dchat/web</argument>
+                <argument>${bundler.directory}</argument>
+                <argument>${project.build.outputDirectory}/dchat/web</argument>
+                <argument>${bundler.directory}/result</argument>
+              </arguments>
+            </configuration>
+          </execution>
           <execution>
             <id>client-for-image</id>
             <phase>package</phase>

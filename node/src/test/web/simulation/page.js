@@ -107,6 +107,9 @@ export class Page {
     this.profile.isClosing = true;
     for (const listener of this.listeners) listener();
     this.keeper.leave(this.model);
+    // If its last requests fail, the closed page would otherwise connect again.
+    this.connection.read = () => new Promise(() => {});
+    this.copy.follow = () => {};
   }
 
   /** Returns the conversation and the open thread, each with its pane, its screen and a way to send it messages. */

@@ -160,9 +160,10 @@ export class Referee {
     }
   }
 
-  /** A conversation that stays in the copy never loses all of its messages. */
+  /** A conversation keeps stored messages, unless the reader has lost it for a while. */
   checkKept(before, after) {
-    for (const { key, conversationId, lines } of after.chats.filter((chat) => chat.conversationId !== undefined)) {
+    for (const { key, conversationId, lines, joined } of after.chats) {
+      if (conversationId === undefined || joined === false) continue;
       const old = before?.chats.find((chat) => chat.conversationId === conversationId);
       assert.ok(lines.length || !old?.lines.length, `emptied copy: ${key}`);
     }

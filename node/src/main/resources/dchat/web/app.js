@@ -32,6 +32,7 @@ import { MAIN, inputId, linesIn, openThread, startAt, threadOf, threadPane, with
 import { hashOf, routeOf } from './page/route.js';
 import { acceptFiles } from './composer/composer.js';
 import { api } from './api/calls.js';
+import { Reloader, formerPosition } from './page/reloader.js';
 import { requests } from './page/requests.js';
 import { following, nextUnread } from './rooms/sections.js';
 import { indicators } from './notifications/indicators.js';
@@ -60,7 +61,7 @@ let model = firstModel({
 
 const narrow = matchMedia('(max-width: 700px)');
 model = { ...model, narrow: narrow.matches, linked: route.linked, admin: route.admin ?? null };
-if (route.line) model = withPane(model, MAIN, { ...startAt(route.line.index), jump: { id: route.line.id } });
+model = withPane(model, MAIN, route.line ? { ...startAt(route.line.index), jump: { id: route.line.id } } : formerPosition());
 if (route.thread) [model] = update(model, { type: 'thread', thread: route.thread });
 narrow.addEventListener('change', () => actions.set({ narrow: narrow.matches }));
 
@@ -403,6 +404,7 @@ paint();
 keeper.follow(model, model);
 world.markers.resume(model.me?.token ?? '', () => connection.run());
 forgetUnused();
+new Reloader(world);
 people();
 // Another tab may follow the chat for this one.
 run({ do: 'people' });

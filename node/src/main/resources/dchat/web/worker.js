@@ -7,7 +7,12 @@ const ICON = FILES.find((file) => file.endsWith('/icon.png'));
 const PATIENCE = 1000;
 
 addEventListener('install', (event) => {
-  event.waitUntil(caches.open(VERSION).then((cache) => cache.addAll(['/', ...FILES])).then(() => skipWaiting()));
+  event.waitUntil((async () => {
+    await (await caches.open(VERSION)).addAll(FILES);
+    // During an upgrade, a load balancer may send another version's page, whose script would be missing.
+    if (!isOwn(await fetchPage('/'))) throw new Error('The page has another version.');
+    await skipWaiting();
+  })());
 });
 
 addEventListener('activate', (event) => {
@@ -20,31 +25,35 @@ addEventListener('activate', (event) => {
 addEventListener('fetch', (event) => {
   const { pathname, origin } = new URL(event.request.url);
   if (origin !== location.origin) return;
-  if (event.request.mode === 'navigate' && ['/', '/sign-in'].includes(pathname)) event.respondWith(page(event.request));
+  if (event.request.mode === 'navigate' && ['/', '/sign-in'].includes(pathname)) event.respondWith(page(event));
   else if (FILES.includes(pathname)) event.respondWith(caches.match(pathname).then((kept) => kept ?? fetch(event.request)));
 });
 
-/** Prefers the node's answer, because it permits requests to the current members. */
-async function page(request) {
-  const stop = new AbortController();
-  const timer = setTimeout(() => stop.abort(), PATIENCE);
-  try {
-    const answer = await fetch(request, { signal: stop.signal });
-    // The kept page's headers must permit requests to members that have come since.
-    if (answer.ok && answer.headers.get('ETag')?.includes(VERSION)) keepPage(answer.clone());
-    // A redirect, for example to a proxy's sign-in page, is for the browser.
-    if (answer.ok || answer.type === 'opaqueredirect') return answer;
-  } catch {
-    // Use the kept page.
-  } finally {
-    // Only the beginning has to be fast. On a slow connection, the rest takes longer.
-    clearTimeout(timer);
-  }
-  return (await caches.match('/')) ?? Response.error();
+/** Answers with the kept page at once. Only a reload waits for the node, which may have a new version or new members. */
+async function page(event) {
+  const fresh = fetchPage(event.request);
+  event.waitUntil(fresh.catch(() => {}));
+  const kept = await caches.match('/', { cacheName: VERSION });
+  if (!kept) return fresh;
+  if (!event.request.isReloadNavigation && !['no-cache', 'reload'].includes(event.request.cache)) return kept;
+  const answer = await Promise.race([fresh.catch(() => null), new Promise((late) => setTimeout(late, PATIENCE))]);
+  return answer?.ok || answer?.type === 'opaqueredirect' ? answer : kept;
 }
 
-function keepPage(answer) {
-  caches.open(VERSION).then((cache) => cache.put('/', answer)).catch(() => {});
+const isOwn = (answer) => answer.ok && answer.headers.get('X-DChat-Page') === VERSION;
+
+/** Returns the node's page once all of it has arrived, and keeps it, because its headers name the current members. */
+async function fetchPage(request) {
+  const answer = await fetch(request);
+  await answer.clone().arrayBuffer();
+  try {
+    if (isOwn(answer)) await (await caches.open(VERSION)).put('/', new Response(answer.clone().body, answer));
+    // The next visit has to follow a redirect, for example to the chat's new URL.
+    if (answer.type === 'opaqueredirect') await (await caches.open(VERSION)).delete('/');
+  } catch {
+    // The disk may be full.
+  }
+  return answer;
 }
 
 /** A message of which nobody knows yet: from an open tab, or from the nodes if there is none. */

@@ -157,6 +157,8 @@ public final class WebEndpoint {
     String tag = '"' + loaded.version() + '"';
     var headers = new ArrayList<HttpHeader>();
     headers.add(RawHeader.create("ETag", tag));
+    // Open pages look for upgrades here. Proxies may change or remove an ETag.
+    headers.add(RawHeader.create("X-DChat-Page", loaded.version()));
     headers.add(
         RawHeader.create(
             "Cache-Control", file.lasting() ? "public, max-age=31536000, immutable" : "no-cache"));
@@ -199,7 +201,9 @@ public final class WebEndpoint {
             .flatMap(List::stream)
             .map(url -> " " + url)
             .collect(Collectors.joining());
-    return "default-src 'none'; script-src 'self'; style-src 'self' 'sha256-"
+    return "default-src 'none'; script-src 'self' 'sha256-"
+        + loaded.scriptHash()
+        + "'; style-src 'self' 'sha256-"
         + loaded.styleHash()
         + "'; img-src 'self' blob:; manifest-src 'self'; worker-src 'self'; connect-src 'self'"
         + reachable

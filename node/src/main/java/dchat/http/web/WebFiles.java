@@ -5,21 +5,16 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.Deflater;
 import java.util.zip.GZIPOutputStream;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -46,29 +41,16 @@ final class WebFiles {
           "admin/health.css",
           "cluster/cluster.css");
 
-  private static final Pattern IMPORT = Pattern.compile("(?m)^(?:import|}) .*?from '(\\.[^']+)';$");
+  /** The service worker keeps these. The build makes the bundle: see {@code src/build}. */
+  private static final List<String> ASSETS =
+      List.of("bundle.js", "icon.svg", "icon.png", "manifest.webmanifest");
 
-  /** Also matches {@code import('./file.js')}, which the first screen doesn't wait for. */
-  private static final Pattern ANY_IMPORT =
-      Pattern.compile("(?m)(?:^(?:import|}) .*?from |\\bimport\\()'(\\.[^']+)'");
-
-  private static final List<String> OTHERS =
-      List.of("icon.svg", "icon.png", "manifest.webmanifest");
+  private static final String SOURCE_MAP = "bundle.js.map";
 
   /**
    * The page loads this list when somebody first needs it. Its address has the version after it.
    */
   private static final String EMOJI = "emoji.txt";
-
-  /**
-   * Comments, types and indentation, which browsers don't need. The lines stay, for error messages.
-   */
-  private static final Pattern UNNEEDED =
-      Pattern.compile("(?m)^ *//.*|^ +|/\\*\\*\\s[^*]*+(?:\\*(?!/)[^*]*+)*+\\*/ ?");
-
-  private static final Pattern UNNEEDED_IN_STYLES = Pattern.compile("(?ms)/\\*.*?\\*/|^ +");
-  private static final Pattern SPACE_IN_STYLES =
-      Pattern.compile("(?<=[{};])\\s+|(?<=[a-z]:) |;\\s*(?=})| (?=\\{)");
 
   private static final Map<String, ContentType> TYPES =
       Map.of(
@@ -76,8 +58,8 @@ final class WebFiles {
           ContentTypes.TEXT_HTML_UTF8,
           "js",
           MediaTypes.APPLICATION_JAVASCRIPT.toContentType(HttpCharsets.UTF_8),
-          "css",
-          MediaTypes.TEXT_CSS.toContentType(HttpCharsets.UTF_8),
+          "map",
+          ContentTypes.APPLICATION_JSON,
           "svg",
           MediaTypes.IMAGE_SVG_XML.toContentType(),
           "png",
@@ -95,50 +77,29 @@ final class WebFiles {
   private final Map<String, WebFile> files = new HashMap<>();
   private final String version;
   private final String styleHash;
-  private final int firstVisit;
+  private final String scriptHash;
 
   private WebFiles() {
     MessageDigest all = Sha256.newDigest();
-    Map<String, byte[]> scripts = new LinkedHashMap<>();
-    addWithImports("app.js", IMPORT, scripts);
-    Map<String, byte[]> contents = new HashMap<>();
-    addWithImports("app.js", ANY_IMPORT, contents);
-    for (String name : OTHERS) {
-      contents.put(name, read(FOLDER + name));
-    }
-    contents.keySet().stream().sorted().map(contents::get).forEach(all::update);
-    String style = styles(STYLES);
-    String page = text(read(FOLDER + "index.html"));
-    String worker = text(script("worker.js"));
-    byte[] emoji = read(FOLDER + EMOJI);
-    List.of(style, page, worker).forEach(part -> all.update(bytes(part)));
-    all.update(emoji);
-
+    Stream.of(ASSETS, STYLES, List.of("index.html", "watchdog.js", "worker.js", EMOJI, SOURCE_MAP))
+        .flatMap(List::stream)
+        .map(WebFiles::read)
+        .forEach(all::update);
     version = HexFormat.of().formatHex(all.digest(), 0, 6);
+
+    String style = STYLES.stream().map(WebFiles::text).collect(Collectors.joining());
+    String watchdog = text("watchdog.js");
     styleHash = Base64.getEncoder().encodeToString(Sha256.of(bytes(style)));
-    String base = "/web/" + version;
-    contents.forEach((name, content) -> put(base + "/" + name, name, content, true));
-    String preloads =
-        scripts.keySet().stream()
-            .map(name -> "<link rel=\"modulepreload\" href=\"" + base + "/" + name + "\">")
-            .collect(Collectors.joining("\n"));
-    put(
-        "/",
-        "index.html",
-        bytes(filled(page, Map.of("style", style, "preloads", preloads))),
-        false);
-    String paths =
-        contents.keySet().stream()
-            .sorted()
-            .map(name -> base + "/" + name)
-            .collect(Collectors.joining(" "));
-    put("/worker.js", "worker.js", bytes(filled(worker, Map.of("files", paths))), false);
-    Stream<String> needed = Stream.concat(scripts.keySet().stream(), OTHERS.stream());
-    firstVisit =
-        Stream.concat(Stream.of("/", "/worker.js"), needed.map(name -> base + "/" + name))
-            .mapToInt(path -> files.get(path).compressed().length)
-            .sum();
-    put("/web/" + EMOJI, EMOJI, emoji, true);
+    scriptHash = Base64.getEncoder().encodeToString(Sha256.of(bytes(watchdog)));
+    String page = filled(text("index.html"), Map.of("style", style, "watchdog", watchdog));
+    put("/", "index.html", bytes(page), false);
+
+    String base = "/web/" + version + "/";
+    String paths = ASSETS.stream().map(base::concat).collect(Collectors.joining(" "));
+    put("/worker.js", "worker.js", bytes(filled(text("worker.js"), Map.of("files", paths))), false);
+    ASSETS.forEach(name -> put(base + name, name, read(name), true));
+    put(base + SOURCE_MAP, SOURCE_MAP, read(SOURCE_MAP), true);
+    put("/web/" + EMOJI, EMOJI, read(EMOJI), true);
   }
 
   /** Reads the files from the class path. */
@@ -172,53 +133,13 @@ final class WebFiles {
     return styleHash;
   }
 
-  /** Returns the number of bytes that a browser downloads to show the chat for the first time. */
-  int compressedSize() {
-    return firstVisit;
+  /** Returns the same for its inline script. */
+  String scriptHash() {
+    return scriptHash;
   }
 
-  private static void addWithImports(String name, Pattern imports, Map<String, byte[]> scripts) {
-    if (!scripts.containsKey(name)) {
-      scripts.put(name, name.equals("preact.js") ? preact() : script(name));
-      imports
-          .matcher(text(scripts.get(name)))
-          .results()
-          .forEach(
-              found ->
-                  addWithImports(
-                      URI.create(name).resolve(found.group(1)).getPath(), imports, scripts));
-    }
-  }
-
-  private static byte[] script(String name) {
-    return bytes(
-        UNNEEDED
-            .matcher(text(read(FOLDER + name)))
-            .replaceAll(comment -> comment.group().replaceAll(".", "")));
-  }
-
-  private static String styles(List<String> names) {
-    return names.stream()
-        .map(name -> UNNEEDED_IN_STYLES.matcher(text(read(FOLDER + name))).replaceAll(""))
-        .map(style -> SPACE_IN_STYLES.matcher(style).replaceAll(""))
-        .collect(Collectors.joining());
-  }
-
-  private static byte[] preact() {
-    var about = new Properties();
-    try (InputStream file = resource("/META-INF/maven/org.webjars.npm/preact/pom.properties")) {
-      about.load(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    String folder = "/META-INF/resources/webjars/preact/" + about.getProperty("version");
-    // Its licence has to accompany every copy.
-    String licence = text(read(folder + "/LICENSE"));
-    return bytes("/*! Preact\n" + licence + "*/\n" + text(read(folder + "/dist/preact.module.js")));
-  }
-
-  private static byte[] read(String path) {
-    try (InputStream file = resource(path)) {
+  private static byte[] read(String name) {
+    try (InputStream file = resource(FOLDER + name)) {
       return file.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -235,12 +156,7 @@ final class WebFiles {
 
   private static byte[] compressed(byte[] content) {
     var bytes = new ByteArrayOutputStream();
-    try (var gzip =
-        new GZIPOutputStream(bytes) {
-          {
-            def.setLevel(Deflater.BEST_COMPRESSION);
-          }
-        }) {
+    try (var gzip = new GZIPOutputStream(bytes)) {
       gzip.write(content);
     } catch (IOException e) {
       throw new UncheckedIOException("can't happen in memory", e);
@@ -248,8 +164,11 @@ final class WebFiles {
     return bytes.toByteArray();
   }
 
-  private static String text(byte[] content) {
-    return new String(content, StandardCharsets.UTF_8);
+  /**
+   * Browsers hash inline styles and scripts with LF, even if Git has checked them out with CRLF.
+   */
+  private static String text(String name) {
+    return new String(read(name), StandardCharsets.UTF_8).replace("\r\n", "\n");
   }
 
   private static byte[] bytes(String content) {

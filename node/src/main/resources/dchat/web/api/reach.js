@@ -10,9 +10,6 @@ import { sendOnce } from './client.js';
 
 const AGAIN = 60_000;
 
-/** After a pause of this length, nobody minds that the page loads again. */
-const CALM = 5000;
-
 /** A node that has just started may not know yet which pages belong to its chat, and one that has just failed still counts as up. */
 const ACQUAINTED = 10_000;
 
@@ -31,16 +28,12 @@ export class Reach {
     this.model = model;
     this.dispatch = dispatch;
     this.lookedAt = 0;
-    /** Addresses that the page may not use, because they were unknown when it was loaded. */
-    this.moved = false;
     /** The members' addresses, when the page was loaded and now. @type {Set<string>} */
     this.first = new Set();
     /** @type {Set<string>} */ this.latest = new Set();
-    this.touchedAt = 0;
     document.addEventListener('securitypolicyviolation', ({ effectiveDirective, blockedURI }) => {
-      if (effectiveDirective === 'connect-src') this.forbidden(new URL(blockedURI).origin);
+      if (effectiveDirective === 'connect-src') nodes.forbid(new URL(blockedURI).origin);
     });
-    for (const event of ['keydown', 'pointerdown']) addEventListener(event, () => (this.touchedAt = Date.now()), true);
   }
 
   /** Called whenever a node has listed the members. @param {string[]} urls */
@@ -50,7 +43,6 @@ export class Reach {
     if (this.nodes.named && [...latest].some((url) => !this.latest.has(url))) this.lookedAt = 0;
     this.latest = latest;
     if (!this.first.size) this.first = this.latest;
-    if (this.moved) this.reload();
     if (Date.now() - this.lookedAt < AGAIN) return;
     this.lookedAt = Date.now();
     this.look();
@@ -79,19 +71,6 @@ export class Reach {
     const known = asked.filter((node) => this.nodes.all.includes(node));
     const answered = await Promise.all(known.map((node) => this.answers(node)));
     return known.filter((node, index) => !answered[index] && this.nodes.all.includes(node));
-  }
-
-  /** @param {string} url */
-  forbidden(url) {
-    this.nodes.forbid(url);
-    // Behind a proxy, the page never uses the members' own addresses.
-    if (this.latest.has(url) && !this.first.has(url)) this.moved = true;
-  }
-
-  /** A new page may use the new addresses. Texts are stored, and an old node has to answer. */
-  async reload() {
-    if (this.model().dialog || (!document.hidden && Date.now() - this.touchedAt < CALM)) return;
-    if (await this.answers(location.origin)) location.reload();
   }
 
   /** @param {string} node */

@@ -80,8 +80,9 @@ export class Copier {
     if (!chat || chat.gone) return null;
     const isSame = (/** @type {Part} */ { conversationId = -1 }) => conversationId === chat.conversationId;
     const own = this.parts.get(chat.key);
-    const part = advanced(model, chat, own && isSame(own) ? own : ([...this.parts.values()].find(isSame) ?? own));
-    if (part) this.parts.set(chat.key, part);
+    const found = [own, ...this.parts.values()].find((one) => one && isSame(one)) ?? own;
+    const part = advanced(model, chat, found);
+    if (part && found === own) this.parts.set(chat.key, part);
     return part;
   }
 

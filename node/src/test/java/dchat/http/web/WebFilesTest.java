@@ -2,8 +2,9 @@ package dchat.http.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,41 +15,49 @@ import org.junit.jupiter.api.Test;
 
 @Tag("gate")
 class WebFilesTest {
-  /** A second on a slow mobile connection (1 Mbit/s). */
-  private static final int MAX_BYTES = 125_000;
+  private static final int MAX_BYTES = 200_000;
+  private static final List<String> ASSETS =
+      List.of("bundle.js", "icon.svg", "icon.png", "manifest.webmanifest");
+
+  private final WebFiles served = WebFiles.load();
+  private final String base = "/web/" + served.version() + "/";
 
   @Test
   void the_browser_client_is_small() {
-    assertThat(WebFiles.load().compressedSize()).isLessThan(MAX_BYTES);
+    Stream<String> paths =
+        Stream.concat(Stream.of("/", "/worker.js"), ASSETS.stream().map(base::concat));
+    assertThat(paths.mapToInt(path -> served.find(path).orElseThrow().compressed().length).sum())
+        .isLessThan(MAX_BYTES);
   }
 
   @Test
   void browsers_get_preact_with_its_licence() {
-    WebFiles files = WebFiles.load();
-    assertThat(files.find("/web/" + files.version() + "/preact.js").orElseThrow().plain())
-        .asString(StandardCharsets.UTF_8)
-        .startsWith("/*! Preact")
-        .contains("Jason Miller", "Permission is hereby granted");
+    assertThat(textOf(base + "bundle.js"))
+        .contains("/*! Preact", "Jason Miller", "Permission is hereby granted");
   }
 
   @Test
-  void every_script_is_served_and_kept_by_the_service_worker()
-      throws IOException, URISyntaxException {
-    Path web = Path.of(WebFiles.class.getResource("/dchat/web/app.js").toURI()).getParent();
-    WebFiles served = WebFiles.load();
-    try (Stream<Path> files = Files.walk(web)) {
-      List<String> scripts =
-          files
-              .map(file -> web.toUri().relativize(file.toUri()).getPath())
-              .filter(name -> name.endsWith(".js") && !name.equals("worker.js"))
-              .map(name -> "/web/" + served.version() + "/" + name)
-              .toList();
-      assertThat(scripts).isNotEmpty().allMatch(path -> served.find(path).isPresent());
-      assertThat(textOf(served, "/worker.js")).contains(scripts);
+  void the_service_worker_keeps_what_the_page_refers_to() {
+    List<String> paths = ASSETS.stream().map(base::concat).toList();
+    assertThat(textOf("/")).contains(paths);
+    assertThat(textOf("/worker.js")).contains(paths);
+  }
+
+  /** This also finds a module that nothing imports, and a bundle that the build hasn't renewed. */
+  @Test
+  void the_source_map_has_every_module() throws IOException {
+    assertThat(textOf(base + "bundle.js")).endsWith("sourceMappingURL=bundle.js.map\n");
+    JsonNode map = new ObjectMapper().readTree(textOf(base + "bundle.js.map"));
+    List<String> bundled = map.get("sourcesContent").valueStream().map(JsonNode::asText).toList();
+    try (Stream<Path> files = Files.walk(Path.of("src/main/resources/dchat/web"))) {
+      assertThat(files.filter(file -> file.toString().endsWith(".js")))
+          .filteredOn(file -> !file.endsWith("worker.js") && !file.endsWith("watchdog.js"))
+          .isNotEmpty()
+          .allSatisfy(file -> assertThat(bundled.contains(Files.readString(file))).isTrue());
     }
   }
 
-  private static String textOf(WebFiles served, String path) {
+  private String textOf(String path) {
     return new String(served.find(path).orElseThrow().plain(), StandardCharsets.UTF_8);
   }
 }

@@ -165,9 +165,9 @@ class BrowserBasicsIT {
     lena.locator("#line").fill("typed just before a reload");
     lena.waitForResponse(response -> response.url().contains("/v1/events"), lena::reload);
     assertThat(lena.locator("#line")).hasValue("typed just before a reload");
-    // A slow start shows the offline copy, which can't load a quoted message.
+    // The page starts with the offline copy, which can't load a quoted message.
     assertThat(lena.locator("[data-id=q1]")).isVisible();
-    assertThat(lena.locator(".trouble.copy")).hasCount(0);
+    assertThat(lena.locator(".troubles .copy")).hasCount(0);
     lena.locator("[data-id=q1] .quote").click();
     assertThat(lena.locator("[data-id=e3].found")).isInViewport();
   }

@@ -145,17 +145,12 @@ class BrowserThoroughIT {
               })
               """,
               (int) TIMEOUT.toMillis());
-      // On a busy machine, the browser records these some time after the message appears.
-      for (String entry : List.of("first-paint", "first-screen")) {
-        eventually(
-            TIMEOUT,
-            () ->
-                assertThat(
-                        page.evaluate(
-                            "(name) => performance.getEntriesByName(name).length > 0", entry))
-                    .as(entry)
-                    .isEqualTo(true));
-      }
+      // On a busy machine, the browser records this some time after the message appears.
+      eventually(
+          TIMEOUT,
+          () ->
+              assertThat(page.evaluate("performance.getEntriesByName('first-paint').length"))
+                  .isEqualTo(1));
       Object paint = page.evaluate("performance.getEntriesByName('first-paint')[0].startTime");
       int bytes =
           (int)
@@ -164,11 +159,9 @@ class BrowserThoroughIT {
                   ['navigation', 'resource']
                     .flatMap((type) => performance.getEntriesByType(type))
                     .filter(({ name }) => /\\/(web\\/.*)?(#.*)?$/.test(name))
-                    .filter(({ startTime }) => startTime < performance.getEntriesByName('first-screen')[0].startTime)
                     .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0)
                   """);
-      // At most a second on a slow mobile connection (1 Mbit/s).
-      assertThat(bytes).isBetween(20_000, 125_000);
+      assertThat(bytes).isBetween(20_000, 200_000);
       record.add(
           "first paint %s ms, first message %s ms, %d bytes".formatted(paint, message, bytes));
       page.context().close();

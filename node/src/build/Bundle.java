@@ -1,0 +1,86 @@
+import com.google.javascript.jscomp.CheckLevel;
+import com.google.javascript.jscomp.Compiler;
+import com.google.javascript.jscomp.CompilerOptions;
+import com.google.javascript.jscomp.CompilerOptions.LanguageMode;
+import com.google.javascript.jscomp.DependencyOptions;
+import com.google.javascript.jscomp.DiagnosticGroups;
+import com.google.javascript.jscomp.ModuleIdentifier;
+import com.google.javascript.jscomp.SourceFile;
+import com.google.javascript.jscomp.VariableRenamingPolicy;
+import com.google.javascript.jscomp.WarningLevel;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Bundles the browser client's modules and Preact with Closure Compiler.
+ *
+ * <p>{@code java Bundle.java SOURCE_FOLDER PREACT_FOLDER OUTPUT_FOLDER RESULT_FILE}
+ *
+ * <p>Maven compiles the Java sources meanwhile, and then waits for the result file.
+ */
+final class Bundle {
+  private Bundle() {}
+
+  public static void main(String[] args) throws IOException {
+    String result = "failed";
+    try {
+      bundle(Path.of(args[0]), Path.of(args[1]), Files.createDirectories(Path.of(args[2])));
+      result = "ok";
+    } finally {
+      Files.writeString(Path.of(args[3]), result);
+    }
+  }
+
+  private static void bundle(Path sources, Path preact, Path output) throws IOException {
+    List<SourceFile> modules = modulesIn(sources);
+    modules.add(
+        SourceFile.fromCode("preact.js", Files.readString(preact.resolve("preact.module.js"))));
+    var compiler = new Compiler(System.err);
+    if (!compiler.compile(List.of(), modules, options()).success) {
+      throw new IOException("The browser client has errors: see above.");
+    }
+    String code = compiler.toSource();
+    var map = new StringBuilder();
+    compiler.getSourceMap().appendTo(map, "bundle.js");
+    String licence = Files.readString(preact.resolve("LICENSE"));
+    Files.writeString(output.resolve("bundle.js.map"), map);
+    Files.writeString(
+        output.resolve("bundle.js"),
+        code + "\n/*! Preact\n" + licence + "*/\n//# sourceMappingURL=bundle.js.map\n");
+  }
+
+  private static List<SourceFile> modulesIn(Path folder) throws IOException {
+    List<SourceFile> modules = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(folder)) {
+      for (Path file : files.filter(one -> one.toString().endsWith(".js")).sorted().toList()) {
+        String name = folder.toUri().relativize(file.toUri()).getPath();
+        modules.add(SourceFile.fromCode(name, Files.readString(file)));
+      }
+    }
+    return modules;
+  }
+
+  /** Only joins the modules and shortens names. Optimizations would save little, and take long. */
+  private static CompilerOptions options() {
+    var options = new CompilerOptions();
+    options.setLanguageIn(LanguageMode.UNSTABLE);
+    options.setLanguageOut(LanguageMode.NO_TRANSPILE);
+    options.setDependencyOptions(
+        DependencyOptions.pruneForEntryPoints(List.of(ModuleIdentifier.forFile("app.js"))));
+    options.setVariableRenaming(VariableRenamingPolicy.ALL);
+    options.setOutputCharset(StandardCharsets.UTF_8);
+    options.setTrustedStrings(true);
+    options.setSourceMapOutputPath("bundle.js.map");
+    options.setSourceMapIncludeSourcesContent(true);
+    options.setResolveSourceMapAnnotations(false);
+    // TypeScript checks the sources, and knows the browser's globals.
+    WarningLevel.QUIET.setOptionsForWarningLevel(options);
+    options.setWarningLevel(DiagnosticGroups.UNDEFINED_VARIABLES, CheckLevel.OFF);
+    return options;
+  }
+}
