@@ -134,8 +134,8 @@ test('short visits keep all conversations, and take turns in refreshing them', a
   assert.deepEqual(device.stored(), ['line 1', 'line 2', 'line 3', 'line 4']);
   device.lines = [line(2), line(3, { room: 'ops' })];
   for (let visit = 0; visit < 2; visit++) {
-    const page = await returned(device);
-    await device.pass(500);
+    const page = await returned(device, [], { type: 'open', chat: '@bob' });
+    await device.pass(500, 2);
     await page.tell({ type: 'cut' });
   }
   assert.deepEqual(device.stored(), ['line 2', 'line 3']);

@@ -84,21 +84,20 @@ const watcher = new Watcher(world);
 const { ask, read: load, change, submit } = requests(world);
 const push = pushes(world);
 const indicate = indicators(current);
-const connection = new Connection(world, (later) => {
+const accountCalls = () => [...(model.me?.token ? [api.me(), api.saved()] : []), api.policy()];
+const connection = new Connection(world, (crowded) => {
+  // The start has requested these already. Repeating them now would take the connections that the messages need.
+  const later = crowded || (me?.token && me === model.me && !model.started ? 1000 : 0);
   run({ do: 'deliver' });
-  run({ do: 'people' });
+  setTimeout(() => run({ do: 'people' }), later);
   // It may have been opened while no node answered.
   if (model.started) Object.values(model.panes).forEach(({ chat }) => run({ do: 'open', chat }));
-  const calls = () => [...(model.me?.token ? [api.me(), api.saved()] : []), api.policy()];
-  if (later) {
-    // One after the other, because each parallel request would need a TLS handshake.
-    setTimeout(async () => {
-      for (const call of calls()) await load(call);
-    }, later);
-  } else {
-    setTimeout(people, 500);
-    calls().forEach(load);
-  }
+  if (!crowded) setTimeout(people, 500);
+  if (!later) return accountCalls().forEach(load);
+  // One after the other, because each parallel request would need a TLS handshake.
+  setTimeout(async () => {
+    for (const call of accountCalls()) await load(call);
+  }, later);
 });
 
 let preparing = 0;
@@ -400,12 +399,13 @@ if (invitation) actions.dialog({ kind: 'register', invitation });
 if (returned) actions.returnFromProvider(returned);
 else followCode();
 
-paint();
-keeper.follow(model, model);
+// The network and the store work while the first screen is drawn.
 world.markers.resume(model.me?.token ?? '', () => connection.run());
-forgetUnused();
-new Reloader(world);
+dispatch({ type: 'visible', visible: isSeen() });
 people();
 // Another tab may follow the chat for this one.
 run({ do: 'people' });
-dispatch({ type: 'visible', visible: isSeen() });
+if (me?.token) accountCalls().forEach(load);
+paint();
+forgetUnused();
+new Reloader(world);

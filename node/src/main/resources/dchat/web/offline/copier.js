@@ -13,6 +13,7 @@
 import { api } from '../api/calls.js';
 import { isInRoom } from '../state/lines.js';
 import { inLines, pageReader } from '../state/pages.js';
+import { isOpen } from '../state/panes.js';
 import { recall } from '../storage/storage.js';
 import { MAX_AGE, MAX_LINES, advanced, bounded, carried, copied, copyOf, ownerOf, partsOf } from './copy.js';
 import { withCopy } from './reading.js';
@@ -131,9 +132,10 @@ export class Copier {
     const isCurrent = (/** @type {Chat} */ { key }) => this.parts.get(key)?.isStale === false;
     const readAt = (/** @type {Chat} */ { key }) => this.parts.get(key)?.readAt ?? 0;
     const isBehind = (/** @type {Chat} */ chat) => chat.lastIndex > (this.parts.get(chat.key)?.lines.at(-1)?.index ?? 0);
+    const urgency = (/** @type {Chat} */ chat) => (isOpen(model, chat.key) ? 2 : Number(isBehind(chat)));
     const [next] = copied(model)
       .filter((chat) => !isCurrent(chat) || readAt(chat) <= Math.max(this.backAt, now - READ_AGAIN))
-      .sort((a, b) => Number(isBehind(b)) - Number(isBehind(a)) || readAt(a) - readAt(b));
+      .sort((a, b) => urgency(b) - urgency(a) || readAt(a) - readAt(b));
     if (!next) return;
     this.isReading = true;
     const isRepeated = isCurrent(next);
