@@ -248,7 +248,6 @@
               <goal>run</goal>
             </goals>
             <configuration>
-              <exportAntProperties>true</exportAntProperties>
               <target xmlns:unless="ant:unless">
                 <condition property="bundle.current" else="false">
                   <and>
@@ -312,7 +311,6 @@
               <goal>exec</goal>
             </goals>
             <configuration>
-              <skip>${bundle.current}</skip>
               <async>true</async>
               <executable>java</executable>
               <arguments>

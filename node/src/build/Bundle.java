@@ -21,12 +21,16 @@ import java.util.stream.Stream;
  *
  * <p>{@code java Bundle.java SOURCE_FOLDER PREACT_FOLDER OUTPUT_FOLDER RESULT_FILE}
  *
- * <p>Maven compiles the Java sources meanwhile, and then waits for the result file.
+ * <p>Maven empties the result file if a script has changed. It compiles the Java sources meanwhile,
+ * and then waits for the result.
  */
 final class Bundle {
   private Bundle() {}
 
   public static void main(String[] args) throws IOException {
+    if (Files.size(Path.of(args[3])) > 0) {
+      return;
+    }
     String result = "failed";
     try {
       bundle(Path.of(args[0]), Path.of(args[1]), Files.createDirectories(Path.of(args[2])));

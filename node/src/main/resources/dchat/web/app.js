@@ -402,6 +402,7 @@ else followCode();
 // The network and the store work while the first screen is drawn.
 world.markers.resume(model.me?.token ?? '', () => connection.run());
 dispatch({ type: 'visible', visible: isSeen() });
+keeper.follow(model, model);
 people();
 // Another tab may follow the chat for this one.
 run({ do: 'people' });

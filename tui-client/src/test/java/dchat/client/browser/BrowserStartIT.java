@@ -45,7 +45,8 @@ class BrowserStartIT {
     assumeTrue(WebBrowser.missing().isEmpty(), WebBrowser.missing().orElse(""));
     assumeTrue(Files.isRegularFile(PREVIOUS), "no last release: -Ddchat.previous.jar=FILE");
     PlaywrightAssertions.setDefaultAssertionTimeout(TIMEOUT.toMillis());
-    try (api; var browser = new WebBrowser()) {
+    try (api;
+        var browser = new WebBrowser()) {
       run(PREVIOUS.toString());
       post(IntStream.range(0, 90).mapToObj(i -> "line " + i).toList());
       Page page = browser.visit(url);
@@ -108,14 +109,16 @@ class BrowserStartIT {
   /** The first request for the script stalls, and the second one fails. */
   private void visitWithFailingScript(Page page) {
     List<Route> requests = new ArrayList<>();
-    page.route("**/bundle.js", route -> {
-      requests.add(route);
-      if (requests.size() == 2) {
-        route.abort();
-      } else if (requests.size() > 2) {
-        route.resume();
-      }
-    });
+    page.route(
+        "**/bundle.js",
+        route -> {
+          requests.add(route);
+          if (requests.size() == 2) {
+            route.abort();
+          } else if (requests.size() > 2) {
+            route.resume();
+          }
+        });
     page.navigate(url.toString(), new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
     assertThat(lines(page).last()).hasText("before any answer");
     Assertions.assertThat(requests).hasSizeGreaterThan(2);
@@ -129,7 +132,11 @@ class BrowserStartIT {
 
   private void post(List<String> texts) {
     for (String text : texts) {
-      api.send("POST", url.resolve("/chat"), "", Map.of("type", "chat", "user", "bob", "room", "general", "text", text));
+      api.send(
+          "POST",
+          url.resolve("/chat"),
+          "",
+          Map.of("type", "chat", "user", "bob", "room", "general", "text", text));
     }
   }
 
