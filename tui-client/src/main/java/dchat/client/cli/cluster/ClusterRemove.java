@@ -10,7 +10,10 @@ import picocli.CommandLine.Parameters;
 /** Removes a member, dead or alive, possibly the leader itself. */
 @Command(
     name = "remove",
-    description = "Remove a member, whether or not it is running. It may even be the leader.",
+    description = {
+      "Remove a member, whether or not it is running. It may even be the leader.",
+      "Delete its DNS records first, because it then refuses webhooks."
+    },
     footer = {"", "Example:", "  dchat cluster remove node1"})
 final class ClusterRemove implements Callable<Integer> {
   @Mixin private ChangeOptions options;
