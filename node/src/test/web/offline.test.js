@@ -176,7 +176,11 @@ test('the current messages open at the first unread one, unless the reader has s
 test('the copy marks nothing as read, and what is written there has its conversation’s id', async () => {
   const page = await openedOffline((await visited()).device);
   const started = page.model.panes.main.start;
-  await page.tell(shown(1, 2, { started, atEnd: true, copied: true }), { type: 'catch-up' }, { type: 'mark-read', chat: '#general' });
+  await page.tell(
+    shown(1, 2, { started, atEnd: true, copied: true }),
+    { type: 'catch-up' },
+    { type: 'mark-read', chat: '#general' },
+  );
   await page.tell({ type: 'mark-all-read' }, typed('here'), sent('here', { who: 'ann' }));
   assert.deepEqual(
     page.commands.filter((name) => /read/.test(name)),

@@ -18,7 +18,12 @@ function tabOf(served, model = opened()) {
     history: { replaceState: (state) => (globals.history.state = state) },
     addEventListener: (type, listener) => (tab.listeners[type] = listener),
     setInterval: (tick) => (tab.tick = tick),
-    fetch: async () => ({ headers: new Map([['X-DChat-Page', served(dataset.version)], ['Content-Security-Policy', tab.policy]]) }),
+    fetch: async () => ({
+      headers: new Map([
+        ['X-DChat-Page', served(dataset.version)],
+        ['Content-Security-Policy', tab.policy],
+      ]),
+    }),
     location: {
       reload() {
         tab.reloads++;
@@ -27,7 +32,8 @@ function tabOf(served, model = opened()) {
       },
     },
   };
-  for (const [name, value] of Object.entries(globals)) Object.defineProperty(globalThis, name, { value, configurable: true });
+  for (const [name, value] of Object.entries(globals))
+    Object.defineProperty(globalThis, name, { value, configurable: true });
   Date.now = () => tab.now;
   tab.reloadsAfter = async (minutes, act = () => {}) => {
     for (let left = minutes; left > 0; left--) {
@@ -54,7 +60,12 @@ test('the same version and a node of 0.5.0 cause no reload', async () => {
 test('a reload waits for the reader, for what is only in memory, and for the new worker', async () => {
   const tab = tabOf(() => 'b');
   assert.equal(await tab.reloadsAfter(3, tab.listeners.keydown), 0);
-  for (const change of [{ dialog: {} }, { admin: 'admin' }, { outbox: [{ stored: false }] }, { drafts: { x: { files: [{}] } } }]) {
+  for (const change of [
+    { dialog: {} },
+    { admin: 'admin' },
+    { outbox: [{ stored: false }] },
+    { drafts: { x: { files: [{}] } } },
+  ]) {
     tab.model = { ...opened(), ...change };
     assert.equal(await tab.reloadsAfter(3), 0);
   }

@@ -168,7 +168,13 @@ export class Page {
     // The offline copy may show a text that was edited since, so it excuses nothing.
     if (this.isVisible && !chat.copied) screen.lines.forEach(this.onShown);
     const shown = { from: screen.top, to: screen.lines.at(-1)?.index ?? 0 };
-    tell({ type: 'scrolled', shown, copied: chat.copied, ...(chat.live && { atEnd: row + ROWS >= chat.lines.length }), ...more });
+    tell({
+      type: 'scrolled',
+      shown,
+      copied: chat.copied,
+      ...(chat.live && { atEnd: row + ROWS >= chat.lines.length }),
+      ...more,
+    });
   }
 
   fill(view) {

@@ -16,7 +16,10 @@
     removeEventListener('online', retry);
     if (type === 'load') count(0);
     else if (['/', '/sign-in'].includes(location.pathname)) setTimeout(retry, 1000 * 2 ** attempts);
-    else document.querySelector('.stalled')?.replaceChildren('A proxy must serve DChat at the root of a host name, not under a path.');
+    else
+      document
+        .querySelector('.stalled')
+        ?.replaceChildren('A proxy must serve DChat at the root of a host name, not under a path.');
   };
   for (const type of ['load', 'error']) document.addEventListener(type, settled, true);
 }

@@ -131,7 +131,8 @@ export class Copier {
     if (model.link.phase === 'offline' || model.link.phase === 'electing') return;
     const isCurrent = (/** @type {Chat} */ { key }) => this.parts.get(key)?.isStale === false;
     const readAt = (/** @type {Chat} */ { key }) => this.parts.get(key)?.readAt ?? 0;
-    const isBehind = (/** @type {Chat} */ chat) => chat.lastIndex > (this.parts.get(chat.key)?.lines.at(-1)?.index ?? 0);
+    const isBehind = (/** @type {Chat} */ chat) =>
+      chat.lastIndex > (this.parts.get(chat.key)?.lines.at(-1)?.index ?? 0);
     const urgency = (/** @type {Chat} */ chat) => (isOpen(model, chat.key) ? 2 : Number(isBehind(chat)));
     const [next] = copied(model)
       .filter((chat) => !isCurrent(chat) || readAt(chat) <= Math.max(this.backAt, now - READ_AGAIN))
@@ -174,7 +175,8 @@ export class Copier {
     if (recall('me', null)?.token !== this.token) return;
     const kept = copied(model).map((chat) => ({ chat, part: this.partOf(model, chat) }));
     this.parts.clear();
-    for (const { chat, part } of kept) if (part) this.parts.set(chat.key, part.isStale ? part : { ...part, at: this.heardAt });
+    for (const { chat, part } of kept)
+      if (part) this.parts.set(chat.key, part.isStale ? part : { ...part, at: this.heardAt });
     const copy = copyOf(model, this.parts, this.heardAt);
     const text = JSON.stringify([copy.chats, copy.rest, kept.map(({ part }) => part?.readAt)]);
     this.isChanged = false;

@@ -94,7 +94,8 @@ export function advanced(model, chat, part) {
  */
 export function carried({ kind, name, conversationId }, old, { cursor, rooms, lines }, now) {
   // Later events may have passed the name to another room.
-  const isListed = kind === 'room' && rooms.some((room) => room.name === name && room.conversationId === conversationId);
+  const isListed =
+    kind === 'room' && rooms.some((room) => room.name === name && room.conversationId === conversationId);
   const own = inLines(lines.filter(({ room }) => isListed && room === name));
   const first = own[0]?.index ?? cursor + 1;
   const earlier = old && now - old.at < MAX_AGE ? old.lines.filter(({ index }) => index < first) : [];
@@ -104,7 +105,12 @@ export function carried({ kind, name, conversationId }, old, { cursor, rooms, li
 
 /** @param {Copy} copy @returns {Map<string, Part>} */
 export const partsOf = ({ chats, at, times }) =>
-  new Map(chats.map(({ key, lines, conversationId }) => [key, { lines, conversationId, since: 0, isStale: true, at, readAt: 0, ...times?.[key] }]));
+  new Map(
+    chats.map(({ key, lines, conversationId }) => [
+      key,
+      { lines, conversationId, since: 0, isStale: true, at, readAt: 0, ...times?.[key] },
+    ]),
+  );
 
 /** @param {Model} model @param {Line} line @returns {Line} */
 function withLatestSummary(model, line) {
@@ -135,5 +141,11 @@ export function copyOf(model, parts, at) {
   const membersOnly = !guestsWrite(model);
   const { personal, unreadThreads, threadActivity } = model;
   const times = Object.fromEntries([...parts].map(([key, part]) => [key, { at: part.at, readAt: part.readAt }]));
-  return { owner: ownerOf(model), at, times, chats, rest: { data, membersOnly, personal, unreadThreads, threadActivity } };
+  return {
+    owner: ownerOf(model),
+    at,
+    times,
+    chats,
+    rest: { data, membersOnly, personal, unreadThreads, threadActivity },
+  };
 }

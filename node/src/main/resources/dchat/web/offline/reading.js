@@ -50,9 +50,13 @@ function withMessages(model, stored) {
   const { chat: key, jump, start, inCopy } = model.panes[MAIN];
   const chat = chatOf(model, key);
   const current = chat.live ? chat.lines : [];
-  const lines = [...stored.filter((line) => isInRoom(line) && line.index < (current[0]?.index ?? Infinity)), ...current];
+  const lines = [
+    ...stored.filter((line) => isInRoom(line) && line.index < (current[0]?.index ?? Infinity)),
+    ...current,
+  ];
   const target = lines.some(({ id }) => id === jump?.id) ? jump : null;
-  const position = start && start === inCopy?.start ? { start: null, atEnd: inCopy.atEnd } : { atEnd: !start && !target };
+  const position =
+    start && start === inCopy?.start ? { start: null, atEnd: inCopy.atEnd } : { atEnd: !start && !target };
   const next = withChat(model, key, { lines, older: true, live: true, loading: false, copied: true });
   return withPane(next, MAIN, { ...position, jump: target });
 }
@@ -88,5 +92,8 @@ export function updateWithCopy(model, message, own) {
   const [next, commands] = update(model, message, own);
   if (!next.copiedAt) return [next, commands];
   const around = commands.find((command) => command.do === 'load')?.around;
-  return [around ? withPane(next, MAIN, startAt(around)) : next, commands.filter((one) => !NEEDS_SNAPSHOT.test(one.do))];
+  return [
+    around ? withPane(next, MAIN, startAt(around)) : next,
+    commands.filter((one) => !NEEDS_SNAPSHOT.test(one.do)),
+  ];
 }

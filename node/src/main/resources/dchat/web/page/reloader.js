@@ -21,7 +21,9 @@ const FIRST_PAUSE = 10 * 60_000;
 /** Whether a reload would lose nothing. Forms and large files exist only in memory. @param {Model} model */
 function canReload({ dialog, admin, panel, drafts, outbox, panes }) {
   const { held, thread } = panes[MAIN];
-  const isUnsaved = [...Object.values(drafts), ...outbox].some(({ files }) => files?.length) || outbox.some(({ stored }) => stored === false);
+  const isUnsaved =
+    [...Object.values(drafts), ...outbox].some(({ files }) => files?.length) ||
+    outbox.some(({ stored }) => stored === false);
   return !dialog && !admin && panel !== 'search' && !isUnsaved && !held && (!thread || (thread.atEnd && !thread.held));
 }
 
@@ -61,12 +63,22 @@ export class Reloader {
     const worker = await navigator.serviceWorker?.getRegistration();
     await worker?.update();
     if (worker?.installing) this.dueAt = 0;
-    else this.reload({ states: [pageVersion() ?? '', wanted], at: Date.now(), pause: last ? 2 * last.pause : FIRST_PAUSE });
+    else
+      this.reload({
+        states: [pageVersion() ?? '', wanted],
+        at: Date.now(),
+        pause: last ? 2 * last.pause : FIRST_PAUSE,
+      });
   }
 
   /** Returns the version or the member that a reload would bring. */
   async difference() {
-    const { headers } = await fetch('/', { method: 'HEAD', cache: 'no-store', credentials: 'omit', signal: AbortSignal.timeout(TICK) });
+    const { headers } = await fetch('/', {
+      method: 'HEAD',
+      cache: 'no-store',
+      credentials: 'omit',
+      signal: AbortSignal.timeout(TICK),
+    });
     // Nodes before 0.6.0 don't send this, and their page would never reload itself.
     const version = headers.get('X-DChat-Page');
     if (version !== pageVersion()) return version;
