@@ -111,7 +111,8 @@ public final class StateRequest {
       Duration patience = cluster.settings().attemptTimeout();
       HttpRequest request = get(node, PATH, patience).build();
       HttpResponse<String> first = cluster.http().send(request, TextBody.of(request));
-      int status = withToken(node, PATH, first, patience).join().statusCode();
+      int status =
+          withToken(node, PATH, Failures.requireTunnel(first), patience).join().statusCode();
       if (status == 200) {
         // It has answered now, but not when the caller asked.
         return "responds too slowly";

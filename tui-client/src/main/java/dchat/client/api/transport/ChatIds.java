@@ -32,7 +32,7 @@ public final class ChatIds {
   public Optional<String> ask(URI node) throws IOException, InterruptedException {
     HttpRequest request =
         Routes.request(node.resolve("/v1/cluster")).timeout(patience).GET().build();
-    return learn(node, http.get().send(request, TextBody.of(request)));
+    return learn(node, Failures.requireTunnel(http.get().send(request, TextBody.of(request))));
   }
 
   public Optional<String> learn(URI node, HttpResponse<?> response) {

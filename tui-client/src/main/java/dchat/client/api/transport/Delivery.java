@@ -250,7 +250,7 @@ public final class Delivery {
     try {
       CompletableFuture.anyOf(response, better).get();
       if (response.isDone()) {
-        return Answer.of(response.get(), request);
+        return Answer.of(Failures.requireTunnel(response.get()), request);
       }
       hasLeft = true;
       round.addFirst(better.get());

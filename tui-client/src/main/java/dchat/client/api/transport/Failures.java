@@ -4,6 +4,7 @@ import dchat.client.unicode.Sanitizer;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertPathBuilderException;
@@ -32,7 +33,9 @@ public final class Failures {
       return describeTls(tls);
     }
     if (isFromRelay(e)) {
-      return "refused";
+      return e.getMessage().endsWith("407")
+          ? "refused: check USER:PASSWORD in HTTPS_PROXY"
+          : "refused";
     }
     if (e instanceof HttpTimeoutException) {
       return "timeout";
@@ -61,6 +64,15 @@ public final class Failures {
    */
   static boolean isFromRelay(IOException e) {
     return String.valueOf(e.getMessage()).startsWith("Tunnel failed");
+  }
+
+  /** Throws if a proxy wants credentials, which Java reports as a response with a null body. */
+  public static HttpResponse<String> requireTunnel(HttpResponse<String> response)
+      throws IOException {
+    if (response.statusCode() == 407) {
+      throw new IOException("Tunnel failed, got: 407");
+    }
+    return response;
   }
 
   /** Returns whether the request wasn't sent, because the TLS handshake failed before. */
