@@ -6,7 +6,8 @@ import { accounts } from './accounts/accounts.js';
 import { Connection } from './api/connection.js';
 import { effects } from './state/effects.js';
 import { download, forget, forgetUnused, prepared, upload } from './files/files.js';
-import { isComposing } from './page/input.js';
+import { returnFocus, settleFocus, watchFocus } from './page/focus.js';
+import { isComposing, shortcutOf } from './page/input.js';
 import { Keeper, UNSAVED } from './storage/keeper.js';
 import { Markers } from './messages/markers.js';
 import { calls, firstModel, isModerator, threadsCalling, whoOf } from './state/model.js';
@@ -28,7 +29,7 @@ import { roomActions } from './rooms/room-actions.js';
 import { App } from './page/view.js';
 import { MOST_FILES, attachedTo, draftOf } from './composer/writing.js';
 import { GENERAL, keyIn } from './state/conversation.js';
-import { MAIN, inputId, linesIn, openThread, startAt, threadOf, threadPane, withPane } from './state/panes.js';
+import { MAIN, linesIn, openThread, startAt, threadOf, threadPane, withPane } from './state/panes.js';
 import { hashOf, routeOf } from './page/route.js';
 import { acceptFiles } from './composer/composer.js';
 import { api } from './api/calls.js';
@@ -117,7 +118,11 @@ function actionsIn(pane, handlers) {
     dispatch: tell,
     current: here,
     thread,
-    open: (chat) => tell({ type: 'open', pane: host, chat, panel: panelBeside() }),
+    open(chat) {
+      tell({ type: 'open', pane: host, chat, panel: panelBeside() });
+      // It may be open already, with the focus in a thread beside it.
+      queueMicrotask(() => returnFocus(host));
+    },
     /** Shows a message, as nodes send it, in its conversation, perhaps with its thread beside it. */
     jump: (line, thread) => tell({ type: 'open', pane: host, chat: keyIn(line, model.me?.name), line, thread, panel: panelBeside() }),
     markUnread: (chat, line) => tell({ type: 'mark-unread', chat, line }),
@@ -128,7 +133,7 @@ function actionsIn(pane, handlers) {
     attachHere(files) {
       attach(pane, here(), files);
       // The next key may be Enter.
-      if (matchMedia('(hover: hover)').matches) document.getElementById(inputId(pane))?.focus();
+      returnFocus(pane);
     },
     draft: (chat) => draftOf(model, chat, pane).text,
     attached: (chat) => attachedTo(model, chat, pane),
@@ -182,7 +187,7 @@ const shared = {
   openMessage: (index) => dispatch({ type: 'link', index }),
   /** @param {string} thread id of a root in the open conversation @param {import('./state/model.js').Line} [line] a reply to go to */
   openThread(thread, line) {
-    if (!line && thread === openThread(model)?.id) run({ do: 'focus', pane: threadPane(thread) });
+    if (!line && thread === openThread(model)?.id) returnFocus(threadPane(thread));
     dispatch({ type: 'thread', thread, line, panel: panelBeside() });
   },
   /** @param {number} index of an item of Activity */
@@ -270,7 +275,7 @@ function dispatch(message, handlers) {
 const takesKeysElsewhere = (before, after) =>
   before.dialog !== after.dialog || before.panel !== after.panel || before.admin !== after.admin || before.me !== after.me || openThread(before)?.id !== openThread(after)?.id
   || Object.keys({ ...before.drafts, ...after.drafts }).some((key) => before.drafts[key]?.about !== after.drafts[key]?.about)
-  || Object.values(after.panes).some(({ id, chat }) => before.panes[id]?.chat !== chat);
+  || Object.values(after.panes).some(({ id, chat, jump, thread }) => before.panes[id]?.chat !== chat || before.panes[id].jump !== jump || before.panes[id].thread?.jump !== thread?.jump);
 
 let painting = false;
 
@@ -290,6 +295,7 @@ function paint() {
   draw();
   // What has just got on the screen is read, and must not flash as unread.
   if (model.chats !== drawn.chats || model.threads !== drawn.threads) draw();
+  settleFocus(model);
   showRoute();
   watcher.watch(model.panel === 'cluster');
 }
@@ -361,13 +367,14 @@ addEventListener('popstate', () => {
 addEventListener('keydown', (event) => {
   if (isComposing(event)) return;
   const step = { ArrowUp: -1, ArrowDown: 1 }[event.key];
-  if ((event.ctrlKey || event.metaKey) && event.key === 'k') actions.dialog({ kind: 'switch' });
+  if ((event.ctrlKey || event.metaKey) && !event.altKey && shortcutOf(event) === 'k') actions.dialog({ kind: 'switch' });
   else if (event.altKey && event.shiftKey && step) actions.nextUnread(step);
   else if (event.altKey && step) actions.open(following(model, step)[0]?.key ?? actions.current());
   else if (event.shiftKey && event.key === 'Escape' && !model.dialog) actions.markAllRead();
   else return;
   event.preventDefault();
 });
+watchFocus();
 
 addEventListener('online', () => nodes.check());
 for (const event of ['visibilitychange', 'focus', 'blur']) {

@@ -15,7 +15,6 @@ import { badge, icon } from '../page/icons.js';
 import { decoded } from '../page/route.js';
 import { Trouble } from '../page/trouble.js';
 import { calls, isModerator, roleOf } from '../state/model.js';
-import { MAIN, inputId } from '../state/panes.js';
 import { AuditLog } from './audit.js';
 import { BAN_DIALOGS, Bans } from './bans.js';
 import { BOT_DIALOGS, Bots } from './bots.js';
@@ -76,14 +75,6 @@ export class Admin extends Component {
 
   componentDidMount() {
     if (!this.props.model.dialog) this.title?.focus();
-  }
-
-  /** The conversation is hidden until this page is gone. On a phone, the focus would open the keyboard. */
-  componentWillUnmount() {
-    queueMicrotask(() => {
-      if (document.activeElement === document.body && matchMedia('(hover: hover)').matches)
-        document.getElementById(inputId(MAIN))?.focus();
-    });
   }
 
   /** @param {Outer} old */

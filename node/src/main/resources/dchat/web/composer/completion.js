@@ -10,7 +10,7 @@ import { h } from '../preact.js';
 import { PEOPLE } from '../accounts/directory.js';
 import { api } from '../api/calls.js';
 import { emojis, namedAtEnd, remember, suggested, withEmoji } from '../emoji/emoji.js';
-import { isEnter } from '../page/input.js';
+import { isEnter, replaceText, shortcutOf } from '../page/input.js';
 import { endsInCode, toggled, withCodeEnded } from './markup.js';
 import { groupsOf } from './names.js';
 import { begunIn, offerFor } from './offers.js';
@@ -103,7 +103,7 @@ export class Completion {
   takes(event, input) {
     // On a Mac, Ctrl B moves the cursor.
     const isCommand = /^(Mac|iP)/.test(navigator.platform) ? event.metaKey : event.ctrlKey;
-    const sign = isCommand && !event.altKey && !event.shiftKey && SIGNS[event.key.toLowerCase()];
+    const sign = isCommand && !event.altKey && !event.shiftKey && SIGNS[shortcutOf(event)];
     if (sign) this.format(input, sign);
     return Boolean(sign) || (this.choices.length > 0 && this.chooses(event, input));
   }
@@ -132,20 +132,15 @@ export class Completion {
     const isEmoji = begun.startsWith(':');
     if (isEmoji) remember(value);
     const end = input.selectionStart;
-    input.setRangeText(isEmoji ? value : `${begun[0]}${value} `, end - begun.length, end, 'end');
-    this.composer.typed(input);
+    replaceText(input, isEmoji ? value : `${begun[0]}${value} `, end - begun.length, end);
     this.close();
-    input.focus();
   }
 
   /** @param {HTMLTextAreaElement} input @param {'**' | '_'} sign */
   format(input, sign) {
     const { from, to, text, start, end } = toggled(input.value, input.selectionStart, input.selectionEnd, sign);
-    input.setSelectionRange(from, to);
-    // Ctrl Z can undo only what was written this way.
-    if (!document.execCommand('insertText', false, text)) input.setRangeText(text);
+    replaceText(input, text, from, to);
     input.setSelectionRange(start, end);
-    this.composer.typed(input);
   }
 
   /** Whether Enter adds a line here. @param {HTMLTextAreaElement} input */

@@ -4,7 +4,8 @@
 import { Component, h } from '../preact.js';
 import { Attached } from '../files/attachments.js';
 import { ICONS } from '../messages/deeds.js';
-import { copy, isComposing, isEnter } from '../page/input.js';
+import { returnFocus } from '../page/focus.js';
+import { copy, isComposing, isEnter, isTouch, replaceText } from '../page/input.js';
 import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
 import { Question, Statuses, askingIn } from './notes.js';
@@ -21,9 +22,6 @@ import { ThreadDrafts } from '../threads/summary.js';
 /** How long a typing notice stays visible. */
 const TYPING = 5000;
 const GROWS = CSS.supports('field-sizing', 'content');
-
-/** A keyboard on the screen has no Shift Enter. */
-const isTouch = () => matchMedia('(hover: none) and (pointer: coarse)').matches;
 
 /** @typedef {{model: import('../state/model.js').Model, actions: any, chat: import('../state/model.js').Chat, pane: import('../state/panes.js').Pane}} Props */
 
@@ -79,7 +77,7 @@ export class Composer extends Component {
         'aria-autocomplete': 'list',
         'aria-activedescendant': this.completion.active(),
         ref: this.take,
-        onInput: (/** @type {any} */ event) => this.typed(event.currentTarget),
+        onInput: (/** @type {any} */ event) => this.typed(event.currentTarget, event.inputType === 'historyUndo'),
         onKeyDown: (/** @type {any} */ event) => this.key(event),
         onBlur: () => this.completion.close(),
       }),
@@ -105,8 +103,6 @@ export class Composer extends Component {
 
   componentDidMount() {
     this.fit();
-    // On a phone this would open the keyboard over the messages.
-    if (matchMedia('(hover: hover)').matches) this.input?.focus({ preventScroll: true });
   }
 
   /** @param {Props} old */
@@ -119,7 +115,7 @@ export class Composer extends Component {
     if (old.pane.visit !== pane.visit || Boolean(old.model.me) !== Boolean(model.me) || (model.me?.token && !old.model.me?.token)) {
       this.completion.close();
       this.setState({ problem: '' });
-      this.componentDidMount();
+      this.fit();
     } else if (old.model.drafts !== model.drafts) this.fit();
     this.completion.follow(old.model);
   }
@@ -134,8 +130,8 @@ export class Composer extends Component {
     footer.style.minHeight = '';
   }
 
-  /** @param {HTMLTextAreaElement} input */
-  typed(input) {
+  /** @param {HTMLTextAreaElement} input @param {boolean} undone */
+  typed(input, undone) {
     const { actions, chat } = this.props;
     const text = writable(input.value);
     // What is pasted may contain characters that no node accepts.
@@ -146,7 +142,9 @@ export class Composer extends Component {
     }
     actions.dispatch({ type: 'draft', chat: chat.key, text });
     this.setState({ problem: '' });
-    this.completion.suggest(input);
+    // Otherwise an emoji's name would be replaced again.
+    if (undone) this.completion.close();
+    else this.completion.suggest(input);
   }
 
   /** @param {KeyboardEvent & {currentTarget: HTMLTextAreaElement}} event */
@@ -157,13 +155,12 @@ export class Composer extends Component {
     if (this.completion.takes(event, input)) {
       event.preventDefault();
     } else if (isEnter(event)) {
-      // A tablet with keys sends with Ctrl Enter.
-      const addsLine = isTouch() ? !event.ctrlKey && !event.metaKey : this.completion.isInCode(input) && !event.altKey && !event.ctrlKey;
-      if (event.shiftKey || addsLine) return;
+      // An on-screen keyboard has no Shift Enter. Wherever Enter adds a line, Ctrl Enter sends.
+      const addsLines = isTouch() || this.completion.isInCode(input);
+      if (event.shiftKey || (addsLines && !event.ctrlKey && !event.metaKey && !event.altKey)) return;
       event.preventDefault();
-      if (!isTouch() && (event.altKey || event.ctrlKey)) {
-        input.setRangeText('\n', input.selectionStart, input.selectionEnd, 'end');
-        this.typed(input);
+      if (event.altKey || (event.ctrlKey && !addsLines)) {
+        replaceText(input, '\n');
       } else if (asking && !input.value && !event.repeat && !this.props.actions.attached(this.props.chat.key).length) {
         this.props.actions.dispatch({ type: 'confirm', id: asking.id });
       } else {
@@ -180,6 +177,7 @@ export class Composer extends Component {
       this.props.actions.dispatch({ type: 'rewrite', id: asking.id });
     } else if (event.key === 'Escape' && !event.shiftKey && !event.repeat) {
       if (this.props.actions.thread) this.props.actions.closeThread();
+      else if (this.props.model.panel) this.props.actions.set({ panel: null });
       else this.props.actions.dispatch({ type: 'catch-up' });
     } else if (/^Page(Up|Down)$/.test(event.key) && !event.ctrlKey && !event.shiftKey && input.scrollHeight <= input.clientHeight + 1) {
       event.preventDefault();
@@ -204,12 +202,10 @@ export class Composer extends Component {
 
   /** Asks for an emoji. Afterwards the focus returns to where it was, which on a phone isn't the input: that would open the keyboard. */
   openEmoji() {
-    const { input } = this;
-    if (matchMedia('(hover: hover)').matches) input?.focus();
-    this.props.actions.dialog({ kind: 'emoji', choose: (/** @type {string} */ emoji) => {
-      input?.setRangeText(emoji, input.selectionStart, input.selectionEnd, 'end');
-      if (input) this.typed(input);
-    } });
+    returnFocus(this.props.pane.id);
+    // The dialog has to close first.
+    const choose = (/** @type {string} */ emoji) => queueMicrotask(() => this.input && replaceText(this.input, emoji));
+    this.props.actions.dialog({ kind: 'emoji', choose });
   }
 
   send() {
@@ -240,7 +236,6 @@ export class Composer extends Component {
       actions.dispatch({ type: 'draft', chat: chat.key, text: '' });
     }
     this.input.value = actions.draft(chat.key);
-    this.input.focus();
   }
 
   /** Sends what waited for its files. Meanwhile, the reader may write in another conversation, or be somebody else. @param {Key} key @param {string} who */

@@ -188,7 +188,8 @@ const AT_END = { atEnd: true, jump: null, start: null, screen: null, held: false
 export const WRITING = {
   /** A slash command is removed from the input after it has led elsewhere. */
   draft: (model, { pane, chat, text }) => [
-    withoutLeft(withDraft(model, chat, pane, { ...draftOf(model, chat, pane), text }), chat),
+    // Typing cancels a link that is still loading, which would take the rest of the sentence to another conversation.
+    withoutLeft(withDraft(text && model.linked ? { ...model, linked: 0 } : model, chat, pane, { ...draftOf(model, chat, pane), text }), chat),
     [{ do: 'check' }, ...(text && !obstacle(model, chat, threadOf(pane)) && draftOf(model, chat, pane).about?.act !== 'edit' ? [{ do: 'typing', chat, thread: threadOf(pane) }] : [])],
   ],
 

@@ -12,7 +12,8 @@ import { changed, changesIn } from '../composer/writing.js';
 import { dayOf, dayWords } from './text.js';
 import { counts, covers } from '../reading/counts.js';
 import { UnreadBar } from '../reading/unread-bar.js';
-import { inputId } from '../state/panes.js';
+import { focusInput, offerFocus, usesKeyboard } from '../page/focus.js';
+import { shortcutOf } from '../page/input.js';
 import { summaryOf } from '../threads/threads.js';
 
 const NEAR = 800;
@@ -143,7 +144,8 @@ export class Timeline extends Component {
     if (target) {
       this.jumped = pane.jump;
       target.scrollIntoView({ block: 'center' });
-      if (!pane.jump.quiet) target.focus({ preventScroll: true });
+      this.chosen = false;
+      if (!pane.jump.quiet) offerFocus(target);
     } else if (this.isWaiting()) {
       return;
     } else if (pane.start) {
@@ -186,7 +188,8 @@ export class Timeline extends Component {
 
   scrolled() {
     const { pane } = this.props;
-    if (pane.start || this.isWaiting()) return;
+    // The last event may arrive after the reader has left the conversation.
+    if (!this.list || pane.start || this.isWaiting()) return;
     // Browsers report the scrolling that a change of heights causes before the change itself.
     this.resized();
     // The model that is shown may be older than this.
@@ -226,7 +229,7 @@ export class Timeline extends Component {
     // Back from the thread, the bar would cover the replies of the message above.
     if (focus && !isMouse(event) && event.target.closest('[aria-keyshortcuts=t]')) this.setState({ active: null });
     if (!row || focus && event.target.closest('button, a')) return;
-    if (focus && !getSelection()?.toString()) row.focus({ preventScroll: true });
+    if (focus && !getSelection()?.toString()) offerFocus(row);
     // Its letters are the beginning of a message, until the reader has chosen a message with the keyboard.
     this.chosen = false;
     if (row.dataset.id === this.state.active) return;
@@ -240,32 +243,30 @@ export class Timeline extends Component {
   }
 
   key(event) {
-    const step = { ArrowUp: -1, ArrowDown: 1, k: -1, j: 1 }[event.key];
-    if (event.key === 'Escape') focusInput(this.props.pane);
+    const pressed = shortcutOf(event);
+    const step = { ArrowUp: -1, ArrowDown: 1, k: -1, j: 1 }[pressed];
+    if (event.key === 'Escape') focusInput();
     if (event.altKey || event.ctrlKey || event.metaKey || event.target.closest('button, a')) return;
     const rows = [...this.list.querySelectorAll('[data-id]')];
     const at = rows.indexOf(document.activeElement?.closest('[data-id]'));
-    if (at >= 0 && !this.chosen && event.key.length === 1 && event.key !== ' ') {
-      focusInput(this.props.pane);
-      return;
-    }
+    if (pressed.length === 1 && (!usesKeyboard() || (at >= 0 && !this.chosen))) return;
     if (!step) {
       const { model, chat, actions } = this.props;
       const line = chat.lines.find(({ id }) => id === rows[at]?.dataset.id);
-      const deed = line && deedsFor(line, model, actions).find(({ key }) => key === event.key);
+      const deed = line && deedsFor(line, model, actions).find(({ key }) => key === pressed);
       if (deed) event.preventDefault();
       deed?.act();
       return;
     }
     const [first, below] = visibleIn(this.list, rows);
     const start = step > 0 && !this.props.pane.atEnd ? first : Math.max(first, below - 1);
-    const next = rows[at < 0 ? start : at + step];
+    const found = rows.slice(first, below).find((row) => row.matches('.found'));
+    const next = at < 0 ? found ?? rows[start] : rows[at + step];
+    // J at the last message isn't text.
+    if (next || pressed.length === 1) event.preventDefault();
     if (!next) return;
-    event.preventDefault();
     next.focus();
     this.chosen = true;
     this.setState({ active: next.dataset.id });
   }
 }
-
-const focusInput = (pane) => document.getElementById(inputId(pane.id))?.focus();

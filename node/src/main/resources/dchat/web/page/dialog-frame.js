@@ -2,7 +2,6 @@
 /** The window around a dialog's content. */
 
 import { Component, h } from '../preact.js';
-import { MAIN, inputId } from '../state/panes.js';
 
 /**
  * The browser's own dialog keeps the focus inside and closes on Escape.
@@ -27,11 +26,6 @@ export class Dialog extends Component {
       field.blur();
       field.focus({ preventScroll: true });
     }
-    // What had the focus may be gone, for example after signing in. On a phone, this would open the keyboard.
-    queueMicrotask(() => {
-      if (document.activeElement === document.body && matchMedia('(hover: hover)').matches)
-        document.getElementById(inputId(MAIN))?.focus();
-    });
   }
 
   render() {

@@ -5,7 +5,7 @@ import { h } from '../preact.js';
 import { COMMANDS, usageOf } from '../composer/slash.js';
 
 const KEYS = [
-  ['Enter, Shift Enter', 'send; start a new line. On a touch screen and after ```, Enter starts a new line'],
+  ['Enter, Shift Enter', 'send; start a new line. On a touch screen and after ```, Enter starts a new line and Ctrl Enter sends'],
   ['Ctrl B, Ctrl I', 'bold, italic'],
   ['@ and a few letters', 'mention a person or a group; @here and @channel reach the room'],
   ['#room, [text](https://…)', 'link to a room or a page'],
@@ -19,7 +19,7 @@ const KEYS = [
   ['Shift Esc', 'mark everything as read'],
   ['Shift Tab, then ↑ and ↓', 'choose a message; then R replies with a quote, T opens its thread, E edits, L copies its link, B saves it, M sets a reminder, U marks it unread, P pins, D deletes, 1 to 6 and + react'],
   ['F6', 'switch between the conversation and the thread beside it'],
-  ['Esc', 'stop answering, editing or choosing; close the thread'],
+  ['Esc', 'stop answering, editing or choosing; close the thread or the side panel'],
 ];
 
 /** @param {string} title @param {string[][]} rows */

@@ -13,6 +13,24 @@ export const isComposing = (event) => event.isComposing || event.keyCode === 229
 /** Whether this key press is an Enter of its own. @param {KeyboardEvent} event */
 export const isEnter = (event) => event.key === 'Enter' && !isComposing(event);
 
+/** Whether the device has only an on-screen keyboard. */
+export const isTouch = () => matchMedia('(hover: none) and (pointer: coarse)').matches;
+
+/** Returns the key as shortcuts name it. On a layout without Latin letters, its position counts. @param {KeyboardEvent} event */
+export function shortcutOf({ key = '', code, shiftKey }) {
+  const latin = /^[^\p{ASCII}\p{Script=Latin}]+$/u.test(key) && code.startsWith('Key') ? code.slice(3) : key;
+  return latin.length === 1 && !shiftKey ? latin.toLowerCase() : latin;
+}
+
+/** Edits a field as typing would, with an input event. @param {HTMLTextAreaElement} input @param {string} text */
+export function replaceText(input, text, from = input.selectionStart, to = input.selectionEnd) {
+  input.setSelectionRange(from, to);
+  // Only this command keeps the undo history, and it needs the focus.
+  if (input === document.activeElement && document.execCommand('insertText', false, text)) return;
+  input.setRangeText(text, from, to, 'end');
+  input.dispatchEvent(new Event('input'));
+}
+
 /** Passes on the fields of a form. @param {(given: any) => void} act */
 export const submitTo = (act) => (/** @type {any} */ event) => {
   event.preventDefault();

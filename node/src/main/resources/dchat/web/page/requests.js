@@ -11,6 +11,7 @@
 
 import { OBSOLETE, send, sessionClient } from '../api/client.js';
 import { whoOf } from '../state/model.js';
+import { MAIN } from '../state/panes.js';
 import { newId } from '../composer/outbox.js';
 
 /** @param {World} world */
@@ -20,6 +21,15 @@ export function requests({ nodes, model, dispatch }) {
   const dialog = (/** @type {object | null} */ change) => dispatch({ type: 'dialog', dialog: change });
   const notify = (/** @type {string} */ notice) => dispatch({ type: 'set', change: { notice } });
   const fail = (/** @type {string} */ problem) => dispatch({ type: 'set', change: { problem } });
+
+  /** Returns a check that the reader hasn't typed or gone elsewhere since. Only then may a response change the view. */
+  function watchReader() {
+    const place = ({ panes, dialog } = model()) =>
+      JSON.stringify([panes[MAIN].visit, panes[MAIN].thread?.id, dialog?.kind]);
+    const [before, { drafts }] = [place(), model()];
+    // A slash command leaves an empty draft.
+    return () => place() === before && Object.entries(model().drafts).every(([at, { text }]) => !text || text === drafts[at]?.text);
+  }
 
   /** Shows a refusal in the dialog, if one is open. @param {Call} call @param {string} [idempotencyKey] @param {string} [token] */
   async function attempt(call, idempotencyKey = key(), token = model().me?.token) {
@@ -56,11 +66,12 @@ export function requests({ nodes, model, dispatch }) {
 
   /** Makes the change of a dialog, and closes it unless that fails. @param {Call} call @param {...Call} stale */
   async function submit(call, ...stale) {
+    const kind = model().dialog?.kind;
     const outcome = await attempt(call);
-    if (outcome.ok) dialog(null);
+    if (outcome.ok && model().dialog?.kind === kind) dialog(null);
     stale.forEach(read);
     return outcome;
   }
 
-  return { ask, key, dialog, notify, fail, attempt, read, change, submit };
+  return { ask, key, dialog, notify, fail, attempt, read, change, submit, watchReader };
 }

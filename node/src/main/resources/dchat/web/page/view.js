@@ -20,8 +20,9 @@ import { Sidebar } from '../rooms/sidebar.js';
 import { JoinBar, Newcomer } from './welcome.js';
 import { Timeline } from '../messages/timeline.js';
 import { Trouble } from './trouble.js';
+import { returnFocus } from './focus.js';
 import { isComposing } from './input.js';
-import { MAIN, inputId, openThread } from '../state/panes.js';
+import { MAIN, openThread } from '../state/panes.js';
 import { conversationOf, isGroup, isNotes } from '../state/conversation.js';
 
 /** @type {Record<string, [string, any]>} */
@@ -41,7 +42,7 @@ export function App({ model, actions }) {
   const escape = (/** @type {KeyboardEvent} */ event) => {
     if (event.key !== 'Escape' || event.shiftKey || isComposing(event)) return;
     actions.set({ panel: null });
-    document.getElementById(inputId(MAIN))?.focus();
+    returnFocus();
   };
   return h('div', { class: `page ${model.drawer ? 'with-drawer' : ''} ${Panel ? 'with-' + model.panel : ''}` },
     h(Sidebar, { model, actions }),

@@ -9,7 +9,7 @@ import { MAIN } from '../state/panes.js';
 /** @param {import('../page/requests.js').World} world */
 export function roomActions(world) {
   const { model, dispatch } = world;
-  const { attempt, dialog, key, submit } = requests(world);
+  const { attempt, dialog, key, notify, submit, watchReader } = requests(world);
 
   /** Guests can only use POST /chat. @param {string} type @param {string} room */
   const asGuest = (type, room) => api.command({ type, room, user: model().me?.name, id: key() });
@@ -31,6 +31,7 @@ export function roomActions(world) {
   return {
     /** @param {{name: string, access?: string}} given */
     async createRoom({ name, access }) {
+      const kind = model().dialog?.kind;
       const settings = access ? { private: true } : undefined;
       const outcome = await attempt(model().me?.token ? api.createRoom(name, settings) : asGuest('room_add', name));
       // Somebody else's private room has the same name, but can't be opened.
@@ -38,6 +39,7 @@ export function roomActions(world) {
       if (!outcome.ok && !known) return;
       dispatch({ type: 'room-created', name });
       if (access && !(await ensurePrivate(name, outcome.status === 201))) return;
+      if (model().dialog?.kind !== kind) return notify(`#${name} is ready.`);
       dialog(null);
       dispatch({ type: 'open', chat: roomKey(name), admin: model().admin && `admin/rooms/${name}` });
     },
@@ -60,8 +62,11 @@ export function roomActions(world) {
 
     /** @param {string} room */
     async unarchiveRoom(room) {
-      const { ok } = await submit(api.changeRoom(room, { archived: false }));
-      if (ok) dispatch({ type: 'open', chat: roomKey(room) });
+      const isWaiting = watchReader();
+      if (!(await attempt(api.changeRoom(room, { archived: false }))).ok) return;
+      if (!isWaiting()) return notify(`#${room} is no longer archived.`);
+      dialog(null);
+      dispatch({ type: 'open', chat: roomKey(room) });
     },
 
     /** If the name is taken, asks for another one. @param {{id: number, name: string, as?: string}} deleted */

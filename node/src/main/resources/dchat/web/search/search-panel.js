@@ -8,7 +8,6 @@
 import { Component, h } from '../preact.js';
 import { searchStatus } from '../messages/text.js';
 import { isComposing } from '../page/input.js';
-import { MAIN, inputId } from '../state/panes.js';
 import { suggestions } from './filters.js';
 import { hit } from './hit.js';
 
@@ -19,20 +18,7 @@ export class SearchPanel extends Component {
   /** @type {any} */ input = null;
   /** @type {any} */ page = null;
 
-  /** Elsewhere on the page, Escape first ends a reply or leads to the input. @param {KeyboardEvent} event */
-  escape = (event) => {
-    if (event.key !== 'Escape' || event.shiftKey || isComposing(event)) return;
-    const { model, actions } = this.props;
-    const target = /** @type {HTMLTextAreaElement} */ (event.target);
-    const isIdle = target.id === inputId(MAIN) && !target.value && !model.drafts[actions.current()]?.about;
-    if (model.dialog || !(isIdle || target === document.body || this.page.parentElement.contains(target))) return;
-    event.preventDefault();
-    actions.set({ panel: null });
-    document.getElementById(inputId(MAIN))?.focus();
-  };
-
   componentDidMount() {
-    document.addEventListener('keydown', this.escape);
     const { text, found } = this.props.model.search;
     // On a phone, the keyboard would cover the results.
     this.type(text, !found || matchMedia('(pointer: fine)').matches);
@@ -42,10 +28,6 @@ export class SearchPanel extends Component {
   componentDidUpdate(old) {
     const { text } = this.props.model.search;
     if (text !== old.model.search.text) this.type(text, true);
-  }
-
-  componentWillUnmount() {
-    document.removeEventListener('keydown', this.escape);
   }
 
   /** @param {string} text @param {boolean} focus */

@@ -5,11 +5,12 @@ import { PEOPLE } from '../accounts/directory.js';
 import { isShort, whoOf } from './model.js';
 import { isSeen, notifier } from '../notifications/notify.js';
 import { newId } from '../composer/outbox.js';
+import { focusInput } from '../page/focus.js';
 import { keep } from '../storage/storage.js';
 import { readingEffects } from '../reading/reading-effects.js';
 import { missingStart } from '../reading/screen.js';
 import { conversationOf } from './conversation.js';
-import { MAIN, inputId, openThread, panesOn } from './panes.js';
+import { MAIN, openThread, panesOn } from './panes.js';
 import { PAGE, inLines, pageReader } from './pages.js';
 import { announce } from '../reminders/announce.js';
 import { threadEffects } from '../threads/thread-effects.js';
@@ -171,7 +172,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
       dispatch({ type: 'become', me: left, id: newId(Date.now()) });
       restart();
     },
-    focus: ({ pane }) => queueMicrotask(() => document.getElementById(inputId(pane))?.focus()),
+    focus: ({ pane }) => queueMicrotask(() => focusInput(pane)),
 
     remind: (event) => announce(event, { model, ask: get, notice: (reminder) => set({ reminder }), notify: commands.notify }),
     notify: notifier((chat, line) => dispatch(line.thread ? { type: 'link', index: line.index } : { type: 'open', chat, line })),

@@ -15,7 +15,7 @@ const GONE = 'This thread doesn’t exist any more, or you can’t read it.';
 /** @param {import('../page/requests.js').World} world @returns {Record<string, (command: any) => unknown>} */
 export function threadEffects(world) {
   const { model, dispatch } = world;
-  const { change } = requests(world);
+  const { change, watchReader } = requests(world);
   const read = pageReader(world);
   /** Only the answer to the latest request counts. */
   let turn = 0;
@@ -75,10 +75,10 @@ export function threadEffects(world) {
 
     /** Goes to a quoted message that isn't loaded. Only its thread's route finds a message by its id. */
     async 'find-quoted'({ chat, id }) {
-      const { visit } = model().panes[MAIN];
+      const isWaiting = watchReader();
       for (let before; ;) {
         const answer = await read(api.replies(chat, id, { limit: PAGE, before }));
-        if (!answer || visit !== model().panes[MAIN].visit) return;
+        if (!answer || !isWaiting()) return;
         const { root, messages = [], more = false } = answer.ok ? answer.data : {};
         const line = [root, ...messages].find((one) => one?.id === id);
         if (line) return dispatch({ type: 'open', chat, line });

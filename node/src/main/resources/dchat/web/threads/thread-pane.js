@@ -12,9 +12,10 @@ import { Composer } from '../composer/composer.js';
 import { attachedTo, draftOf, obstacle } from '../composer/writing.js';
 import { oneLine } from '../messages/text.js';
 import { Timeline } from '../messages/timeline.js';
+import { focusInput, offerFocus } from '../page/focus.js';
 import { Trouble } from '../page/trouble.js';
 import { Component, h } from '../preact.js';
-import { MAIN, inputId, threadPane } from '../state/panes.js';
+import { MAIN, threadPane } from '../state/panes.js';
 import { IN_THREAD, viewOf } from './replies.js';
 import { repliesWords, stateTag } from './summary.js';
 import { alertState, isFollowing, summaryOf } from './threads.js';
@@ -35,14 +36,14 @@ export class ThreadPane extends Component {
     if (event.key !== 'F6' || this.props.thread.covers || this.props.model.dialog) return;
     event.preventDefault();
     const pane = this.box?.contains(document.activeElement) ? MAIN : threadPane(this.props.thread.id);
-    document.getElementById(inputId(pane))?.focus();
+    focusInput(pane);
   };
 
   componentDidMount() {
     if (this.box?.parentElement) this.observer.observe(this.box.parentElement);
     addEventListener('keydown', this.switchPanes);
     // Screen readers have to arrive here, too, where focusing the input would open a keyboard.
-    if (!this.box?.contains(document.activeElement)) this.box?.focus({ preventScroll: true });
+    offerFocus(this.box);
   }
 
   componentWillUnmount() {
@@ -51,9 +52,7 @@ export class ThreadPane extends Component {
     const { id } = this.props.thread;
     queueMicrotask(() => {
       if (document.activeElement !== document.body) return;
-      const input = matchMedia('(hover: hover)').matches && document.getElementById(inputId(MAIN));
-      const root = document.querySelector(`[data-id="${CSS.escape(id)}"]`);
-      /** @type {HTMLElement | null} */ (input || root)?.focus({ preventScroll: true });
+      offerFocus(document.querySelector(`[data-id="${CSS.escape(id)}"]`));
     });
   }
 
@@ -155,17 +154,14 @@ function AlsoInRoom({ model, actions, chat, pane }) {
     actions.dispatch({ type: 'also-in-room', chat: chat.key, alsoInRoom: currentTarget.checked });
   }
   /** After a click, the next key is Enter. WebKit's label would give the focus to its checkbox. @param {any} event */
-  function refocus(event) {
-    if (event.pointerType !== 'mouse') return;
-    if (event.target === event.currentTarget) {
-      event.preventDefault();
-      change({ currentTarget: { checked: !alsoInRoom } });
-    }
-    document.getElementById(inputId(pane.id))?.focus();
+  function keepFocus(event) {
+    if (event.pointerType !== 'mouse' || event.target !== event.currentTarget) return;
+    event.preventDefault();
+    change({ currentTarget: { checked: !alsoInRoom } });
   }
   return h(
     'label',
-    { class: 'also', onClick: refocus },
+    { class: 'also', onClick: keepFocus },
     h('input', { type: 'checkbox', checked: alsoInRoom, onChange: change }),
     `Also send to ${chat.kind === 'room' ? chat.key : 'the conversation'}`,
   );

@@ -191,7 +191,7 @@ class BrowserBadDayIT {
     ann.keyboard().press("Enter");
     assertThat(ann.locator("nav .me")).containsText("signed in");
     assertThat(ann.locator("#line")).hasValue("back again");
-    ann.locator("#line").press("Enter");
+    ann.keyboard().press("Enter");
     assertThat(lines(bob).last()).hasText("back again");
     note("ann has signed in and can write again");
   }

@@ -74,6 +74,11 @@ class BrowserBasicsIT {
     ann.locator("nav li", new Page.LocatorOptions().setHasText("bob")).click();
     assertThat(lines(ann).last()).hasText("only for you");
     assertThat(ann.locator("nav .count")).hasCount(0);
+
+    lines(ann).last().hover();
+    DemoInBrowser.press(ann, "React with 👍");
+    ann.keyboard().type("yes ship it\n");
+    assertThat(lines(bob)).hasText(new String[] {"only for you👍 1", "yes ship it"});
   }
 
   @Test
@@ -141,7 +146,7 @@ class BrowserBasicsIT {
     assertThat(lena.locator(".replies .number")).hasText("1 reply");
     assertThat(topOf(read)).isCloseTo(top, within(2.0));
 
-    lena.locator("#line").press("Shift+Tab");
+    lena.keyboard().press("Shift+Tab");
     lena.keyboard().press("ArrowDown");
     assertThat(read).isFocused();
     lena.locator("nav li button", new Page.LocatorOptions().setHasText("general")).click();
@@ -162,7 +167,7 @@ class BrowserBasicsIT {
     assertThat(lena).hasTitle("#essays – DChat");
     // Otherwise the marker races with the new page, which may open at an earlier message.
     eventually(TIMEOUT, () -> assertThat(storedUnread(lena, "essays")).isEqualTo(0));
-    lena.locator("#line").fill("typed just before a reload");
+    DemoInBrowser.type(lena, "typed just before a reload");
     lena.waitForResponse(response -> response.url().contains("/v1/events"), lena::reload);
     assertThat(lena.locator("#line")).hasValue("typed just before a reload");
     // The page starts with the offline copy, which can't load a quoted message.
@@ -241,7 +246,7 @@ class BrowserBasicsIT {
     assertThat(ida.getByLabel("Also send to #incident")).isChecked();
     assertThat(ida.locator("#line-thread")).isFocused();
     ida.getByLabel("Also send to #incident").uncheck();
-    ida.locator("#line-thread").press("Escape");
+    ida.keyboard().press("Escape");
     assertThat(lines(ida)).hasText("Why is it slow?");
 
     var phone = new Browser.NewContextOptions().setViewportSize(390, 844);
@@ -250,8 +255,7 @@ class BrowserBasicsIT {
     tom.locator(".replies").tap();
     assertThat(tom.locator("#line")).isHidden();
     tom.getByLabel("Also send to #incident").tap();
-    tom.locator("#line-thread").fill("The network");
-    tom.locator(".thread .send").tap();
+    say(tom, "The network");
     assertThat(tom.locator(".thread .count")).hasText("2 replies");
     tom.goBack();
     assertThat(lines(tom)).hasText(new String[] {"Why is it slow?", "The network"});

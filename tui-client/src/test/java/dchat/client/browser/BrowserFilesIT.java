@@ -82,7 +82,7 @@ class BrowserFilesIT {
       assertThat(ann.locator(".attached li")).hasCount(2);
       DemoInBrowser.say(ann, "/dm ann a secret");
       assertThat(ann.getByText("A command can’t have files")).isVisible();
-      DemoInBrowser.say(ann, "look at this");
+      DemoInBrowser.sayInstead(ann, "look at this");
 
       Locator message = bob.locator("[data-id] .what").last();
       assertThat(message).containsText("look at this");
@@ -148,14 +148,14 @@ class BrowserFilesIT {
       ann.locator(".composer input[type=file]")
           .setInputFiles(new FilePayload("me.jpg", "image/jpeg", photo()));
       assertThat(ann.locator(".attached li")).containsText("me.jpg");
-      ann.locator("#line").fill("on the mountain");
+      DemoInBrowser.type(ann, "on the mountain");
       eventually(
           TIMEOUT,
           () -> Assertions.assertThat(ann.evaluate(STORED)).asString().contains("on the mountain"));
       ann.reload();
       assertThat(ann.locator(".attached li")).containsText("me.jpg");
       assertThat(ann.locator("#line")).hasValue("on the mountain");
-      ann.locator("#line").press("Enter");
+      ann.keyboard().press("Enter");
 
       assertThat(ann.locator("[data-id] .picture-box img")).isVisible();
       String message = body(demo.page("").resolve("/v1/rooms/general/messages"), ofString());
@@ -167,7 +167,7 @@ class BrowserFilesIT {
       Path photos = Path.of("../node/src/test/examples/photos");
       ann.locator(".composer input[type=file]").setInputFiles(photos.resolve("taken/photo.heic"));
       assertThat(ann.locator(".attached li")).containsText("photo.heic");
-      ann.locator("#line").press("Enter");
+      ann.keyboard().press("Enter");
       assertThat(ann.locator("[data-id] .file")).containsText("photo.heic");
       message = body(demo.page("").resolve("/v1/rooms/general/messages"), ofString());
       Assertions.assertThat(photos.resolve("sent/photo.heic"))

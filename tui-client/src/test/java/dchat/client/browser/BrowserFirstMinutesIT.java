@@ -213,7 +213,7 @@ class BrowserFirstMinutesIT {
     Page page = browser.another(elsewhere.context(), address.resolve(opened));
     Locator mention =
         page.locator("[data-id]", new Page.LocatorOptions().setHasText("@" + name + " lunch"));
-    assertThat(mention).isFocused();
+    assertThat(mention).containsClass("found");
     assertThat(mention).isInViewport();
     picture(name, "8-after-the-tap", page);
     note(name + " taps it, and sees the message");

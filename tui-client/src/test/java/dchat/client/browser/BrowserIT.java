@@ -73,8 +73,7 @@ class BrowserIT {
     ida.locator("[data-id]").last().hover();
     ida.getByLabel("Edit", new Page.GetByLabelOptions().setExact(true)).click();
     assertThat(ida.locator("#line")).hasValue("lunch at ona?");
-    ida.locator("#line").fill("lunch at one?");
-    ida.keyboard().press("Enter");
+    DemoInBrowser.sayInstead(ida, "lunch at one?");
     assertThat(lines(ida).last()).hasText("lunch at one?edited");
     assertThat(ida.locator("#line")).hasValue("half a ");
 
@@ -110,8 +109,8 @@ class BrowserIT {
 
     pia.getByTitle("Pinned", new Page.GetByTitleOptions().setExact(true)).click();
     assertThat(pia.locator("aside .what")).hasText("the rules");
-    pia.locator("#line").press("ArrowUp");
-    say(pia, "the new rules");
+    pia.keyboard().press("ArrowUp");
+    DemoInBrowser.sayInstead(pia, "the new rules");
     assertThat(pia.locator("aside .what")).hasText("the new rules");
 
     pia.locator("[data-id]").last().hover();

@@ -33,7 +33,7 @@ class BrowserNamesIT {
       assertThat(ann.locator(".line .name").last()).hasText("Carl Müller");
       assertThat(ann.locator(".line .face").last()).hasAttribute("data-initials", "CM");
 
-      ann.locator("#line").pressSequentially("hi @mull");
+      DemoInBrowser.type(ann, "hi @mull");
       assertThat(ann.locator(".names li")).hasText("Carl Müller carl.mueller");
       ann.keyboard().press("Tab");
       assertThat(ann.locator("#line")).hasValue("hi @carl.mueller ");
@@ -42,7 +42,7 @@ class BrowserNamesIT {
 
       // Somebody else with the same name can't be mistaken for him, and both see that at once.
       Page carla = demo.member("carla");
-      carla.locator("#line").fill("/name CARL MUELLER");
+      DemoInBrowser.type(carla, "/name CARL MUELLER");
       carla.keyboard().press("Enter");
       assertThat(carla.locator("nav .me")).containsText("CARL MUELLER @carla");
       assertThat(ann.locator(".line .name").first()).hasText("Carl Müller @carl.mueller");

@@ -74,7 +74,7 @@ class BrowserRoomsIT {
       say(ann, "the red fish");
       bob.locator("nav").getByText("plans").click();
       assertThat(lines(bob)).hasText("the red fish");
-      bob.locator("#line").fill("half a sentence");
+      DemoInBrowser.type(bob, "half a sentence");
 
       say(ann, "/rename launch");
       assertThat(bob.locator("h1")).hasText("#launch");
@@ -88,7 +88,7 @@ class BrowserRoomsIT {
       say(ann, "/archive");
       press(ann, "Archive");
       assertThat(bob.locator(".obstacle")).containsText("#launch is archived");
-      bob.locator("#line").press("Enter");
+      bob.keyboard().press("Enter");
       assertThat(carl.locator("nav").getByText("launch")).isHidden();
       say(carl, "/search fish");
       assertThat(carl.locator(".hit mark")).hasText("fish");
@@ -106,7 +106,7 @@ class BrowserRoomsIT {
       Assertions.assertThat(WebBrowser.accessibilityProblems(bob)).isEmpty();
       say(ann, "/unarchive");
       assertThat(bob.locator(".obstacle")).isHidden();
-      bob.locator("#line").press("Enter");
+      bob.keyboard().press("Enter");
       assertThat(lines(carl)).hasText(new String[] {"the red fish", "half a sentence"});
 
       press(ann, "New direct message");

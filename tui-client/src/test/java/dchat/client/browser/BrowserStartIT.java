@@ -98,7 +98,7 @@ class BrowserStartIT {
     assertThat(page.getByText("line 89")).isAttached();
     assertThat(page.locator(".troubles .copy span")).isVisible();
     assertThat(page.locator("#line")).hasValue(DRAFT);
-    say(page, "before any answer");
+    DemoInBrowser.sayInstead(page, "before any answer");
 
     nodes.getLast().resume();
     assertThat(lines(page).last()).hasText("before any answer");

@@ -68,7 +68,7 @@ class BrowserTextsIT {
   @Test
   void texts_have_bold_words_lists_and_emoji_and_long_ones_are_folded() {
     Page hana = demo.member("hana");
-    input(hana).pressSequentially("**done** :smile:");
+    hana.keyboard().type("**done** :smile:");
     assertThat(input(hana)).hasValue("**done** 😄");
     button(hana, "Emoji").click();
     Locator search = hana.locator(".emoji-picker input");
@@ -76,7 +76,7 @@ class BrowserTextsIT {
     assertThat(hana.locator("#emojis li").first()).hasText("🚀");
     search.press("Enter");
     assertThat(input(hana)).hasValue("**done** 😄🚀");
-    input(hana).press("Enter");
+    hana.keyboard().press("Enter");
     assertThat(lines(hana).last().locator("strong", containing("done"))).isVisible();
 
     say(hana, "for lunch:\n- bread\n- cheese");
@@ -243,7 +243,7 @@ class BrowserTextsIT {
 
     Page bob = demo.member("bob");
     bob.locator("nav li", new Page.LocatorOptions().setHasText("plans")).click();
-    input(bob).pressSequentially("the password ");
+    bob.keyboard().type("the password ");
     button(ann, "About #plans").click();
     button(ann, "Delete …").click();
     button(ann, "Delete").click();
@@ -322,7 +322,7 @@ class BrowserTextsIT {
     Page here = demo.member("erin");
     Page there = demo.browser.visit(demo.page("general"));
     demo.signIn(there, "erin");
-    input(here).pressSequentially("my salary ");
+    here.keyboard().type("my salary ");
     there.locator("nav .me").click();
     there.locator("dialog .rows button").click();
     assertThat(here.locator(".obstacle")).containsText("Your text stays here");
@@ -333,7 +333,7 @@ class BrowserTextsIT {
     here.getByLabel("Password").fill(DemoInBrowser.PASSWORD);
     here.keyboard().press("Enter");
     assertThat(here.locator(".obstacle")).hasCount(0);
-    here.locator("#line").press("Enter");
+    here.keyboard().press("Enter");
     assertThat(lines(here).last()).hasText("my salary is 4000");
   }
 
@@ -347,9 +347,9 @@ class BrowserTextsIT {
     }
     finn.keyboard().press("ArrowUp");
     assertThat(input(finn)).hasValue("lunch at ona?");
-    say(finn, "lunch at one?");
+    DemoInBrowser.sayInstead(finn, "lunch at one?");
     say(finn, "written offline");
-    input(finn).pressSequentially("half a ");
+    finn.keyboard().type("half a ");
     assertThat(finn.locator(".outgoing .mark").last()).containsText("stored here");
     assertThat(lines(finn).last()).hasText("lunch at one?");
     assertThat(input(finn)).hasValue("half a ");

@@ -164,15 +164,40 @@ final class DemoInBrowser implements AutoCloseable {
         .click();
   }
 
+  /** Types a message and sends it. */
   static void say(Page page, String text) {
-    // Unlike a click, filling doesn't wait until a dialog has closed.
-    page.locator("body:not(:has(dialog)) #line").fill(text);
-    // On a touch screen, Enter adds a line.
-    if ("enter".equals(page.locator("#line").getAttribute("enterkeyhint"))) {
-      page.locator("#line + .send").tap();
+    type(page, text);
+    if (isTouch(page)) {
+      page.locator("textarea:focus + .send").tap();
     } else {
-      page.locator("#line").press("Enter");
+      page.keyboard().press("Enter");
     }
+  }
+
+  /**
+   * Types wherever the page has put the focus. Filling the input would focus it, and so hide the
+   * bugs that lose a user's keys. Only a phone's user has to tap the input first.
+   */
+  static void type(Page page, String text) {
+    Locator input = page.locator("body:not(:has(dialog)) .composer textarea:visible").first();
+    input.waitFor();
+    if (isTouch(page)) {
+      input.tap();
+    }
+    // One key press is enough to find the input, and long texts would take minutes.
+    int first = text.isEmpty() ? 0 : text.offsetByCodePoints(0, 1);
+    page.keyboard().type(text.substring(0, first));
+    page.keyboard().insertText(text.substring(first));
+  }
+
+  /** Replaces the text in the input, and sends it. */
+  static void sayInstead(Page page, String text) {
+    page.keyboard().press("ControlOrMeta+a");
+    say(page, text);
+  }
+
+  private static boolean isTouch(Page page) {
+    return page.locator("#line[enterkeyhint=enter]").count() > 0;
   }
 
   /** Returns the committed messages on the page. */
