@@ -108,6 +108,11 @@ final class Installation {
     if (!cluster.matches("[\\w.-]{1,64}")) {
       throw new BadSettings("The cluster's name must be 1 to 64 characters of A-Z a-z 0-9 _ . -");
     }
+    if (code.isEmpty() && before.filter(NodeSettings::observer).isPresent()) {
+      throw new InTheWay(
+          "An observer can't start a cluster. Remove dchat.node.observer from %s first."
+              .formatted(machine.config()));
+    }
     SetupPlan plan =
         before.isPresent()
             ? keeping(before.get(), cluster)
@@ -125,6 +130,10 @@ final class Installation {
     if (!(now.data() instanceof DataPlace.Folder(Path data))) {
       throw new InTheWay("This node uses PostgreSQL. See 'dchat manual operate/restore'.");
     }
+    requireOwnFile(now, "dchat.raft.tls.ca", SetupPlan.AUTHORITY);
+    requireOwnFile(now, "dchat.raft.tls.certificate", SetupPlan.CERTIFICATE);
+    requireOwnFile(now, "dchat.raft.tls.key", SetupPlan.KEY);
+    requireOwnFile(now, "dchat.http.admin-token-file", SetupPlan.ADMIN_TOKEN);
     return new SetupPlan(
         now.id().value(),
         cluster,
@@ -136,6 +145,16 @@ final class Installation {
         change.map(Reconfiguration::chosen).or(() -> SetupName.of(now)),
         machine.folder(),
         data.toAbsolutePath());
+  }
+
+  /** With another file, the node would ignore the new secret and go on accepting the old one. */
+  private void requireOwnFile(NodeSettings now, String key, String name) {
+    Path own = machine.folder().resolve(name);
+    if (!Path.of(now.config().getString(key)).normalize().equals(own)) {
+      throw new InTheWay(
+          "This command replaces %s, which the node doesn't use. Set %s to that file, or see 'dchat manual operate/restore'."
+              .formatted(own, key));
+    }
   }
 
   static void allowFirstStart(SetupPlan plan) throws IOException {

@@ -41,6 +41,7 @@ record SetupPlan(
   static final String CONFIG = "dchat.conf";
   static final String AUTHORITY = "ca.pem";
   static final String CERTIFICATE = "node.pem";
+  static final String KEY = "node-key.pem";
   static final String ADMIN_TOKEN = "admin-token";
   static final String CLIENT_ENVIRONMENT = "client.env";
   static final String JOIN_COMMAND = "join-command";
@@ -66,7 +67,7 @@ record SetupPlan(
     Map<String, Content> files = new LinkedHashMap<>();
     files.put(AUTHORITY, new Content(Reader.EVERYBODY, authority.certificate()));
     files.put(CERTIFICATE, new Content(Reader.EVERYBODY, keys.certificate()));
-    files.put("node-key.pem", new Content(Reader.THE_SERVICE, keys.key()));
+    files.put(KEY, new Content(Reader.THE_SERVICE, keys.key()));
     files.put(ADMIN_TOKEN, new Content(Reader.THE_SERVICE, token.text() + "\n"));
     return files;
   }
@@ -176,7 +177,7 @@ record SetupPlan(
             address,
             raftPort,
             folder.resolve(CERTIFICATE),
-            folder.resolve("node-key.pem"),
+            folder.resolve(KEY),
             folder.resolve(AUTHORITY),
             httpPort,
             folder.resolve(ADMIN_TOKEN),

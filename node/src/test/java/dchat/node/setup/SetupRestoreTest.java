@@ -91,6 +91,21 @@ class SetupRestoreTest {
     assertThat(files()).isEqualTo(before);
   }
 
+  @Test
+  void settings_that_would_defeat_the_restore_are_refused_before_any_change() throws Exception {
+    configure();
+    Path token = Files.copy(machine.etc("admin-token"), root.resolve("token"));
+    machine.configure("dchat.http.admin-token-file = \"" + token + "\"");
+    Map<Path, String> before = files();
+    assertThat(machine.setup(1, "--restore", BACKUP)).contains("dchat.http.admin-token-file");
+    assertThat(files()).isEqualTo(before);
+
+    machine.configure("dchat.node { observer = true, join = [\"https://old.test:9000\"] }");
+    before = files();
+    assertThat(machine.setup(1, "--restore", BACKUP)).contains("dchat.node.observer");
+    assertThat(files()).isEqualTo(before);
+  }
+
   /** Copies the files between the steps, because an exception would let the command clean up. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
