@@ -8,20 +8,13 @@ import java.util.Optional;
  *
  * @param unreachable the people it names who can't read the conversation
  * @param misnamed display names after an {@code @}, which are no mentions
- * @param confirm whether there is anything to tell the sender
  */
-public record Audience(
-    int notified, List<String> unreachable, Optional<List<Misnamed>> misnamed, boolean confirm) {
+public record Audience(int notified, List<String> unreachable, Optional<List<Misnamed>> misnamed) {
   /** Lets a message go without a question. */
-  public static final Audience NOBODY = new Audience(0, List.of(), false);
+  public static final Audience NOBODY = new Audience(0, List.of(), Optional.empty());
 
   public Audience {
     unreachable = List.copyOf(unreachable);
-  }
-
-  /** Creates the audience of a text without display names. */
-  public Audience(int notified, List<String> unreachable, boolean confirm) {
-    this(notified, unreachable, Optional.empty(), confirm);
   }
 
   /** A name as it was typed, and the accounts that may be meant. */

@@ -21,14 +21,7 @@ final class Preferences {
     Optional<Settings.Ringing> value = Settings.value(Settings.Ringing.class, word);
     return value
         .map(v -> use(model, settings.ringing(v), "notify", v))
-        .orElseGet(
-            () ->
-                which(
-                    model,
-                    word,
-                    "notify",
-                    settings.ringing(),
-                    Settings.words(Settings.Ringing.class)));
+        .orElseGet(() -> which(model, word, "notify", settings.ringing()));
   }
 
   /** {@code /theme}. */
@@ -37,8 +30,7 @@ final class Preferences {
     Optional<Theme> value = Settings.value(Theme.class, word);
     return value
         .map(v -> use(model, settings.theme(v), "theme", v))
-        .orElseGet(
-            () -> which(model, word, "theme", settings.theme(), Settings.words(Theme.class)));
+        .orElseGet(() -> which(model, word, "theme", settings.theme()));
   }
 
   /** {@code /set}. */
@@ -124,7 +116,8 @@ final class Preferences {
         new Cmd.KeepSetting("notify-command", next.orElse("")));
   }
 
-  private static Step which(Model model, String typed, String name, Enum<?> now, String all) {
+  private static Step which(Model model, String typed, String name, Enum<?> now) {
+    String all = Settings.words(now.getDeclaringClass());
     String choices = name + " is " + Settings.word(now) + "; it can be " + all;
     return Step.of(typed.isEmpty() ? model.note(choices) : model.error(choices));
   }
