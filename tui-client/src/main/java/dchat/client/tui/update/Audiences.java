@@ -2,6 +2,7 @@ package dchat.client.tui.update;
 
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.Command;
+import dchat.client.text.Formats;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Mode;
@@ -89,9 +90,12 @@ final class Audiences {
   }
 
   private static Optional<String> warning(Command command, Audience audience) {
-    String where = command.conversation().label();
     return audience.notified() > FEW
-        ? Optional.of("notifies " + audience.notified() + " people in " + where)
+        ? Optional.of(
+            "notifies "
+                + Formats.count(audience.notified(), "person", "people")
+                + " in "
+                + command.conversation().label())
         : Optional.empty();
   }
 
