@@ -14,6 +14,7 @@ import dchat.chat.file.FileRules;
 import dchat.chat.legacy.Rules020;
 import dchat.chat.legacy.Rules030;
 import dchat.chat.legacy.Rules040;
+import dchat.chat.legacy.Rules050;
 import dchat.chat.message.MessageLookup;
 import dchat.chat.message.MessageRules;
 import dchat.chat.message.PostingRules;
@@ -32,7 +33,7 @@ import java.util.function.Supplier;
 
 /**
  * Creates today's rules. Entries from before an upgrade must have the effect that they had then, so
- * {@link Rules040} and its subclasses override the protected steps that those versions did
+ * {@link Rules050} and its subclasses override the protected steps that those versions did
  * differently. No other class asks for the version.
  */
 public class RuleSet {
@@ -42,8 +43,11 @@ public class RuleSet {
    * upgraded, so its rules apply to all commands from there on.
    */
   static RuleSet of(int highestFormat) {
-    if (highestFormat >= LogCommand.RULES_OF_0_5_0) {
+    if (highestFormat >= LogCommand.RULES_OF_0_6_0) {
       return new RuleSet();
+    }
+    if (highestFormat >= LogCommand.RULES_OF_0_5_0) {
+      return new Rules050();
     }
     if (highestFormat >= LogCommand.VERIFIED_REPLICAS) {
       return new Rules040();
@@ -95,6 +99,18 @@ public class RuleSet {
    * owner's refusal.
    */
   public boolean followsHolders() {
+    return true;
+  }
+
+  /**
+   * Returns whether a bot with another role can be renewed, and is recorded even without a holder.
+   */
+  public boolean tracksPromotedBots() {
+    return true;
+  }
+
+  /** Returns whether an outgoing webhook stops when its creator can no longer read its room. */
+  protected boolean stopsLockedOutHooks() {
     return true;
   }
 

@@ -140,6 +140,12 @@ final class Rules {
       activity.applied(command, mentions, now);
       hookCalls.posted(command, now);
     }
+    // A clean-up finds the webhooks that were locked out before the upgrade.
+    if ((command instanceof RoomCommand || command instanceof CleanUp)
+        && result instanceof Accepted
+        && batch.ruleSet().stopsLockedOutHooks()) {
+      hooks.stopLockedOut();
+    }
     return result;
   }
 

@@ -1,9 +1,12 @@
 package dchat.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dchat.chat.command.AccountCommand.AddBot;
 import dchat.chat.command.AccountCommand.AllowReset;
 import dchat.chat.command.AccountCommand.DeleteAccount;
+import dchat.chat.command.AccountCommand.RenewBot;
 import dchat.chat.command.AccountCommand.ResetPassword;
 import dchat.chat.command.ChatCommand.RoomAdd;
 import dchat.chat.command.ChatCommand.RoomDelete;
@@ -25,6 +28,7 @@ import dchat.chat.command.RoomCommand.RecoverRoom;
 import dchat.chat.command.RoomCommand.RemoveFromRoom;
 import dchat.chat.command.RoomCommand.RestoreRoom;
 import dchat.chat.command.RoomCommand.RestoreRoomAs;
+import dchat.chat.command.WebhookCommand.AddHook;
 import dchat.compat.OldJar;
 import dchat.compat.OldStateMachine;
 import dchat.raft.log.LogEntry;
@@ -90,7 +94,7 @@ class MigratedReplicasAgreeTest {
   @BeforeAll
   void loadOldVersion() throws IOException {
     OldJar.assumePresent(getClass());
-    oldVersion = new OldStateMachine.Classes();
+    oldVersion = new OldStateMachine.Classes(OldJar.PATH);
   }
 
   @AfterAll
@@ -157,6 +161,41 @@ class MigratedReplicasAgreeTest {
         history.catchUp(migrated);
         history.appendAfterUpgrade();
         history.catchUp(migrated);
+      }
+    }
+  }
+
+  /** Favours the commands whose rules have changed since. */
+  @Test
+  void the_last_release_applies_its_own_format_in_the_same_way(@TempDir Path folder)
+      throws Exception {
+    assumeTrue(Files.isRegularFile(OldJar.PREVIOUS), "no last release: -Ddchat.previous.jar=FILE");
+    try (var lastRelease = new OldStateMachine.Classes(OldJar.PREVIOUS)) {
+      for (long seed : fewerSeeds().toArray()) {
+        Path data = folder.resolve("old" + seed);
+        try (var reference = new ChatFixture(folder.resolve("reference" + seed));
+            OldStateMachine old = lastRelease.open(data)) {
+          var history = new History(seed, reference);
+          history.formats.replaceAll(any -> LogCommand.RULES_OF_0_5_0);
+          history.log.focusOn(
+              List.of(
+                  AddBot.class,
+                  RenewBot.class,
+                  AddHook.class,
+                  AddToRoom.class,
+                  ChangeRoom.class,
+                  RemoveFromRoom.class),
+              3);
+          while (history.appendInOldFormat()) {
+            history.applyLastTo(old);
+          }
+          try (var replica = new ChatFixture(copyOfChat(data, folder.resolve("new" + seed)))) {
+            var migrated = new Migrated(replica, history.size(), reference.events.size());
+            history.catchUp(migrated);
+            history.appendAfterUpgrade();
+            history.catchUp(migrated);
+          }
+        }
       }
     }
   }

@@ -201,7 +201,12 @@ final class RandomConversations {
   }
 
   private MoveMarker marker(SessionRef session) {
-    return new MoveMarker(session, a.conversation(), a.index());
+    Conversation where = a.conversation();
+    // A node looks the partner up first, so it proposes no marker for an unknown one.
+    if (where instanceof Conversation.With(long partner, String name) && name.equals("nobody")) {
+      where = new Conversation.InRoom("general");
+    }
+    return new MoveMarker(session, where, a.index());
   }
 
   private void addMessages() {

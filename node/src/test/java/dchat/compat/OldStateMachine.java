@@ -68,8 +68,8 @@ public final class OldStateMachine implements AutoCloseable {
    */
   public static final class Classes extends URLClassLoader {
 
-    public Classes() throws IOException {
-      super(new URL[] {OldJar.PATH.toUri().toURL()}, OldStateMachine.class.getClassLoader());
+    public Classes(Path jar) throws IOException {
+      super(new URL[] {jar.toUri().toURL()}, OldStateMachine.class.getClassLoader());
     }
 
     /** Opens a state machine on SQLite. */
@@ -101,7 +101,11 @@ public final class OldStateMachine implements AutoCloseable {
     }
 
     private Object create(String type, Object... arguments) throws ReflectiveOperationException {
-      Constructor<?> constructor = named(type).getConstructors()[0];
+      Constructor<?> constructor =
+          Arrays.stream(named(type).getConstructors())
+              .filter(one -> one.getParameterCount() == arguments.length)
+              .findFirst()
+              .orElseThrow();
       return constructor.newInstance(arguments);
     }
 

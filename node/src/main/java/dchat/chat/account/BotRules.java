@@ -33,8 +33,12 @@ public record BotRules(CommandBatch batch, AccountRules accounts) {
     }
     Account bot = found.get();
     long sender = actor.account().map(Account::id).orElse(0L);
-    if (batch.moderation().role(bot.id()) != Role.BOT
-        || batch.permissions().isBanned(bot, now.atMillis())) {
+    boolean isBot =
+        batch.ruleSet().tracksPromotedBots()
+            ? new AccountKinds(sql()).isBot(bot.id())
+            : batch.moderation().role(bot.id()) == Role.BOT;
+    // A bot that held itself would outlast its holder's access.
+    if (!isBot || actor.is(bot.id()) || batch.permissions().isBanned(bot, now.atMillis())) {
       return new Rejected(Reason.NOT_ALLOWED);
     }
     if (batch.moderation().isDeactivated(bot.id())) {
@@ -76,7 +80,7 @@ public record BotRules(CommandBatch batch, AccountRules accounts) {
   private void handOver(Account bot, long holder) throws SQLException {
     forgetHolder(bot);
     closeOtherWaysIn(bot);
-    if (holder != 0) {
+    if (holder != 0 || batch.ruleSet().tracksPromotedBots()) {
       new PreparedAccess(batch).saveMaker(bot, holder);
     }
   }

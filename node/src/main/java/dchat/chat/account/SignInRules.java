@@ -170,8 +170,8 @@ public class SignInRules {
     batch.tell(new PersonalEvent.SessionsChanged(now.index(), bot.id()));
     if (earlier.isEmpty()) {
       batch.audit(actor, AuditLog.Act.on(bot, "bot-add", ""), now);
-      if (actor.account().isPresent()) {
-        preparedAccess.saveMaker(bot, actor.account().get().id());
+      if (actor.account().isPresent() || batch.ruleSet().tracksPromotedBots()) {
+        preparedAccess.saveMaker(bot, actor.account().map(Account::id).orElse(0L));
       }
     }
     return new Accepted(now.index(), earlier.isPresent());

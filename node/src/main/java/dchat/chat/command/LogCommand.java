@@ -142,7 +142,10 @@ public sealed interface LogCommand extends Sent
   }
 
   /** The highest format that this version can read, and the format of new commands. */
-  int LATEST_FORMAT = 9;
+  int LATEST_FORMAT = 10;
+
+  /** The format of 0.6.0. Its rules apply from its first command on. */
+  int RULES_OF_0_6_0 = 10;
 
   /** The format of 0.5.0. Its rules apply from its first command on. */
   int RULES_OF_0_5_0 = 9;

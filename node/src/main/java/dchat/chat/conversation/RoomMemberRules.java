@@ -5,6 +5,7 @@ import dchat.chat.CommandBatch;
 import dchat.chat.Moment;
 import dchat.chat.Permissions;
 import dchat.chat.account.Account;
+import dchat.chat.account.AccountKinds;
 import dchat.chat.attention.PreferenceChanges;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.ChatResult.Accepted;
@@ -219,16 +220,16 @@ public class RoomMemberRules {
       batch.tables().deletedRooms().delete(left, now.index(), now.atMillis());
       batch.forget(left);
     } else {
-      handOver(left, now);
+      handOver(left, stoppedBots(), now);
     }
   }
 
   /**
    * Gives a private room to its longest-standing member who isn't banned, if its owner isn't there
-   * any more, is deactivated or is banned for good. Otherwise nobody could govern it, because not
-   * even moderators see it.
+   * any more, is deactivated, is banned for good or is a stopped bot. Otherwise nobody could govern
+   * it, because not even moderators see it.
    */
-  protected void handOver(Room room, Moment now) throws SQLException {
+  protected void handOver(Room room, Set<Long> stoppedBots, Moment now) throws SQLException {
     if (!room.isPrivate()) {
       return;
     }
@@ -237,19 +238,34 @@ public class RoomMemberRules {
             .map(Room.Owner::account)
             .filter(owner -> owner.isPresent() && room.isVisibleTo(owner))
             .flatMap(owner -> batch.account(owner.getAsLong()))
-            .filter(owner -> canGovern(room, owner, END_OF_TIME))
+            .filter(
+                owner -> !stoppedBots.contains(owner.id()) && canGovern(room, owner, END_OF_TIME))
             .isPresent();
     if (isGoverned) {
       return;
     }
-    Optional<Account> heir =
+    List<Account> candidates =
         memberships.longestStanding(room).stream()
             .flatMap(member -> batch.account(member).stream())
-            .filter(member -> canGovern(room, member, now))
-            .findFirst();
-    if (heir.isPresent()) {
-      give(room, heir.get());
+            .filter(member -> !stoppedBots.contains(member.id()) && canGovern(room, member, now))
+            .toList();
+    for (Account candidate : candidates) {
+      if (isPreferredOwner(candidate)) {
+        give(room, candidate);
+        return;
+      }
     }
+    if (!candidates.isEmpty()) {
+      give(room, candidates.getFirst());
+    }
+  }
+
+  protected Set<Long> stoppedBots() throws SQLException {
+    return new AccountKinds(batch.tables().sql()).stoppedBots();
+  }
+
+  protected boolean isPreferredOwner(Account member) throws SQLException {
+    return new AccountKinds(batch.tables().sql()).isAcceptedPerson(member.id());
   }
 
   private boolean canGovern(Room room, Account member, Moment now) {
@@ -270,8 +286,9 @@ public class RoomMemberRules {
 
   /** The same, but skips heirs who are banned for a while. */
   public void handOverAll(Moment now) throws SQLException {
+    Set<Long> stoppedBots = stoppedBots();
     for (Room room : batch.roomsByAge()) {
-      handOver(room, now);
+      handOver(room, stoppedBots, now);
     }
   }
 

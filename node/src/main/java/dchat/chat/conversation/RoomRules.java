@@ -191,7 +191,7 @@ public class RoomRules {
       throws SQLException {
     ChatResult result = visibility.restore(actor, deleted, name, now);
     if (batch.hasRoom(name)) {
-      memberRules.handOver(batch.room(name).get(), now);
+      memberRules.handOver(batch.room(name).get(), memberRules.stoppedBots(), now);
     }
     return result;
   }

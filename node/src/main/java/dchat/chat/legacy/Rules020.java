@@ -36,6 +36,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** The rules of 0.2.0 and earlier, for formats up to 5, where they differ from those of 0.3.0. */
@@ -96,7 +97,7 @@ public final class Rules020 extends Rules030 {
       }
 
       @Override
-      protected void handOver(Room room, Moment now) {}
+      protected void handOver(Room room, Set<Long> stoppedBots, Moment now) {}
 
       @Override
       protected void forgetMemberships(long account) throws SQLException {

@@ -1,7 +1,6 @@
 package dchat.chat.legacy;
 
 import dchat.chat.CommandBatch;
-import dchat.chat.RuleSet;
 import dchat.chat.account.AccountRules;
 import dchat.chat.attention.ActivityRules;
 import dchat.chat.command.Mentions;
@@ -16,8 +15,8 @@ import dchat.chat.retention.ErasureRules;
 import java.sql.SQLException;
 import java.util.Optional;
 
-/** The rules of 0.4.0, for format 8, where they differ from today's. */
-public class Rules040 extends RuleSet {
+/** The rules of 0.4.0, for format 8, where they differ from those of 0.5.0. */
+public class Rules040 extends Rules050 {
 
   /** Anybody can report a message of a room's private period. */
   @Override

@@ -1,6 +1,7 @@
 package dchat.chat.snapshot;
 
-import dchat.chat.command.Role;
+import static dchat.chat.account.AccountKinds.BOTS;
+
 import dchat.chat.webhook.HookTables;
 import dchat.storage.Statements;
 import java.sql.SQLException;
@@ -13,11 +14,9 @@ import java.util.List;
  *
  * @param invitations how many there were
  * @param webhooks the names of those that worked
- * @param bots the names of the accounts with this role
+ * @param bots the names of all bots
  */
 public record RestoredAccess(int invitations, List<String> webhooks, List<String> bots) {
-  private static final String BOTS =
-      "(SELECT account FROM chat_role WHERE role = '" + Role.BOT.code() + "')";
 
   /** What a restore does with the tokens of webhooks and bots. */
   public enum Tokens {

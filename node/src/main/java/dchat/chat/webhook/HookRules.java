@@ -149,6 +149,23 @@ public final class HookRules {
   }
 
   /**
+   * Stops the outgoing webhooks that get no messages, because their creator can't read the room.
+   */
+  public void stopLockedOut() throws SQLException {
+    for (Hook hook : batch.moderation().hooks().values()) {
+      if (hook.target().isPresent()
+          && !hook.isStopped()
+          && batch
+              .roomMadeAt(hook.room())
+              .filter(room -> !room.isVisibleTo(hook.reader()))
+              .isPresent()) {
+        tables.saveStopped(hook.stopped());
+        batch.change(batch.moderation().with(hook.stopped()));
+      }
+    }
+  }
+
+  /**
    * Tells the audit log and the room that a webhook has stopped. The command that stopped it can't,
    * because a log entry has room for only one message and one entry of the audit log.
    *

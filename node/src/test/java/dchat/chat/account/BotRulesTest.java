@@ -156,6 +156,19 @@ class BotRulesTest {
     assertThat(people.answer(renewal(People.ADMINISTRATOR, "second"))).isEqualTo("token-taken");
   }
 
+  @Test
+  void a_promoted_bot_can_be_taken_over_but_not_by_itself() {
+    people.accepted(new SetRole(people.by("olga"), bot, Role.OWNER));
+    assertThat(people.answer(renewal(byBot("first"), "own"))).isEqualTo("not-allowed");
+    deactivate(people.account("olga"));
+
+    people.accepted(renewal(People.ADMINISTRATOR, "second"));
+    assertThat(renew(bot, "third")).isEqualTo("ok");
+    assertThat(works("third")).isTrue();
+    deactivate(people.account("rita"));
+    assertThat(works("third")).isFalse();
+  }
+
   private RenewBot renewal(Origin by, String token) {
     return new RenewBot(by, bot, "new phc", token, 60_000);
   }

@@ -6,12 +6,17 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dchat.backup.BackupHeader;
 import dchat.backup.UnusableBackup;
 import dchat.chat.ChatFixture;
+import dchat.chat.People;
 import dchat.chat.account.OneTimeCodes;
 import dchat.chat.account.TwoFactorQueries;
 import dchat.chat.command.AccountCommand;
+import dchat.chat.command.AccountCommand.AddBot;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.LogCommand;
+import dchat.chat.command.ModerationCommand.SetRole;
 import dchat.chat.command.Origin;
+import dchat.chat.command.RetentionCommand.CleanUp;
+import dchat.chat.command.Role;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.SsoCommand;
 import dchat.chat.command.TwoFactorCommand.Code;
@@ -116,6 +121,20 @@ class BackupFileTest {
     assertThat(new TwoFactorQueries(source.queries).of(2).recovery()).hasSize(10);
     assertThat(new TwoFactorQueries(target.queries).of(2).recovery()).isEmpty();
     assertThat(new TwoFactorQueries(target.queries).of(2).secret()).contains(secret);
+  }
+
+  @Test
+  void a_restore_revokes_the_token_of_a_promoted_bot() throws Exception {
+    source.commit(new CleanUp());
+    source.commit(new AddBot(People.ADMINISTRATOR, "bot", "inviter", "phc", "of the bot", 60_000));
+    long bot = source.chat.accounts().named("inviter").orElseThrow().id();
+    source.commit(new SetRole(People.ADMINISTRATOR, bot, Role.MODERATOR));
+    Files.write(file, backup());
+
+    target.chat.restore(BackupFile.check(file), RestoredAccess.Tokens.END);
+
+    assertThat(source.queries.password(bot)).isPresent();
+    assertThat(target.queries.password(bot)).isEmpty();
   }
 
   @Test
