@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,12 +23,22 @@ final class Differences {
 
   private final SortedMap<NodeId, Difference> byNode = new TreeMap<>();
 
-  /** Records a comparison that has a majority, or that won't get further reports. */
-  void record(long index, Comparison comparison, Instant now) {
+  /**
+   * Records a comparison that has a majority, or that won't get further reports.
+   *
+   * @param hasGivenUp the nodes that need no decision. Without a majority, only their own status
+   *     says so
+   */
+  void record(long index, Comparison comparison, Predicate<NodeId> hasGivenUp, Instant now) {
     State state = comparison.hasMajority() ? State.REPAIRING : State.DISPUTED;
     comparison
         .differing()
-        .forEach((node, tables) -> record(new Difference(node, tables, index, now, state)));
+        .forEach(
+            (node, tables) -> {
+              if (comparison.hasMajority() || !hasGivenUp.test(node)) {
+                record(new Difference(node, tables, index, now, state));
+              }
+            });
     for (NodeId node : comparison.agreeing()) {
       Difference known = byNode.get(node);
       if (known != null && known.state() == State.DISPUTED) {
@@ -61,8 +72,12 @@ final class Differences {
     }
   }
 
-  /** An administrator has decided for this node's tables. */
+  /**
+   * An administrator has decided for this node's tables. The next comparison finds any node that
+   * has missed it.
+   */
   void trust(NodeId node) {
+    byNode.values().removeIf(known -> known.state() == State.DISPUTED);
     byNode.remove(node);
   }
 

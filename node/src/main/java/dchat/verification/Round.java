@@ -73,6 +73,12 @@ final class Round {
         .or(() -> sharesDispute ? Optional.of(List.of()) : Optional.empty());
   }
 
+  /** Returns whether a node has rejected its own tables without asking for a decision. */
+  boolean hasGivenUp(NodeId node) {
+    ReportHashes report = reports.get(node);
+    return report.hashes().containsValue(Comparison.DAMAGED) && !Comparison.isDisputed(report);
+  }
+
   /** Returns whether this node and the other one have reported the same hashes. */
   boolean agreesWith(NodeId other) {
     return reports.containsKey(self)

@@ -327,7 +327,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
         && !isDamaged
         && round.filter(current -> current.agreesWith(node)).isPresent()) {
       lifecycle.trusted();
-      differences.trust(status.self());
+
     } else {
       lifecycle.overruled();
     }
@@ -352,7 +352,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
     Comparison comparison = compared.comparison();
     latest = Optional.of(compared);
     if (comparison.hasMajority() || compared.complete()) {
-      differences.record(current.index(), comparison, now);
+      differences.record(current.index(), comparison, current::hasGivenUp, now);
     }
     if (comparison.hasMajority() && !comparison.differing().isEmpty()) {
       setup.log().requireSnapshots();

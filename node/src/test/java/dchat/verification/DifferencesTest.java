@@ -57,11 +57,11 @@ class DifferencesTest {
 
   private void compare(List<NodeId> agreeing, Member odd) {
     var differing = new TreeMap<>(Map.of(odd.id(), List.of("chat_event")));
-    differences.record(1, new Comparison(agreeing, differing, List.of()), NOW);
+    differences.record(1, new Comparison(agreeing, differing, List.of()), node -> false, NOW);
   }
 
   private void compare(List<NodeId> agreeing) {
-    differences.record(1, new Comparison(agreeing, new TreeMap<>(), List.of()), NOW);
+    differences.record(1, new Comparison(agreeing, new TreeMap<>(), List.of()), node -> false, NOW);
   }
 
   private List<State> states(Membership members, Duration later) {

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +44,7 @@ class VerifierTest implements VerificationLog {
   private final AtomicReference<VerificationStatus> status =
       new AtomicReference<>(VerificationStatus.NONE);
   private volatile CompletableFuture<Void> reportSent = CompletableFuture.completedFuture(null);
+  private volatile boolean isTrusted;
   private ChatFixture node;
   private Tables tables;
   private ActorRef<Verifier.Command> verifier;
@@ -127,6 +130,39 @@ class VerifierTest implements VerificationLog {
     assertThat(status.get().latest().orElseThrow().comparison().silent()).contains(SELF.id());
   }
 
+  @Test
+  void after_a_decision_only_a_node_that_missed_it_is_disputed() throws Exception {
+    assertThat(disputedAfter(10, "1", "2")).containsExactly("a", "b", "c");
+
+    isTrusted = true;
+    verifier.tell(new Verifier.Trust(SELF.id(), new CompletableFuture<>()));
+
+    assertThat(disputedAfter(20, Comparison.DAMAGED, Comparison.DAMAGED)).isEmpty();
+    assertThat(disputedAfter(30, Comparison.DAMAGED, "2")).contains("c").doesNotContain("b");
+  }
+
+  private List<String> disputedAfter(long index, String hashOfB, String hashOfC)
+      throws SQLException {
+    begin(index);
+    Map.of("b", hashOfB, "c", hashOfC)
+        .forEach(
+            (id, hash) ->
+                verifier.tell(
+                    new Verifier.Reported(
+                        new ReportHashes(
+                            index,
+                            id,
+                            tables.schemaVersion(),
+                            false,
+                            Map.of("chat_event", hash)))));
+    Await.until(
+        "all have reported", DEADLINE, () -> status.get().latest().orElseThrow().complete());
+    return status.get().differences().stream()
+        .filter(one -> one.state() == Difference.State.DISPUTED)
+        .map(one -> one.node().value())
+        .toList();
+  }
+
   /** Returns when the verifier has handled this and all earlier messages. */
   private void begin(long index) throws SQLException {
     verifier.tell(new Verifier.Begun(index, false, false, tables.readAt(0)));
@@ -149,7 +185,7 @@ class VerifierTest implements VerificationLog {
 
   @Override
   public void requireSnapshots() {
-    throw new AssertionError("no node differs");
+    assertThat(isTrusted).as("a decision requires snapshots").isTrue();
   }
 
   @Override
