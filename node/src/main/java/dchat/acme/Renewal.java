@@ -159,7 +159,7 @@ public final class Renewal {
       }
     }
     // The time comes first, because health shortens a long text.
-    Instant next = orders.next(now, settings.retryAfter(), obstacles.isEmpty());
+    Instant next = orders.next(clock.instant(), settings.retryAfter(), obstacles.isEmpty());
     String reasons = (String.join(" ", obstacles) + " " + orders.error()).strip();
     return "the next attempt is on %s. %s".formatted(TIME.format(next), reasons);
   }

@@ -225,6 +225,8 @@ final class NodeChecks {
     private static Stream<Finding> find(Seen node, Facts facts) {
       return node.machine().stream()
           .flatMap(machine -> machine.certificates().stream())
+          // A node that orders its certificate reports the failures, which come earlier.
+          .filter(one -> !one.isOrdered())
           .filter(one -> one.expiresAtMillis() - facts.nowMillis() < noticeMillis(one))
           .map(one -> finding(node.name(), one, facts.nowMillis()));
     }

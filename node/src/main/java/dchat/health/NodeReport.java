@@ -78,8 +78,10 @@ public record NodeReport(
    * A certificate in use, by the path of its file.
    *
    * @param lifetimeMillis 0 if it isn't known
+   * @param isOrdered whether the node renews it with ACME
    */
-  public record Certificate(String file, long expiresAtMillis, long lifetimeMillis) {}
+  public record Certificate(
+      String file, long expiresAtMillis, long lifetimeMillis, boolean isOrdered) {}
 
   /**
    * The state of a node's files.

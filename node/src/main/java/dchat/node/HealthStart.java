@@ -1,5 +1,6 @@
 package dchat.node;
 
+import dchat.acme.AcmeSettings;
 import dchat.chat.snapshot.TableSize;
 import dchat.health.HealthWatch;
 import dchat.health.NodeReport.Certificate;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -39,6 +41,7 @@ final class HealthStart {
 
   private static Machine machine(DataPlace place, NodeData data, TableSize tables, NodeTls tls) {
 
+    Optional<Path> ordered = tls.acme().map(AcmeSettings::certificate);
     List<Certificate> certificates =
         Stream.concat(tls.peers().stream(), tls.clients().stream())
             .flatMap(credentials -> credentials.expiries().entrySet().stream())
@@ -47,7 +50,8 @@ final class HealthStart {
                     new Certificate(
                         one.getKey().toString(),
                         one.getValue().at().toEpochMilli(),
-                        one.getValue().lifetime().toMillis()))
+                        one.getValue().lifetime().toMillis(),
+                        ordered.equals(Optional.of(one.getKey()))))
             .distinct()
             .toList();
     return data.disk()

@@ -481,8 +481,9 @@ class FindingsTest {
   @Test
   void a_short_lived_certificate_is_reported_in_the_last_quarter_of_its_lifetime() {
     long end = now + Duration.ofHours(6).plusMinutes(5).toMillis();
-    var daily = new Certificate("/x.pem", end, Duration.ofDays(1).toMillis());
-    machines.put("c", new Machine(0, 0, 0, "", "", List.of(daily)));
+    var daily = new Certificate("/x.pem", end, Duration.ofDays(1).toMillis(), false);
+    var ordered = new Certificate("/acme.pem", end, daily.lifetimeMillis(), true);
+    machines.put("c", new Machine(0, 0, 0, "", "", List.of(daily, ordered)));
     pass(280);
     assertThat(commands).isEmpty();
     pass(120);
@@ -509,12 +510,14 @@ class FindingsTest {
   @Test
   void a_certificate_is_a_matter_for_its_last_two_weeks() {
     long end = now + Duration.ofDays(14).plusMinutes(5).toMillis();
-    machines.put("c", new Machine(0, 0, 0, "", "", List.of(new Certificate("/x.pem", end, YEAR))));
+    machines.put(
+        "c", new Machine(0, 0, 0, "", "", List.of(new Certificate("/x.pem", end, YEAR, false))));
     pass(280);
     assertThat(commands).isEmpty();
     pass(120);
     machines.put(
-        "c", new Machine(0, 0, 0, "", "", List.of(new Certificate("/x.pem", 2 * end, YEAR))));
+        "c",
+        new Machine(0, 0, 0, "", "", List.of(new Certificate("/x.pem", 2 * end, YEAR, false))));
     pass(8);
     assertThat(commands).containsExactly("+certificate:c:/x.pem", "-certificate:c:/x.pem");
   }
