@@ -252,7 +252,7 @@
                 <condition property="bundle.current" else="false">
                   <and>
                     <resourcecontains resource="${bundler.directory}/result" substring="ok" />
-                    <uptodate targetfile="${project.build.outputDirectory}/dchat/web/bundle.js">
+                    <uptodate targetfile="${bundler.directory}/bundle.js">
                       <srcfiles dir="${project.basedir}/src" includes="build/* main/resources/dchat/web/**/*.js" />
                       <srcfiles file="${project.basedir}/../pom.xml" />
                     </uptodate>
@@ -281,6 +281,10 @@
                   <resourcecontains resource="${bundler.directory}/result" substring="ok" />
                 </condition>
                 <fail unless="bundle.ok" message="The browser client couldn't be bundled: see above." />
+                <!-- The compiler plugin deletes, at its next run, any file that appeared here while it ran. -->
+                <copy todir="${project.build.outputDirectory}/dchat/web" granularity="0">
+                  <fileset dir="${bundler.directory}" includes="bundle.js*" />
+                </copy>
               </target>
             </configuration>
           </execution>
@@ -321,7 +325,7 @@
                 <argument>src/build/Bundle.java</argument>
                 <argument>src/main/resources/dchat/web</argument>
                 <argument>${bundler.directory}</argument>
-                <argument>${project.build.outputDirectory}/dchat/web</argument>
+                <argument>${bundler.directory}</argument>
                 <argument>${bundler.directory}/result</argument>
               </arguments>
             </configuration>
