@@ -60,8 +60,10 @@ test('the same version and a node of 0.5.0 cause no reload', async () => {
 test('a reload waits for the reader, for what is only in memory, and for the new worker', async () => {
   const tab = tabOf(() => 'b');
   assert.equal(await tab.reloadsAfter(3, tab.listeners.keydown), 0);
+  assert.equal(await tab.reloadsAfter(3, tab.listeners.visibilitychange), 0);
   for (const change of [
     { dialog: {} },
+    { reminder: {} },
     { admin: 'admin' },
     { outbox: [{ stored: false }] },
     { drafts: { x: { files: [{}] } } },

@@ -414,6 +414,7 @@ people();
 // Another tab may follow the chat for this one.
 run({ do: 'people' });
 if (me?.token) accountCalls().forEach(load);
+// It reads the history's state, which painting may replace.
+new Reloader(world);
 paint();
 forgetUnused();
-new Reloader(world);

@@ -19,12 +19,13 @@ const IDLE = 30_000;
 const FIRST_PAUSE = 10 * 60_000;
 
 /** Whether a reload would lose nothing. Forms and large files exist only in memory. @param {Model} model */
-function canReload({ dialog, admin, panel, drafts, outbox, panes }) {
+function canReload({ dialog, admin, panel, reminder, drafts, outbox, panes }) {
   const { held, thread } = panes[MAIN];
   const isUnsaved =
     [...Object.values(drafts), ...outbox].some(({ files }) => files?.length) ||
     outbox.some(({ stored }) => stored === false);
-  return !dialog && !admin && panel !== 'search' && !isUnsaved && !held && (!thread || (thread.atEnd && !thread.held));
+  const isInUse = dialog || admin || reminder || panel === 'search';
+  return !isInUse && !isUnsaved && !held && (!thread || (thread.atEnd && !thread.held));
 }
 
 /** Returns the position that the page had before it reloaded itself. */
@@ -42,7 +43,7 @@ export class Reloader {
   /** @param {Pick<import('./requests.js').World, 'nodes' | 'model'>} world */
   constructor(world) {
     this.world = world;
-    for (const event of ['keydown', 'input', 'pointerdown', 'wheel', 'focus']) {
+    for (const event of ['keydown', 'input', 'pointerdown', 'wheel', 'focus', 'visibilitychange']) {
       addEventListener(event, () => (this.touchedAt = Date.now()), { capture: true, passive: true });
     }
     // If the node can't be reached, the next check follows anyway.
