@@ -28,7 +28,9 @@ export function requests({ nodes, model, dispatch }) {
       JSON.stringify([panes[MAIN].visit, panes[MAIN].thread?.id, dialog?.kind]);
     const [before, { drafts }] = [place(), model()];
     // A slash command leaves an empty draft.
-    return () => place() === before && Object.entries(model().drafts).every(([at, { text }]) => !text || text === drafts[at]?.text);
+    return () =>
+      place() === before &&
+      Object.entries(model().drafts).every(([at, { text }]) => !text || text === drafts[at]?.text);
   }
 
   /** Shows a refusal in the dialog, if one is open. @param {Call} call @param {string} [idempotencyKey] @param {string} [token] */
