@@ -75,9 +75,10 @@ export function settleFocus(model) {
 function clicked(event) {
   gesture = event;
   const target = /** @type {HTMLElement} */ (event.target);
-  // Clicks from a keyboard or a screen reader have no count.
-  if (!event.detail && event.isTrusted && target.matches('button, a')) device = 'keyboard';
-  if (!event.detail || device !== 'mouse' || !shown || isCovered(shown)) return;
+  // Clicks from a keyboard or a screen reader have no count, or in Firefox no pointer type.
+  const isVirtual = !event.detail || /** @type {PointerEvent} */ (event).pointerType === '';
+  if (isVirtual && event.isTrusted && target.matches('button, a')) device = 'keyboard';
+  if (isVirtual || device !== 'mouse' || !shown || isCovered(shown)) return;
   const isSelecting = !target.closest(CONTROL) && !isFocusOn(FIELD) && getSelection()?.isCollapsed === false;
   const isDraggedFromField = isFocusOn(FIELD) && target.contains(document.activeElement);
   if (isSelecting || isDraggedFromField || target.closest('.deeds [aria-expanded=false]')) return;
