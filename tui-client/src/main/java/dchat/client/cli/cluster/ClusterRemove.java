@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
     name = "remove",
     description = {
       "Remove a member, whether or not it is running. It may even be the leader.",
-      "Delete its DNS records first, because it then refuses webhooks."
+      "A removed node refuses webhooks, so delete its DNS records first."
     },
     footer = {"", "Example:", "  dchat cluster remove node1"})
 final class ClusterRemove implements Callable<Integer> {
