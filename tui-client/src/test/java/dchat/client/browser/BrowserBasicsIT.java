@@ -89,7 +89,7 @@ class BrowserBasicsIT {
     DemoInBrowser.press(omar, "Create room");
     assertThat(omar.locator("h1")).hasText("#backlog");
     post(omar, "backlog", "b", 150, i -> Map.of("text", i == 40 ? "@maya look" : "item " + i));
-    maya.reload();
+    DemoInBrowser.reload(maya);
     Locator entry = maya.locator("nav li button", new Page.LocatorOptions().setHasText("backlog"));
     assertThat(maya).hasTitle("(1) #general – DChat");
     entry.click();
@@ -267,7 +267,7 @@ class BrowserBasicsIT {
     ida.locator("aside .fresh").click();
     assertThat(ida.locator("#line-thread")).hasValue("half a");
     assertThat(unread).hasCount(0);
-    ida.reload();
+    DemoInBrowser.reload(ida);
     assertThat(ida.locator(".thread [data-id] .what"))
         .hasText(new String[] {"Why is it slow?", "The disk?", "The network"});
   }

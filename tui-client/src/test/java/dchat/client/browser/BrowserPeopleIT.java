@@ -71,7 +71,7 @@ class BrowserPeopleIT {
       assertThat(ann.locator("#line")).isFocused();
       DemoInBrowser.say(ann, "hello");
       assertThat(DemoInBrowser.lines(ann).last()).hasText("hello");
-      ann.reload();
+      DemoInBrowser.reload(ann);
       assertThat(DemoInBrowser.lines(ann).last()).hasText("hello");
 
       Page stranger = demo.browser.visit(demo.page("general"));

@@ -81,7 +81,7 @@ class BrowserRoomsIT {
       assertThat(bob).hasURL(demo.page("launch").toString());
       assertThat(bob.locator("#line")).hasValue("half a sentence");
       carl.navigate(demo.page("plans").toString());
-      carl.reload();
+      DemoInBrowser.reload(carl);
       assertThat(carl.locator("h1")).hasText("#launch");
       carl.locator("nav").getByText("general").click();
 

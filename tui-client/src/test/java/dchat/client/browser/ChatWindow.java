@@ -79,6 +79,9 @@ final class ChatWindow {
     assertNoErrors();
     session.reload();
     session.run(COLLECT_ERRORS);
+    // The first messages may be those of the offline copy.
+    eventually(TIMEOUT, () -> assertThat(texts("[data-id]")).isNotEmpty());
+    awaitTexts(".troubles .copy");
   }
 
   void assertNoErrors() {

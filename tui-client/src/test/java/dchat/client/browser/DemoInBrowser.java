@@ -158,6 +158,13 @@ final class DemoInBrowser implements AutoCloseable {
     PlaywrightAssertions.assertThat(page.locator("nav .for-activity")).hasCount(1);
   }
 
+  /** Reloads a member's page, and waits until the node's messages replace the offline copy. */
+  static void reload(Page page) {
+    page.reload();
+    awaitSignedIn(page);
+    PlaywrightAssertions.assertThat(page.locator(".troubles .copy")).hasCount(0);
+  }
+
   /** Presses the only button with this name. */
   static void press(Page page, String name) {
     page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true))

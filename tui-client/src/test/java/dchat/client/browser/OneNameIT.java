@@ -261,7 +261,7 @@ class OneNameIT {
       try (ClusterClient healthy = clientOf(nodes.getLast());
           EventStream stored = healthy.events(OptionalLong.empty(), this::note)) {
         typist.type(mark + "terminal");
-        writing.locator("#line").fill(mark + "browser");
+        DemoInBrowser.type(writing, mark + "browser");
         eventually(
             TIMEOUT, () -> Assertions.assertThat(healthy.seen()).as("%s", stored).isPositive());
 
@@ -275,8 +275,7 @@ class OneNameIT {
         incoming.join();
         print(fault + (leads ? " leader" : " follower"), mark, began);
 
-        writing.reload();
-        assertThat(writing.locator("nav .me")).containsText("signed in");
+        DemoInBrowser.reload(writing);
         DemoInBrowser.say(writing, mark + "reloaded");
         assertThat(DemoInBrowser.lines(reading).last()).hasText(mark + "reloaded");
         for (String writer : WRITERS) {

@@ -81,9 +81,7 @@ record SlowChat(String user, Page page) {
     page.locator("nav li").getByText(user + "-a").click();
     page.addInitScript(NETWORK);
     // The stream has delivered all messages. A new page has only the latest ones.
-    page.reload();
-    DemoInBrowser.awaitSignedIn(page);
-    assertThat(page.locator(".troubles .copy")).hasCount(0);
+    DemoInBrowser.reload(page);
     assertThat(page.locator(".reactions")).isInViewport();
     return chat;
   }
