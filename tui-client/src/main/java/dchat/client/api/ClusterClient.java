@@ -373,7 +373,7 @@ public final class ClusterClient implements AutoCloseable {
   public Optional<String> whyNotReady(URI node) {
     try {
       HttpRequest request = get(node, "/ready").timeout(settings.attemptTimeout()).build();
-      var response = http().send(request, TextBody.of(request));
+      var response = Failures.requireTunnel(http().send(request, TextBody.of(request)));
       int status = response.statusCode();
       return status == 200
           ? Optional.empty()

@@ -67,8 +67,7 @@ public final class Failures {
   }
 
   /** Throws if a proxy wants credentials, which Java reports as a response with a null body. */
-  public static HttpResponse<String> requireTunnel(HttpResponse<String> response)
-      throws IOException {
+  public static <T> HttpResponse<T> requireTunnel(HttpResponse<T> response) throws IOException {
     if (response.statusCode() == 407) {
       throw new IOException("Tunnel failed, got: 407");
     }
