@@ -81,6 +81,11 @@ public final class Consensus {
     return afterFoundation(forward, () -> proposeOrEarlier(command, forward), refused -> refused);
   }
 
+  /** Proposes a leader's own command, which is refused if some member can't read it. */
+  CompletionStage<Outcome> submitWithoutFallback(LogCommand command) {
+    return afterFoundation(false, () -> propose(command, false), refused -> refused);
+  }
+
   /**
    * Lets a new chat begin with its policy. A command before it would follow the rules of 0.2.0. An
    * old chat that can't have a policy during its upgrade goes on without one.

@@ -89,7 +89,7 @@ public final class Housekeeping {
 
           @Override
           public CompletionStage<Outcome> submit(LogCommand command) {
-            return consensus.submit(command, false);
+            return consensus.submitWithoutFallback(command);
           }
         };
     new Housekeeping(log, chat, formatInUse, firstPolicy, System::nanoTime)

@@ -327,7 +327,6 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
         && !isDamaged
         && round.filter(current -> current.agreesWith(node)).isPresent()) {
       lifecycle.trusted();
-
     } else {
       lifecycle.overruled();
     }
