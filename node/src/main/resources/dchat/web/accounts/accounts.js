@@ -10,6 +10,7 @@
 import { keep } from '../storage/storage.js';
 import { send } from '../api/client.js';
 import { api } from '../api/calls.js';
+import { clearCaches } from '../api/site.js';
 import { accountActions } from './account-actions.js';
 import { forget } from '../files/files.js';
 import { unsentOf } from '../composer/writing.js';
@@ -44,8 +45,7 @@ export function accounts(world) {
           dispatch({ type: 'discard-all' });
         }
         keep('current', null);
-        // Each origin has to clear its own files, and browsers ignore Clear-Site-Data without credentials.
-        for (const origin of new Set([location.origin, ...nodes.all])) fetch(`${origin}/web/clear-cache`, { mode: 'no-cors', credentials: 'include' }).catch(() => {});
+        clearCaches(nodes.all);
       }
       become(null);
       // What was read stays read.

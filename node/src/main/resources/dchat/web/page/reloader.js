@@ -7,6 +7,7 @@
  * @typedef {{states: string[], at: number, pause: number}} Attempt   states: what the page had, and what it wanted
  */
 
+import { pageHeaders } from '../api/site.js';
 import { MAIN, startAt } from '../state/panes.js';
 import { keep } from '../storage/storage.js';
 import { pageVersion } from './version.js';
@@ -74,12 +75,7 @@ export class Reloader {
 
   /** Returns the version or the member that a reload would bring. */
   async difference() {
-    const { headers } = await fetch('/', {
-      method: 'HEAD',
-      cache: 'no-store',
-      credentials: 'omit',
-      signal: AbortSignal.timeout(TICK),
-    });
+    const headers = await pageHeaders(TICK);
     // Nodes before 0.6.0 don't send this, and their page would never reload itself.
     const version = headers.get('X-DChat-Page');
     if (version !== pageVersion()) return version;
