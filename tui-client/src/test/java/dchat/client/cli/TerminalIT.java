@@ -258,7 +258,8 @@ class TerminalIT {
       builder.environment().putAll(environment);
       Process chat = builder.start();
       try {
-        chat.outputWriter().append("/join talk\nhello\n").flush();
+        // A pipe marks messages as read only once it pages through them.
+        chat.outputWriter().append("/join talk\n/more\nhello\n").flush();
         eventually(TIMEOUT, () -> assertThat(output).content().contains("sam: hello"));
         say(writer, new Command.Say("news", "gus", talk, "good news"));
         eventually(TIMEOUT, () -> assertThat(output).content().contains("gus: good news"));
