@@ -160,12 +160,14 @@ export class Referee {
     }
   }
 
-  /** A conversation keeps stored messages, unless the reader has lost it for a while. */
+  /** A conversation keeps stored messages, unless they were deleted or the reader has lost it for a while. */
   checkKept(before, after) {
-    for (const { key, conversationId, lines, joined } of after.chats) {
+    for (const { kind, key, name, conversationId, lines, joined } of after.chats) {
       if (conversationId === undefined || joined === false) continue;
       const old = before?.chats.find((chat) => chat.conversationId === conversationId);
-      assert.ok(lines.length || !old?.lines.length, `emptied copy: ${key}`);
+      const messages = (kind === 'direct' ? this.node.direct : this.node.named(name))?.messages ?? [];
+      const isDeleted = ({ index }) => messages.some((one) => one.index === index && one.deleted);
+      assert.ok(lines.length || !old || old.lines.every(isDeleted), `emptied copy: ${key}`);
     }
   }
 
