@@ -209,13 +209,13 @@ public final class Renewal {
   private Orders order(Orders begun, List<String> wanted) throws IOException, InterruptedException {
     folder.save(begun);
     LOG.info("ordering a certificate for {} from {}", wanted, settings.directory());
-    try (var authority =
-        new Authority(
-            settings.directory(), settings.ca(), settings.proxy(), Authority.LONGEST_ORDER)) {
-      install(authority.order(folder.accountKey(), wanted, challenges::publish), wanted);
+    try (var client =
+        new AcmeClient(
+            settings.directory(), settings.ca(), settings.proxy(), AcmeClient.LONGEST_ORDER)) {
+      install(client.order(folder.accountKey(), wanted, challenges::publish), wanted);
       LOG.info("got a certificate for {}", wanted);
       return begun.succeeded(settings.directory().toString());
-    } catch (Authority.Refused e) {
+    } catch (AcmeClient.Refused e) {
       return begun.failed(e.getMessage(), e.notBefore());
     } catch (IOException | GeneralSecurityException | TlsException e) {
       return begun.failed(e.toString(), Instant.EPOCH);

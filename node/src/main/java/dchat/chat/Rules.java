@@ -53,7 +53,7 @@ import dchat.chat.conversation.PosterRules;
 import dchat.chat.conversation.RoomMemberRules;
 import dchat.chat.conversation.RoomRules;
 import dchat.chat.file.FileRules;
-import dchat.chat.health.MatterRules;
+import dchat.chat.health.OwnerWarningRules;
 import dchat.chat.imports.ImportRules;
 import dchat.chat.message.Draft;
 import dchat.chat.message.MessageRules;
@@ -185,7 +185,7 @@ final class Rules {
       case RetentionCommand retention -> apply(retention, now);
       case WebhookCommand webhook -> apply(webhook, now);
       case PushCommand push -> apply(push, now);
-      case HealthCommand health -> new MatterRules(batch).apply(health, now);
+      case HealthCommand health -> new OwnerWarningRules(batch).apply(health, now);
       case ImportCommand imported -> authorized(imported, now, imports::apply);
       case VerificationCommand verification -> new Accepted(now.index(), false);
     };

@@ -26,7 +26,7 @@ public final class AccessChecks {
   private final OidcSettings settings;
   private final Services services;
   private final Executor blocking;
-  private final Inquiry inquiry;
+  private final ProviderChecks checks;
   private final CheckRounds rounds;
 
   /**
@@ -38,8 +38,8 @@ public final class AccessChecks {
     this.settings = settings;
     this.services = services;
     this.blocking = blocking;
-    inquiry = new Inquiry(settings, services);
-    rounds = new CheckRounds(inquiry, this::standings, settings.checkEvery(), services.clock());
+    checks = new ProviderChecks(settings, services);
+    rounds = new CheckRounds(checks, this::standings, settings.checkEvery(), services.clock());
   }
 
   /** Starts the checks if there is a provider. */
@@ -55,11 +55,11 @@ public final class AccessChecks {
 
   /** Checks everybody who is due, if this node leads. Blocks until that is done. */
   public void run() {
-    inquiry.saveEarlier();
+    checks.saveEarlier();
     if (!services.consensus().status().isLeader()) {
       services.sso().forget();
       rounds.forget();
-    } else if (inquiry.mayAsk()) {
+    } else if (checks.mayAsk()) {
       moveLinks();
       rounds.run();
       report(CheckWarning.of(standings(), services));
@@ -80,8 +80,7 @@ public final class AccessChecks {
     }
     List<Link> links = standings().stream().map(Standing::link).toList();
     try {
-      IssuerMove.needed(settings, links, () -> inquiry.provider().issuer())
-          .forEach(inquiry::submit);
+      IssuerMove.needed(settings, links, () -> checks.provider().issuer()).forEach(checks::submit);
     } catch (ProviderException e) {
       // The checks fail for the same reason, and report it.
       LOG.debug("single sign-on: links will be moved later: {}", e.getMessage());

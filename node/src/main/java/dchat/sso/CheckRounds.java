@@ -1,6 +1,6 @@
 package dchat.sso;
 
-import dchat.sso.Inquiry.Reply;
+import dchat.sso.ProviderChecks.Reply;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -39,7 +39,7 @@ final class CheckRounds {
    */
   private static final int STRIKES = 10;
 
-  private final Inquiry inquiry;
+  private final ProviderChecks checks;
   private final Supplier<List<Standing>> standings;
   private final Duration checkEvery;
   private final InstantSource clock;
@@ -65,11 +65,11 @@ final class CheckRounds {
   }
 
   CheckRounds(
-      Inquiry inquiry,
+      ProviderChecks checks,
       Supplier<List<Standing>> standings,
       Duration checkEvery,
       InstantSource clock) {
-    this.inquiry = inquiry;
+    this.checks = checks;
     this.standings = standings;
     this.checkEvery = checkEvery;
     this.clock = clock;
@@ -100,7 +100,7 @@ final class CheckRounds {
         examine(objection, accused);
       } else if (objection == Objection.NOT_RENEWED && accused.getFirst().isExplicit()) {
         // There will never be a witness, so the error code has to do.
-        inquiry.uphold(accused.getFirst());
+        checks.uphold(accused.getFirst());
       }
     }
   }
@@ -153,7 +153,7 @@ final class CheckRounds {
       repeated =
           replies.stream().filter(reply -> reply.has(objection) && reply.isExplicit()).toList();
     }
-    repeated.forEach(inquiry::uphold);
+    repeated.forEach(checks::uphold);
   }
 
   private void strike(List<Reply> failed, Testimony witnesses) {
@@ -162,7 +162,7 @@ final class CheckRounds {
     } else if (!hasRecoveryInRound) {
       for (Reply reply : failed) {
         if (strikes.merge(reply.account(), 1, Integer::sum) >= STRIKES) {
-          inquiry.uphold(reply);
+          checks.uphold(reply);
         }
       }
     }
@@ -202,7 +202,7 @@ final class CheckRounds {
   private List<Reply> ask(List<Standing> people) {
     List<Reply> replies = new ArrayList<>();
     for (int i = 0; i < people.size(); i += AT_A_TIME) {
-      replies.addAll(inquiry.askAll(people.subList(i, Math.min(people.size(), i + AT_A_TIME))));
+      replies.addAll(checks.askAll(people.subList(i, Math.min(people.size(), i + AT_A_TIME))));
     }
     for (Reply reply : replies) {
       askedInRound.add(reply.account());

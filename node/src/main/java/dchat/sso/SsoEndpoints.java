@@ -49,7 +49,7 @@ import org.apache.pekko.http.javadsl.server.Route;
 public final class SsoEndpoints extends Endpoint {
   private static final int MAX_DEVICE_LENGTH = 64;
 
-  private final Optional<Visits> configured;
+  private final Optional<AuthorizationFlow> configured;
   private final LinkQueries links;
   private final ConversationHistory history;
   private final CodeRequests codes;
@@ -58,7 +58,8 @@ public final class SsoEndpoints extends Endpoint {
   /** Creates the routes, which also exist without a provider. */
   public SsoEndpoints(Context context) {
     super(context);
-    configured = services.accountSettings().oidc().map(oidc -> new Visits(context, oidc));
+    configured =
+        services.accountSettings().oidc().map(oidc -> new AuthorizationFlow(context, oidc));
     links = new LinkQueries(services.history());
     codes = new CodeRequests(context);
     history = new ConversationHistory(services.history());
@@ -84,7 +85,7 @@ public final class SsoEndpoints extends Endpoint {
                 () -> handler.apply(request), Thread::startVirtualThread));
   }
 
-  private Visits visits() {
+  private AuthorizationFlow authorization() {
     return configured.orElseThrow(
         () -> ProblemType.SSO_OFF.exception("This node has no single sign-on."));
   }
@@ -101,14 +102,16 @@ public final class SsoEndpoints extends Endpoint {
 
   private HttpResponse beginSignIn(Request request) {
     JsonFields fields = await(request.fields("origin", "state", "challenge", "verifier"));
-    return begin(Flow.toSignIn(visits().admit(request, fields), Visits.challenge(fields)), fields);
+    return begin(
+        Flow.toSignIn(authorization().admit(request, fields), AuthorizationFlow.challenge(fields)),
+        fields);
   }
 
   private HttpResponse beginLink(Request request, Caller member) {
     JsonFields fields =
         await(request.fields("origin", "state", "challenge", "verifier", "password", "code"));
-    URI returnTo = visits().admit(request, fields);
-    String challenge = Visits.challenge(fields);
+    URI returnTo = authorization().admit(request, fields);
+    String challenge = AuthorizationFlow.challenge(fields);
     String password = fields.required("password");
     await(services.authenticator().confirm(request.addressName(), member, password));
     if (query(() -> codes.factorOf(member.id())).isOn()) {
@@ -122,9 +125,9 @@ public final class SsoEndpoints extends Endpoint {
   }
 
   private HttpResponse begin(Flow flow, JsonFields fields) {
-    ObjectNode body = Json.object().put("url", visits().begin(flow, fields).toString());
+    ObjectNode body = Json.object().put("url", authorization().begin(flow, fields).toString());
     // Without guests, a new browser would otherwise know no other node if this one dies meanwhile.
-    List<String> nodes = visits().reachableNodes();
+    List<String> nodes = authorization().reachableNodes();
     if (nodes.size() > 1) {
       nodes.forEach(body.putArray("nodes")::add);
     }
@@ -132,7 +135,9 @@ public final class SsoEndpoints extends Endpoint {
   }
 
   private Flow linkFlow(URI returnTo, String challenge, Caller member) {
-    String hash = query(() -> services.history().password(member.id())).orElseThrow(Visits::failed);
+    String hash =
+        query(() -> services.history().password(member.id()))
+            .orElseThrow(AuthorizationFlow::failed);
     return Flow.toLink(returnTo, challenge, member.session(), hash);
   }
 
@@ -150,8 +155,8 @@ public final class SsoEndpoints extends Endpoint {
                 "takeover",
                 "invitation",
                 "newAccount"));
-    URI returnTo = visits().admit(request, fields);
-    Flow flow = Flow.toSignIn(returnTo, Flow.challengeOf(Visits.verifier(fields)));
+    URI returnTo = authorization().admit(request, fields);
+    Flow flow = Flow.toSignIn(returnTo, Flow.challengeOf(AuthorizationFlow.verifier(fields)));
     String token = tokens.next();
     SsoCommand.NewSession session = newSession(request, fields, token);
     Optional<String> invitation =
@@ -168,7 +173,7 @@ public final class SsoEndpoints extends Endpoint {
             answer.groups().orElse(List.of()),
             invitation,
             insists);
-    String sealed = visits().sealed(answer, this::latestLinks);
+    String sealed = authorization().sealed(answer, this::latestLinks);
     var command =
         new SsoCommand.SsoSignIn(flow.challenge(), claims.identity(), sealed, newcomer, session);
     return signedIn(token, commit(command, answer), answer);
@@ -204,15 +209,18 @@ public final class SsoEndpoints extends Endpoint {
   private HttpResponse link(Request request, Caller member) {
     JsonFields fields =
         await(request.fields("origin", "verifier", "code", "iss", "error", "errorDescription"));
-    URI returnTo = visits().admit(request, fields);
-    Flow flow = linkFlow(returnTo, Flow.challengeOf(Visits.verifier(fields)), member);
+    URI returnTo = authorization().admit(request, fields);
+    Flow flow = linkFlow(returnTo, Flow.challengeOf(AuthorizationFlow.verifier(fields)), member);
     Answer answer = end(flow, fields);
     Identity identity = answer.claims().identity();
     Origin origin = Origin.member(member.session(), request.addressName());
     long index =
         commit(
             new SsoCommand.SsoLink(
-                origin, flow.challenge(), identity, visits().sealed(answer, this::latestLinks)),
+                origin,
+                flow.challenge(),
+                identity,
+                authorization().sealed(answer, this::latestLinks)),
             answer);
     followGroups(member.id(), index, answer);
     return Json.response(Json.object().put("index", index).put("identity", identity.label()));
@@ -234,7 +242,7 @@ public final class SsoEndpoints extends Endpoint {
 
   /** Moves links first, or the person could get a second account before the leader does that. */
   private Answer end(Flow flow, JsonFields fields) {
-    Answer answer = visits().end(flow, fields);
+    Answer answer = authorization().end(flow, fields);
     OidcSettings settings = services.accountSettings().oidc().orElseThrow();
     if (settings.previousIssuer().isPresent()) {
       IssuerMove.needed(settings, latestLinks(), answer.claims()::issuer)
@@ -263,11 +271,11 @@ public final class SsoEndpoints extends Endpoint {
 
   private ProblemException problem(ChatResult.Rejected rejected, Answer answer) {
     if (rejected.reason() == ChatResult.Reason.ID_REUSED) {
-      visits().warn("an answer of the provider was used a second time");
-      return Visits.failed();
+      authorization().warn("an answer of the provider was used a second time");
+      return AuthorizationFlow.failed();
     }
     if (rejected.reason() == ChatResult.Reason.SSO_NOT_ADMITTED) {
-      visits().explainNotAdmitted(answer);
+      authorization().explainNotAdmitted(answer);
     }
     return Rejections.of(rejected.reason(), answer.claims().names().getFirst()).asException();
   }

@@ -1,7 +1,7 @@
 package dchat.sso;
 
 import dchat.chat.account.Account;
-import dchat.chat.account.Doubt;
+import dchat.chat.account.IncompleteCheck;
 import dchat.chat.account.Link;
 import dchat.chat.account.LinkQueries;
 import dchat.service.OidcSettings;
@@ -17,7 +17,11 @@ import java.util.Optional;
  * @param reason why the person or their groups aren't confirmed, as a part of a sentence
  */
 record Standing(
-    Account account, Link link, Optional<Doubt> doubt, Status status, Optional<String> reason) {
+    Account account,
+    Link link,
+    Optional<IncompleteCheck> doubt,
+    Status status,
+    Optional<String> reason) {
 
   enum Status {
     CONFIRMED,
@@ -31,7 +35,7 @@ record Standing(
   /** Returns the standing of each link, those of the oldest accounts first. Blocks on the disk. */
   static List<Standing> all(Services services) {
     var links = new LinkQueries(services.history());
-    Map<Long, Doubt> doubts = links.doubts();
+    Map<Long, IncompleteCheck> doubts = links.doubts();
     Optional<TokenSeal> seal = services.accountSettings().oidc().map(TokenSeal::new);
     return links.all().stream()
         .flatMap(
@@ -54,10 +58,10 @@ record Standing(
   private static Standing of(
       Account account,
       Link link,
-      Optional<Doubt> doubt,
+      Optional<IncompleteCheck> doubt,
       Optional<TokenSeal> seal,
       Services services) {
-    Optional<String> noted = doubt.map(Doubt::reason);
+    Optional<String> noted = doubt.map(IncompleteCheck::reason);
     if (link.refused()) {
       return new Standing(account, link, doubt, Status.REFUSED, noted);
     }
@@ -116,7 +120,7 @@ record Standing(
   /** Returns when the provider last vouched for the person. Refusals of 0.4.0 didn't keep that. */
   Optional<Long> confirmedAtMillis() {
     return link.refused()
-        ? doubt.map(Doubt::confirmedAtMillis)
+        ? doubt.map(IncompleteCheck::confirmedAtMillis)
         : Optional.of(link.checkedAtMillis());
   }
 }

@@ -55,7 +55,7 @@ public final class PresentFiles {
       String name = file.getFileName().toString();
       var files = new PresentFiles(file.getParent(), List.of(name, name + "-wal"));
       return Optional.of(
-          new QuietFolder(file.getParent(), files::loss, InstantSource.system())::trouble);
+          new CachedFolderCheck(file.getParent(), files::loss, InstantSource.system())::trouble);
     } catch (IOException e) {
       throw new SQLException(DataFolder.reason(e), e);
     }

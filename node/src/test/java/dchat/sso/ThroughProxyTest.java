@@ -243,7 +243,7 @@ class ThroughProxyTest {
       socks.log();
       print("socks", () -> socks.serverFor(URI.create("https://login.test")));
       try (var acme =
-          new dchat.acme.Authority(
+          new dchat.acme.AcmeClient(
               URI.create("https://ca.test/dir"), Optional.of(ca), proxy, Duration.ofMinutes(5))) {
         print("ca", acme::terms);
       }

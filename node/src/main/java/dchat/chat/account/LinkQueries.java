@@ -39,13 +39,13 @@ public final class LinkQueries {
   }
 
   /** Returns the doubts by account. */
-  public Map<Long, Doubt> doubts() {
+  public Map<Long, IncompleteCheck> doubts() {
     return reading.withHandle(
         handle ->
             handle
-                .select(Doubt.SELECT)
-                .map((row, context) -> Doubt.of(row))
-                .collect(Collectors.toMap(Doubt::account, doubt -> doubt)));
+                .select(IncompleteCheck.SELECT)
+                .map((row, context) -> IncompleteCheck.of(row))
+                .collect(Collectors.toMap(IncompleteCheck::account, doubt -> doubt)));
   }
 
   /** Returns an account's link. */

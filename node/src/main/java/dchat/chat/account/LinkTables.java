@@ -36,7 +36,7 @@ record LinkTables(Statements sql) {
         String.join(",", link.given()));
   }
 
-  void save(Doubt doubt) throws SQLException {
+  void save(IncompleteCheck doubt) throws SQLException {
     deleteDoubt(doubt.account());
     sql.update(
         "INSERT INTO chat_sso_doubt (account, vouched, reason, confirmed_at) VALUES (?, ?, ?, ?)",

@@ -167,7 +167,8 @@ public final class SsoRules {
       if (command.renewed()) {
         renew(checked.get(), command.sealed(), command.groups(), confirmedAt, now);
       }
-      links.save(new Doubt(command.account(), command.vouched(), command.reason(), confirmedAt));
+      links.save(
+          new IncompleteCheck(command.account(), command.vouched(), command.reason(), confirmedAt));
     }
     return new Accepted(now.index(), checked.isEmpty());
   }

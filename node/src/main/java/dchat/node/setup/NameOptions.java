@@ -1,8 +1,8 @@
 package dchat.node.setup;
 
 import com.typesafe.config.ConfigFactory;
+import dchat.acme.AcmeClient;
 import dchat.acme.AcmeSettings;
-import dchat.acme.Authority;
 import dchat.node.config.StartException.BadSettings;
 import dchat.service.OutboundProxy;
 import dchat.tls.Credentials;
@@ -185,7 +185,7 @@ final class NameOptions {
   private static void requireConsent(URI directory, Optional<Path> ca, UnaryOperator<String> ask) {
     String terms;
     var proxy = OutboundProxy.from(ConfigFactory.load().getConfig("dchat.http"));
-    try (var authority = new Authority(directory, ca, proxy, Duration.ofSeconds(30))) {
+    try (var authority = new AcmeClient(directory, ca, proxy, Duration.ofSeconds(30))) {
       terms =
           "the terms of service of %s%s"
               .formatted(

@@ -44,7 +44,7 @@ record ListKeys(Timeline timeline, Picker picker) {
         boolean isNearEnd = moved.at() + page.end() - page.first() >= moved.all().size();
         yield isNearEnd && list.loaded().older().isPresent()
             ? Lists.load(shown, list.source(), list.loaded().older())
-            : Colleagues.find(shown, list);
+            : AccountSearch.find(shown, list);
       }
     };
   }

@@ -52,7 +52,7 @@ final class Lists {
   /** Opens the switcher. It works at once, also offline; threads and more people arrive later. */
   static Step switcher(Model model, String filter) {
     Mode.Choosing empty = Mode.Choosing.of(new Source.Switcher(false), Loaded.NONE);
-    return open(model, empty.filter(filter)).then(m -> Colleagues.find(m, empty));
+    return open(model, empty.filter(filter)).then(m -> AccountSearch.find(m, empty));
   }
 
   static Model show(Model model, Mode.Choosing list) {
@@ -150,7 +150,7 @@ final class Lists {
             && !list.filter().isBlank()
             && list.loaded().pages() < PAGES_FILTERED
             && Choices.of(model, list).all().size() < Layout.of(model).height();
-    return needsOlder ? load(model, list.source(), older) : Colleagues.find(model, before);
+    return needsOlder ? load(model, list.source(), older) : AccountSearch.find(model, before);
   }
 
   private static Model with(

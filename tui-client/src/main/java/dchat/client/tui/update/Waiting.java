@@ -16,7 +16,7 @@ import dchat.client.tui.model.ThreadTarget;
 import dchat.client.tui.outbox.Outbox;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.outbox.Upload;
-import dchat.client.tui.view.Tray;
+import dchat.client.tui.view.OutboxRows;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,7 +53,8 @@ final class Waiting {
   static Step retry(Model model, String argument) {
     List<Pending> rejected = model.outbox().pending().stream().filter(Pending::isRejected).toList();
     Outbox outbox = model.outbox();
-    List<Pending> shown = rejected.stream().filter(line -> Tray.belongsHere(model, line)).toList();
+    List<Pending> shown =
+        rejected.stream().filter(line -> OutboxRows.belongsHere(model, line)).toList();
     for (Pending line :
         "all".equals(argument) || rejected.isEmpty()
             ? rejected
@@ -91,7 +92,7 @@ final class Waiting {
                                 typing(
                                     m,
                                     line.command(),
-                                    Tray.place(model, line.command()),
+                                    OutboxRows.place(model, line.command()),
                                     draft,
                                     picker)))
                     .then(Outgoing::pump))
@@ -135,7 +136,7 @@ final class Waiting {
   private static Optional<Draft> about(
       Model model, Command command, Mode.Act act, String path, String text) {
     ConversationId conversation = command.conversation();
-    return Stream.of(Tray.place(model, command), Place.of(conversation))
+    return Stream.of(OutboxRows.place(model, command), Place.of(conversation))
         .flatMap(place -> model.chat().find(place).stream())
         .flatMap(state -> state.lines().stream())
         .filter(line -> line.isSaid() && conversation.path(line.id()).equals(path))
@@ -183,13 +184,13 @@ final class Waiting {
 
   private static List<Upload> uploads(Model model) {
     return model.outbox().uploads().stream()
-        .filter(upload -> Tray.belongsHere(model, upload))
+        .filter(upload -> OutboxRows.belongsHere(model, upload))
         .toList();
   }
 
   private static List<Pending> here(Model model) {
     List<Pending> all = model.outbox().pending();
-    List<Pending> shown = all.stream().filter(line -> Tray.belongsHere(model, line)).toList();
+    List<Pending> shown = all.stream().filter(line -> OutboxRows.belongsHere(model, line)).toList();
     // The other pane may show a rejected message, and with it these commands.
     return shown.isEmpty() ? all.stream().filter(Pending::isRejected).toList() : shown;
   }

@@ -86,7 +86,7 @@ final class TimelinePane {
   /** Shows how many messages wait if there is no room for them, and what for. */
   private static String hiddenAbove(Model model, int rows, int width) {
     String words = "      ... " + rows + " rows more above";
-    return Tray.reason(model)
+    return OutboxRows.reason(model)
         .map(why -> words + " (" + why + ")")
         .filter(full -> Grapheme.width(full) <= width)
         .orElse(words);

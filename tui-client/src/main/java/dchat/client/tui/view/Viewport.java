@@ -31,7 +31,7 @@ public record Viewport(
   public static Viewport of(Timeline timeline, Model model) {
     Layout layout = Layout.of(model);
     int width = layout.timelineWidth() - 1;
-    List<Row> tray = new ArrayList<>(Tray.rows(model, width));
+    List<Row> tray = new ArrayList<>(OutboxRows.rows(model, width));
     Conversation room = model.chat().currentRoom();
     if (layout.inThread()) {
       tray.add(ThreadRows.footer(model, width));

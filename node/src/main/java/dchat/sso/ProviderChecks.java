@@ -1,7 +1,7 @@
 package dchat.sso;
 
 import dchat.chat.account.Account;
-import dchat.chat.account.Doubt;
+import dchat.chat.account.IncompleteCheck;
 import dchat.chat.account.Link;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.SsoCommand;
@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks the provider about people, and stores its answers. All methods block. */
-final class Inquiry {
-  private static final Logger LOG = LoggerFactory.getLogger(Inquiry.class);
+final class ProviderChecks {
+  private static final Logger LOG = LoggerFactory.getLogger(ProviderChecks.class);
   private static final String NO_PROFILE =
       "the provider renews the token but sends no profile, as Authelia does for a deleted user";
   private static final String NOT_ADMITTED = "the provider lists no group of sso.admit-groups";
@@ -66,7 +66,7 @@ final class Inquiry {
     }
   }
 
-  Inquiry(OidcSettings settings, Services services) {
+  ProviderChecks(OidcSettings settings, Services services) {
     this.settings = settings;
     this.services = services;
     seal = new TokenSeal(settings);
@@ -131,7 +131,8 @@ final class Inquiry {
   private Reply failed(Standing person, ProviderException failure) {
     long now = services.clock().millis();
     String reason = failure.getMessage();
-    Optional<String> stored = person.doubt().filter(one -> !one.vouched()).map(Doubt::reason);
+    Optional<String> stored =
+        person.doubt().filter(one -> !one.vouched()).map(IncompleteCheck::reason);
     long storedAt = failureStoredAtMillis.getOrDefault(person.id(), 0L);
     long version = person.link().version();
     if (stored.isEmpty()
@@ -194,7 +195,7 @@ final class Inquiry {
 
   /** A new leader may have seen no profile yet, so an earlier leader's doubt stays. */
   private boolean lacksProfile(Standing person, Answer answer) {
-    boolean wasMissed = person.doubt().map(Doubt::reason).equals(Optional.of(NO_PROFILE));
+    boolean wasMissed = person.doubt().map(IncompleteCheck::reason).equals(Optional.of(NO_PROFILE));
     return switch (answer.profile()) {
       case SENT -> false;
       case EMPTY, DENIED -> sendsProfiles || wasMissed;

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * Sends people to the provider and receives them back, to sign in or to link. If that fails, the
  * person learns what to do, and the log says why.
  */
-final class Visits {
-  private static final Logger LOG = LoggerFactory.getLogger(Visits.class);
+final class AuthorizationFlow {
+  private static final Logger LOG = LoggerFactory.getLogger(AuthorizationFlow.class);
 
   /** A sign-in takes two requests, so 300 people behind one address can arrive at once. */
   private static final RateLimiter.Rate PER_ADDRESS =
@@ -56,7 +56,7 @@ final class Visits {
   private final Semaphore waiting = new Semaphore(MAX_WAITING);
   private Optional<OpenIdProvider> provider = Optional.empty();
 
-  Visits(Context context, OidcSettings settings) {
+  AuthorizationFlow(Context context, OidcSettings settings) {
     services = context.services();
     this.settings = settings;
     returnAddresses = new ReturnAddresses(context);

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Lays out the messages that aren't committed, below the timeline of the pane they belong to. */
-public final class Tray {
-  private Tray() {}
+public final class OutboxRows {
+  private OutboxRows() {}
 
   /** Returns the messages that aren't committed, oldest first, with the reason. */
   static List<Row> rows(Model model, int width) {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Who gets which message about a matter, and how often. */
-class MatterRulesTest {
+class OwnerWarningRulesTest {
   private static final Matter AWAY = new Matter("away:node2", "node2 is away.", "Start it.");
   private static final Matter RISK = new Matter("at-risk", "At risk.", "Start it.");
   private static final String WARNING = "node2 is away.\n\nStart it.";

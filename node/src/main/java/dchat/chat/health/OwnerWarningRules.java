@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * Writes to each owner once when a matter is opened, and once when it ends. The messages are direct
  * ones from a placeholder with a reserved name, so nobody can sign in as their sender.
  */
-public final class MatterRules {
+public final class OwnerWarningRules {
   /** Further matters wait for the next message. */
   private static final int FULL_AT_CHARACTERS = 2_000;
 
@@ -39,7 +39,7 @@ public final class MatterRules {
   private final HealthTables tables;
 
   /** Creates the rules for one batch. */
-  public MatterRules(CommandBatch batch) {
+  public OwnerWarningRules(CommandBatch batch) {
     this.batch = batch;
     tables = new HealthTables(batch.tables().sql());
   }

@@ -36,7 +36,7 @@ import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
 /** Talks to the CA. The only class that uses acme4j. Its methods block. */
-public final class Authority implements AutoCloseable {
+public final class AcmeClient implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(10);
 
   /** For a validation, or for the certificate. */
@@ -77,7 +77,7 @@ public final class Authority implements AutoCloseable {
    * @param ca the certificates to trust; empty for those that Java trusts
    * @param lifetime when to close itself. acme4j would wait for ever for the rest of a response
    */
-  public Authority(URI directory, Optional<Path> ca, OutboundProxy proxy, Duration lifetime) {
+  public AcmeClient(URI directory, Optional<Path> ca, OutboundProxy proxy, Duration lifetime) {
     this.lifetime = lifetime;
     route = proxy.route(directory);
     this.directory = directory;

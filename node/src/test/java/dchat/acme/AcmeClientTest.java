@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class AuthorityTest {
+class AcmeClientTest {
   @Test
   void an_order_fails_if_the_ca_falls_silent_within_a_response() throws Exception {
     KeyPair account = AcmeFolder.newKey();
     try (var silent = new FakeNode(FakeNode.Answer.STALLED);
         var authority =
-            new Authority(
+            new AcmeClient(
                 silent.url(), Optional.empty(), OutboundProxy.NONE, Duration.ofSeconds(2))) {
       assertThatThrownBy(() -> authority.order(account, List.of("chat.test"), (token, text) -> {}))
-          .isInstanceOf(Authority.Refused.class)
+          .isInstanceOf(AcmeClient.Refused.class)
           .hasMessageContaining("didn't finish the order within 2 s");
     }
   }

@@ -14,13 +14,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The journal looks for its files after each commit, but not while their folder is unchanged. */
-class QuietFolderTest {
+class CachedFolderCheckTest {
   @TempDir Path temp;
   private Path folder;
   private Path file;
   private Instant now;
   private int checks;
-  private QuietFolder quiet;
+  private CachedFolderCheck quiet;
 
   @BeforeEach
   void watchOneFile() throws IOException {
@@ -29,7 +29,7 @@ class QuietFolderTest {
     now = changed(folder);
     var files = new PresentFiles(folder, List.of("log"));
     quiet =
-        new QuietFolder(
+        new CachedFolderCheck(
             folder,
             () -> {
               checks++;

@@ -10,11 +10,12 @@ import java.sql.SQLException;
  * @param reason a part of a sentence, for owners
  * @param confirmedAtMillis when the provider last confirmed the person
  */
-public record Doubt(long account, boolean vouched, String reason, long confirmedAtMillis) {
+public record IncompleteCheck(
+    long account, boolean vouched, String reason, long confirmedAtMillis) {
   static final String SELECT = "SELECT account, vouched, reason, confirmed_at FROM chat_sso_doubt";
 
-  static Doubt of(ResultSet row) throws SQLException {
-    return new Doubt(
+  static IncompleteCheck of(ResultSet row) throws SQLException {
+    return new IncompleteCheck(
         row.getLong("account"),
         row.getLong("vouched") != 0,
         row.getString("reason"),

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * <p>Reading the attributes of a file that is being written is expensive. Linux then gives the next
  * write a new, exact timestamp, so each fsync has to write the inode, too. Not thread-safe.
  */
-final class QuietFolder {
+final class CachedFolderCheck {
   /** Unlike the time of the last modification, programs can't set the ctime back. */
   private static final String STAMP = "unix:ctime,fileKey";
 
@@ -31,7 +31,7 @@ final class QuietFolder {
   /**
    * @param check returns what is wrong with the files directly in {@code folder}
    */
-  QuietFolder(Path folder, Supplier<Optional<String>> check, InstantSource clock) {
+  CachedFolderCheck(Path folder, Supplier<Optional<String>> check, InstantSource clock) {
     this.folder = folder;
     this.check = check;
     this.clock = clock;

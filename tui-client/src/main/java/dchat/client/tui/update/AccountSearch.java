@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds accounts for the switcher, because the client knows only those that have left a trace. */
-final class Colleagues {
+final class AccountSearch {
   private static final Source SWITCHER = new Source.Switcher(false);
   private static final int SHORTEST_PREFIX = 2;
 
-  private Colleagues() {}
+  private AccountSearch() {}
 
   /** Asks for names, if the switcher needs others than before. */
   static Step find(Model model, Mode.Choosing before) {
@@ -39,7 +39,8 @@ final class Colleagues {
                 model,
                 new Request.Names(prefix.get()),
                 (m, names) ->
-                    Lists.arrived(m, SWITCHER, Optional.empty(), names.map(Colleagues::entries))));
+                    Lists.arrived(
+                        m, SWITCHER, Optional.empty(), names.map(AccountSearch::entries))));
   }
 
   /** Nodes limit these requests, so the prefix grows only while its answer is cut off. */
