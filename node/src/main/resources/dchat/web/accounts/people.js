@@ -2,7 +2,7 @@
 /** The list of all accounts, and the dialog about one person. */
 
 import { Component, h } from '../preact.js';
-import { personOf, pictureOf, statusOf } from './directory.js';
+import { knownAccounts, personOf, pictureOf, statusOf } from './directory.js';
 import { faceOf, nameWithAccount, statusWords } from './faces.js';
 import { PeoplePicker } from './people-picker.js';
 import { Pages, Remote, advanced, choice, field, form, readFrom } from '../page/forms.js';
@@ -11,6 +11,7 @@ import { chatOf, isModerator } from '../state/model.js';
 import { restrictionWords, subjectOf } from '../moderation/restrictions.js';
 import { dayIn, momentOf } from '../messages/text.js';
 import { directKey, roomKey } from '../state/conversation.js';
+import { Groups } from '../moderation/groups.js';
 import { LocalTime } from '../notifications/quiet-dialog.js';
 import { api } from '../api/calls.js';
 
@@ -86,6 +87,13 @@ export const PERSON_DIALOG = {
       model.chats[directKey(name)] && listButtons(directKey(name), model, actions)),
     isModerator(model) && !(member && name === model.me?.name) && h(ForModerators, { key: name, actions, model, name, member, state }),
   ],
+
+  /** A mention has lost the account's capitals, and may name a group. @param {any} props @returns {any} */
+  mention({ name, ...props }) {
+    const profileIn = (/** @type {string[]} */ names) => names.filter((one) => one.toLowerCase() === name).map((one) => PERSON_DIALOG.person({ ...props, name: one, member: true }))[0];
+    return profileIn(knownAccounts(props.model)) ?? h(Remote, { ...props, call: api.accounts({ prefix: name, limit: 6 }), show: ({ names }) =>
+      profileIn(names) ?? [h('h2', null, `@${name}`), h(Groups, { ...props, only: name })] });
+  },
 
   /** @param {any} props */
   'add-people': ({ actions, model, room, problem, busy }) =>

@@ -10,6 +10,7 @@ import { shownName, titleOf } from '../accounts/directory.js';
 import { whoOf } from '../state/model.js';
 import { Question, Statuses, askingIn } from './notes.js';
 import { Completion } from './completion.js';
+import { pasted } from './paste.js';
 import { run } from './slash.js';
 import { oneLine, writable } from '../messages/text.js';
 import { MembersOnly, Welcome } from '../page/welcome.js';
@@ -79,6 +80,7 @@ export class Composer extends Component {
         ref: this.take,
         onInput: (/** @type {any} */ event) => this.typed(event.currentTarget, event.inputType === 'historyUndo'),
         onKeyDown: (/** @type {any} */ event) => this.key(event),
+        onPaste: paste,
         onBlur: () => this.completion.close(),
       }),
       // If the input lost the focus, a phone would close its keyboard after each message.
@@ -251,6 +253,16 @@ export class Composer extends Component {
   ready(text) {
     return this.completion.finished(text.replace(/^\n+|\s+$/g, ''));
   }
+}
+
+/** @param {ClipboardEvent} event */
+function paste(event) {
+  const input = /** @type {HTMLTextAreaElement} */ (event.currentTarget);
+  const [text, html] = ['text/plain', 'text/html'].map((type) => writable(event.clipboardData?.getData(type) ?? ''));
+  const linked = pasted(input, text, html);
+  if (linked === text) return;
+  event.preventDefault();
+  replaceText(input, linked);
 }
 
 /** @param {Props} props */

@@ -8,13 +8,15 @@ import { shownName } from '../accounts/directory.js';
 import { linesOf, piecesOfCell } from './format.js';
 import { placeInChat } from './links.js';
 import { cellsOf } from './pasted.js';
+import { EVERYBODY } from '../composer/audience.js';
+import { copied } from '../page/input.js';
 import { presentKey } from '../rooms/renaming.js';
 import { roomKey } from '../state/conversation.js';
 import { Component, h } from '../preact.js';
 
 /** @typedef {import('./format.js').Line} Line */
 /** @typedef {import('./format.js').Piece} Piece */
-/** @typedef {import('./text.js').Known & {me?: string, origins: string[]}} Reader */
+/** @typedef {import('./text.js').Known & {me?: string, origins: string[], showProfile?: (name: string) => void}} Reader */
 
 /** Longer texts, such as logs, are folded. */
 const MOST_LINES = 20;
@@ -23,9 +25,9 @@ const TAGS = { bold: 'strong', italic: 'i', struck: 's' };
 
 /**
  * @param {{id: string, text: string, user?: string, member?: boolean, mentions?: string[]}} message @param {import('../state/model.js').Model} model
- * @param {boolean} [found] whether the reader looks for something in it
+ * @param {boolean} [found] whether the reader looks for something in it @param {any} [actions]
  */
-export function content({ id, text, user, member, mentions = [] }, model, found = false) {
+export function content({ id, text, user, member, mentions = [] }, model, found = false, actions = null) {
   const me = model.me?.name.toLowerCase();
   /** @type {Reader} */ const reader = {
     me,
@@ -33,6 +35,7 @@ export function content({ id, text, user, member, mentions = [] }, model, found 
     mentions: me && !model.me?.token ? [...mentions, me] : mentions,
     isRoom: (name) => presentKey(model, roomKey(name)) in model.chats,
     origins: [location.origin, ...model.link.urls],
+    showProfile: actions && model.me?.token ? (name) => actions.dialog({ kind: 'mention', name }) : undefined,
   };
   // An action (/me) is stored with the name of the account.
   const acts = user && member && text.startsWith(`* ${user} `);
@@ -64,14 +67,23 @@ function elementOf(group, reader) {
   switch (kind) {
     case 'block':
       if (table) return tableOf(codeOf(pieces), reader);
-      if (pieces[0]?.kind !== 'sign') return h('pre', { tabIndex: 0 }, inside(group[0]));
-      return pieces.map(({ kind: part, text }) => (part === 'sign' ? h('div', SIGN, text.trim()) : h('pre', { tabIndex: 0 }, text)));
+      if (pieces[0]?.kind !== 'sign') return blockOf(codeOf(pieces), inside(group[0]));
+      return pieces.map(({ kind: part, text }) => (part === 'sign' ? h('div', SIGN, text.trim()) : blockOf(text, text)));
     case 'quote': return h('blockquote', { dir: 'auto' }, group.map((line, index) => [index > 0 && '\n', h('span', SIGN, line.sign), inside(line)]));
     case 'item': return h('ul', { dir: 'auto' }, group.map((line) =>
       h('li', { class: /\d/.test(line.sign) ? 'numbered' : '', style: { '--depth': line.depth } }, markOf(line.sign), inside(line))));
     // A line end before another element would disappear.
     default: return [group.map((line, index) => [index > 0 && '\n', inside(line)]), !group.at(-1)?.pieces.length && '\n'];
   }
+}
+
+/** The button has no text node, which would be copied with a selection. @param {string} code @param {any} shown */
+function blockOf(code, shown) {
+  const onClick = async (/** @type {any} */ { currentTarget }) => {
+    currentTarget.setAttribute('aria-label', (await copied(code)) ? 'Copied' : 'Can’t copy');
+    setTimeout(() => currentTarget.setAttribute('aria-label', 'Copy'), 2000);
+  };
+  return h('div', { class: 'code-block' }, h('pre', { tabIndex: 0 }, shown), h('button', { 'aria-label': 'Copy', onClick }));
 }
 
 /** @param {string} text @param {Reader} reader */
@@ -91,7 +103,7 @@ const pieceOf = (piece, reader) =>
   piece.looks.reduce((inner, look) => h(TAGS[look], null, inner), plainly(piece, reader));
 
 /** @param {Piece} piece @param {Reader} reader @returns {any} */
-function plainly({ kind, text, url }, { me, origins }) {
+function plainly({ kind, text, url }, { me, origins, showProfile }) {
   switch (kind) {
     case 'sign': return h('span', SIGN, text);
     case 'code': return h('code', null, text);
@@ -101,7 +113,11 @@ function plainly({ kind, text, url }, { me, origins }) {
       return h('a', place ? { href: place, title: url } : { href, title: url, target: '_blank', rel: 'noreferrer' }, text);
     }
     case 'room': return h('a', { class: 'room', href: `#/${text.slice(1)}` }, text);
-    case 'mention': return h('span', { class: text.replace('@', '').toLowerCase() === me ? 'mention me' : 'mention' }, text);
+    case 'mention': {
+      const name = text.replace('@', '').toLowerCase();
+      const onClick = showProfile && !EVERYBODY.includes(name) ? () => showProfile(name) : undefined;
+      return h(onClick ? 'button' : 'span', { class: name === me ? 'mention me' : 'mention', onClick }, text);
+    }
     default: return text;
   }
 }

@@ -14,8 +14,8 @@ import { Remote, field, form } from '../page/forms.js';
 import { NAME_HINT } from '../page/input.js';
 import { isModerator } from '../state/model.js';
 
-/** @param {Props} props */
-export function Groups({ model, actions }) {
+/** @param {Props & {only?: string}} props */
+export function Groups({ model, actions, only }) {
   const row = (/** @type {Group} */ { name, members }) =>
     h(
       'li',
@@ -36,7 +36,7 @@ export function Groups({ model, actions }) {
     );
   const show = (/** @type {{groups: Group[]}} */ { groups }) =>
     groups.length
-      ? h('ul', { class: 'rows' }, groups.map(row))
+      ? h('ul', { class: 'rows' }, groups.filter(({ name }) => !only || name.toLowerCase() === only).map(row))
       : h('p', { class: 'faint' }, 'There are no groups yet, such as @oncall.');
   return [
     h(Remote, { model, actions, call: api.groups(), show }),
