@@ -16,6 +16,7 @@ const IN_BAR = 3;
 
 export const ICONS = {
   reply: 'M8 5L3.5 9.5L8 14M4 9.5h7.5c3 0 5 2 5 5.5',
+  forward: 'M12 5l4.5 4.5L12 14M16 9.5H8.500c-3 0-5 2-5 5.500',
   thread: PATHS.thread,
   edit: 'M12.5 4.5l3 3L7 16H4v-3zM10.8 6.200l3 3',
   remove: 'M4 6h12M8 6V4h4v2M5.5 6l.7 10.5h7.600L14.5 6',
@@ -74,6 +75,7 @@ export function deedsFor(line, model, actions) {
     writes && own && (posts || actions.thread) && { key: 'e', label: 'Edit', icon: 'edit', act: () => actions.about('edit', line) },
     { key: 'l', label: 'Copy link', icon: 'link', act: copyLink },
     me?.token && { key: 'b', label: saved ? 'Remove from Saved' : 'Save for later', icon: 'save', on: saved, act: save },
+    me && { key: 'f', label: 'Forward', icon: 'forward', behind: true, act: dialog('forward') },
     me?.token && { key: 'm', label: 'Remind me', icon: 'remind', behind: true, act: dialog('remind') },
     me?.token && { key: 'u', label: 'Mark unread', icon: 'unread', behind: true, act: () => actions.markUnread(actions.current(), line) },
     writes && posts && me.token && { key: 'p', label: line.pinned ? 'Unpin' : 'Pin', icon: 'pin', behind: true, act: pin },

@@ -8,11 +8,13 @@
 import { Files, isOnlyNames } from '../files/attachments.js';
 import { content } from './content.js';
 import { DeedBar, deedsFor, isMouse } from './deeds.js';
-import { PEOPLE, POLICY, shownName, statusOf } from '../accounts/directory.js';
+import { PEOPLE, POLICY, shownName, statusOf, titleOf } from '../accounts/directory.js';
 import { faceOf, nameTag, statusTag } from '../accounts/faces.js';
 import { h } from '../preact.js';
+import { linkedBy } from './quotes.js';
+import { conversationOf, keyIn } from '../state/conversation.js';
 import { SAVED, isSaved } from './saved.js';
-import { dayOf, mentions, momentOf, oneLine, timeOf } from './text.js';
+import { dayOf, dayWords, firstLines, mentions, momentOf, oneLine, timeOf } from './text.js';
 import { openThread } from '../state/panes.js';
 import { summaryButton, threadNote } from '../threads/summary.js';
 import { alertState, hasNew, summaryOf } from '../threads/threads.js';
@@ -35,6 +37,7 @@ export const inputsOf = (line, model) => [
   hasNew(model, line),
   model.hints.get(line.id),
   alertState(model, line),
+  line.text.includes('#/message/') && model.quotes,
   line.id === openThread(model)?.id,
 ];
 
@@ -88,7 +91,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       quote(line, model, actions),
       line.deleted
         ? h('em', null, 'deleted')
-        : !(line.files && isOnlyNames(line.text, line.files)) && content(line, model, found),
+        : !(line.files && isOnlyNames(line.text, line.files)) && content(line, model, found, actions),
       line.files && !line.deleted && h(Files, { files: line.files, actions }),
       line.editedAt &&
         !line.deleted &&
@@ -96,6 +99,7 @@ export function drawLine(line, before, me, { active, found, pending, model }, ac
       line.pinned && h('small', { class: 'pin', title: 'Everyone here finds it under Pinned' }, ' pinned'),
       saved && h('small', { class: 'pin', title: 'Only you see that you have saved it' }, ' saved'),
       hinted?.trim() === line.text.trim() && h('p', { class: 'unreached' }, `Only you can see this: ${hint}`),
+      linkedBy(line, model).map((index) => linked(model.quotes.get(index)?.line, model)),
       line.reactions && reactions(line, model, actions),
     ),
     summaryButton(line, model, actions),
@@ -113,6 +117,22 @@ const quote = (line, model, actions) =>
     ' ',
     line.quote.text === undefined ? h('em', null, 'deleted') : oneLine(line.quote.text),
   );
+
+/** The message behind a link, as plain text, so its own links don't expand. @param {Line | undefined} line @param {Model} model */
+function linked(line, model) {
+  if (!line) return null;
+  if (line.deleted) return h('p', { class: 'linked' }, h('em', null, 'This message was deleted.'));
+  const place = line.room ? `#${line.room}` : `DM with ${titleOf(model, conversationOf(keyIn(line, model.me?.name)))}`;
+  const about = [place, `${dayWords(line.at, model.now)}, ${timeOf(line.at)}`, line.editedAt && 'edited'];
+  const files = line.files && !isOnlyNames(line.text, line.files) ? line.files.map(({ name }) => name) : [];
+  return h(
+    'a',
+    { class: 'linked', href: `#/message/${line.index}` },
+    nameTag(model, line.user, Boolean(line.member)),
+    h('small', null, ` ${about.filter(Boolean).join(' · ')}`),
+    h('p', { dir: 'auto' }, firstLines([line.text, ...files].join('\n'))),
+  );
+}
 
 /** @param {Line} line @param {Model} model @param {any} actions */
 function reactions(line, model, actions) {

@@ -42,10 +42,13 @@ export const writable = (text) =>
   text.replace(/\r\n?|[\u2028\u2029\u0085\u000b\u000c]/g, '\n').replace(/[\u0000-\u0008\u000e-\u001f\u007f-\u009f]/g, '');
 
 /** The beginning of a message without its formats, where there is only room for one line. @param {string} text */
-export const oneLine = (text) =>
+export const oneLine = (text) => firstLines(text).replace(/\s+/g, ' ').slice(0, 200);
+
+/** The same with its line breaks. @param {string} text */
+export const firstLines = (text) =>
   linesOf(text.slice(0, 1000))
     .map(({ kind, sign, pieces }) => (kind === 'item' ? sign : '') + pieces.map((piece) => (piece.kind === 'sign' ? '' : piece.text)).join(''))
-    .join(' ').replace(/\s+/g, ' ').trim().slice(0, 200);
+    .filter(Boolean).join('\n').trim();
 
 /**
  * @typedef {object} Part

@@ -4,6 +4,7 @@
 import { deedsFor, isMouse } from './deeds.js';
 import { anchorIn, keepAnchor, visibleIn } from './anchor.js';
 import { drawLine, inputsOf } from './row.js';
+import { linkedBy } from './quotes.js';
 import { limitTabStops } from './tab-stops.js';
 import { FirstSteps } from '../page/welcome.js';
 import { OutgoingLines } from '../composer/outgoing.js';
@@ -212,6 +213,9 @@ export class Timeline extends Component {
     this.heights = `${this.list.scrollHeight} ${this.list.clientHeight}`;
     const shown = { from: chat.lines[first]?.index ?? chat.lines.at(-1)?.index ?? 0, to: chat.lines[next - 1]?.index ?? 0 };
     actions.dispatch({ type: 'scrolled', shown, copied: chat.copied, ...(chat.live && { atEnd: this.below() < 30 }), ...more });
+    // The rows just above come last. They are included so that they don't grow while they scroll into view.
+    const indexes = chat.lines.slice(Math.max(0, first - 5), next + 1).reverse().flatMap((line) => linkedBy(line, this.props.model));
+    if (indexes.length && !document.hidden) actions.dispatch({ type: 'links-shown', indexes });
   }
 
   /** Loads more messages before the reader gets to the edge of the loaded ones. */

@@ -12,6 +12,7 @@ import { Dialog } from './dialog-frame.js';
 import { Switcher } from './switcher.js';
 import { Help } from './help.js';
 import { MESSAGE_DIALOGS } from '../messages/message-dialogs.js';
+import { FORWARD_DIALOGS } from '../messages/forward.js';
 import { PERSON_DIALOG } from '../accounts/people.js';
 import { REMINDER_DIALOG } from '../reminders/remind.js';
 import { ROOM_DIALOGS } from '../rooms/room-dialogs.js';
@@ -32,6 +33,7 @@ const KINDS = {
   ...NOTIFICATION_DIALOGS,
   ...DIRECT_DIALOGS,
   ...MESSAGE_DIALOGS,
+  ...FORWARD_DIALOGS,
   ...REMINDER_DIALOG,
   confirm: ({ actions, question: { title, words, done }, call, stale = [], change = {}, ...state }) =>
     form({ title, done, careful: true, submit: async () => (await actions.submit(call, ...stale)).ok && actions.set(change), ...state }, h('p', null, words)),

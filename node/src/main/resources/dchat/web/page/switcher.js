@@ -1,5 +1,5 @@
 // @ts-check
-/** Goes to any room or person with a few keys. */
+/** Goes to any room or person with a few keys. With `pick`, it only chooses one to write to. */
 
 import { Component, h } from '../preact.js';
 import { accountsLike, isCalled, isDeactivated, isName, titleOf } from '../accounts/directory.js';
@@ -9,6 +9,7 @@ import { badge } from './icons.js';
 import { likeliest } from '../rooms/sections.js';
 import { conversationOf, directKey, roomKey } from '../state/conversation.js';
 import { ARCHIVED, archivedRooms } from '../rooms/archiving.js';
+import { obstacle } from '../composer/writing.js';
 
 export class Switcher extends Component {
   state = { text: '', at: 0, names: [] };
@@ -19,21 +20,21 @@ export class Switcher extends Component {
 
   /** @returns {any[]} */
   choices() {
-    const { model, actions } = this.props;
+    const { model, actions, pick } = this.props;
     const typed = this.state.text.trim();
     const text = typed.replace(/^[#@]/, '');
     const sign = typed.slice(0, typed.length - text.length);
     const words = text.toLowerCase().split(/[\s,]+/);
-    const matches = (chat) => chat.key.startsWith(sign)
+    const matches = (chat) => chat.key.startsWith(sign) && !(pick && obstacle(model, chat.key))
       && words.every((word) => chat.name.toLowerCase().includes(word) || chat.people?.some((one) => isCalled(model, one, word)));
     /** A whole name comes before one that begins like it, and that before all others. Groups are last, or private words would reach others. */
     const rank = (/** @type {{name: string, people?: string[]}} */ { name, people = [] }) =>
       (people.length > 1 ? -1 : name.toLowerCase().startsWith(text.toLowerCase()) ? (name.length === text.length ? 2 : 1) : 0);
-    const archived = text ? archivedRooms(model).map(({ name }) => roomKey(name)).filter((key) => model.chats[key]?.archived ?? !model.chats[key]) : [];
+    const archived = text && !pick ? archivedRooms(model).map(({ name }) => roomKey(name)).filter((key) => model.chats[key]?.archived ?? !model.chats[key]) : [];
     const go = (place) => {
       const chat = chatOf(model, place.key);
       const note = archived.includes(chat.key) ? ' (archived)' : chat.kind === 'room' && !isJoined(model, chat) ? ' (not joined)' : '';
-      return { key: chat.key, label: titleOf(model, chat) + note, bold: isBold(model, chat), number: numberOf(model, chat), act: () => actions.open(chat.key) };
+      return { key: chat.key, label: titleOf(model, chat) + note, bold: isBold(model, chat), number: numberOf(model, chat), act: () => (pick ? pick(chat) : actions.open(chat.key)) };
     };
     const known = [...likeliest(model), ...Object.values(model.chats)].map((chat) => chat.key);
     const partners = text ? Object.values(model.chats).flatMap((chat) => chat.people ?? []) : [];
@@ -42,8 +43,8 @@ export class Switcher extends Component {
     const isNew = isName(text) && !model.chats[roomKey(text)] && !archived.includes(roomKey(text));
     return [
       ...(text ? places.sort((a, b) => rank(b) - rank(a)) : places).slice(0, 9).map(go),
-      ...(text ? [{ label: `Search for “${text}”`, act: () => { actions.set({ panel: 'search', drawer: false }); actions.dispatch({ type: 'search', text }); } }] : []),
-      ...(isNew && model.me ? [{ label: `Create the room #${text}`, act: () => this.create(text) }] : []),
+      ...(text && !pick ? [{ label: `Search for “${text}”`, act: () => { actions.set({ panel: 'search', drawer: false }); actions.dispatch({ type: 'search', text }); } }] : []),
+      ...(isNew && model.me && !pick ? [{ label: `Create the room #${text}`, act: () => this.create(text) }] : []),
     ];
   }
 
@@ -73,12 +74,12 @@ export class Switcher extends Component {
     choice.act();
   }
 
-  render(props, { text, at }) {
+  render({ label }, { text, at }) {
     const choices = this.choices();
     return h('div', { class: 'switcher' },
       h('input', {
-        autofocus: true, value: text, placeholder: 'A room, a person, or words to search for', autocomplete: 'off',
-        role: 'combobox', 'aria-label': 'Go to', 'aria-expanded': 'true', 'aria-controls': 'choices', 'aria-activedescendant': `choice-${at}`,
+        autofocus: true, value: text, placeholder: label ? `${label} a room or a person` : 'A room, a person, or words to search for', autocomplete: 'off',
+        role: 'combobox', 'aria-label': label ?? 'Go to', 'aria-expanded': 'true', 'aria-controls': 'choices', 'aria-activedescendant': `choice-${at}`,
         onInput: (/** @type {any} */ event) => this.typed(event.target.value),
         onKeyDown: (event) => this.key(event, choices),
       }),

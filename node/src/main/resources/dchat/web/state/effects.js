@@ -115,6 +115,13 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
       dispatch({ type: 'found', text, found, more: answer.data?.prev, append: Boolean(before), problem: answer.reason, missingSince: answer.data?.missingSince });
     },
 
+    /** Unlike a page, a quote never comes from a lagging node, which may not know of the reader's removal. */
+    async quote({ index }) {
+      const since = model().cursor;
+      const answer = await get(api.message(index), { after: since });
+      if (answer !== OBSOLETE) dispatch({ type: 'quoted', index, since, answer });
+    },
+
     async 'find-room'({ chat }) {
       const answer = await readPage(api.room(conversationOf(chat).name));
       if (answer) dispatch({ type: 'room-found', asked: chat, room: answer.ok ? answer.data : null, since: answer.since });

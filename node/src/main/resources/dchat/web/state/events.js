@@ -2,6 +2,7 @@
 /** What an event from a node changes. Pure: returns the next model and the commands to run. */
 
 import { MOST_LINES, MOST_LINES_IN_BACKGROUND, aboutRoom, chatOf, isFollowed, newChat, numberOf, withChat, withoutLines, withoutThreads } from './model.js';
+import { quotesAfter } from '../messages/quotes.js';
 import { roleWords } from '../messages/text.js';
 import { RECOUNT, countedHere, withArrival, withCounts, withMarker, withRevision } from '../reading/counts.js';
 import { withStart } from '../reading/screen.js';
@@ -32,7 +33,7 @@ const SCREENFUL = 40;
 export function onEvent(model, event) {
   const result = HANDLERS[event.type]?.(model, event.data, event) ?? model;
   const [next, commands] = Array.isArray(result) ? result : [result, []];
-  return [event.id === null ? next : { ...next, cursor: event.id, journal: recorded(next.journal, event) }, commands];
+  return [event.id === null ? next : { ...next, cursor: event.id, journal: recorded(next.journal, event), quotes: quotesAfter(next.quotes, event) }, commands];
 }
 
 /** @type {Record<string, (model: Model, data: any, event: StreamEvent) => Model | Result>} */
@@ -185,7 +186,7 @@ function snapshot(model, { cursor, clusterId, rooms, lines, unread }) {
   // Only a copy of the chat, such as a restored backup, knows this session. So the texts were meant for it.
   const same = model.me?.token && model.cluster && model.cluster !== clusterId;
   const outbox = same ? model.outbox.map((line) => (line.cluster === model.cluster ? { ...line, cluster: clusterId } : line)) : model.outbox;
-  const fresh = { ...withoutThreads(model), chats, marks, cursor, journal: { from: cursor, events: [] }, outbox, cluster: clusterId, countedAt: 0, copiedAt: 0, started: false };
+  const fresh = { ...withoutThreads(model), chats, marks, cursor, quotes: new Map(), journal: { from: cursor, events: [] }, outbox, cluster: clusterId, countedAt: 0, copiedAt: 0, started: false };
   const [counted] = unread ? withCounts(fresh, { cursor, ...unread }) : [fresh];
   const next = followRenames({ ...counted, started: true });
   const listed = placed(Object.values(next.panes).reduce((rest, { chat }) => (next.chats[chat] ? rest : withUnlisted(rest, chat, model)), next));

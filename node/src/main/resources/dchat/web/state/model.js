@@ -179,6 +179,7 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
   /** @type {{url: string, token: string, nodes: any[], notice?: string} | null} */ demo,
   /** What the latest reads of some paths have answered. @type {Record<string, any>} */ data: {},
   /** Notes below the reader's messages, by id. An edit outdates them. @type {ReadonlyMap<string, {text: string, hint: string}>} */ hints: new Map(),
+  /** The messages behind links, by index. @type {ReadonlyMap<number, import('../messages/quotes.js').Quote>} */ quotes: new Map(),
   notice: '',
   /** The reminder that has just become due. @type {{index: number, messageIndex: number, words: string} | null} */ reminder: null,
   /** Why something has failed. It is shown in the open dialog, or above the conversation. */ problem: '',
@@ -272,7 +273,7 @@ export function withoutThreads(model) {
 
 /** Forgets what only the previous session could see. @param {Model} model @returns {Model} */
 export const withoutSecrets = (model) =>
-  ({ ...withoutThreads(model), started: false, copiedAt: 0, cursor: 0, journal: { from: 0, events: [] }, chats: {}, data: {}, hints: new Map(), reminder: null, search: NO_SEARCH, personal: false, countedAt: 0, pausedUntil: '', quietHours: undefined });
+  ({ ...withoutThreads(model), started: false, copiedAt: 0, cursor: 0, journal: { from: 0, events: [] }, chats: {}, data: {}, hints: new Map(), quotes: new Map(), reminder: null, search: NO_SEARCH, personal: false, countedAt: 0, pausedUntil: '', quietHours: undefined });
 
 /** @param {Chat} chat */
 export const defaultLevel = (chat) => (chat.kind === 'room' ? 'mentions' : 'all');

@@ -13,6 +13,7 @@ import { RECOUNT, withCounts } from '../reading/counts.js';
 import { READING, withNewLine, withStart } from '../reading/screen.js';
 import { PREFERENCES, withLocalSaved, withoutLocal } from '../rooms/preferences.js';
 import { roomFound, roomMissing } from '../rooms/archiving.js';
+import { QUOTES } from '../messages/quotes.js';
 import { withOpened } from '../threads/threads.js';
 
 /**
@@ -35,6 +36,7 @@ const HANDLERS = {
   ...WRITING,
   ...READING,
   ...PREFERENCES,
+  ...QUOTES,
 
   kept: (model, message) => withLocalSaved(/** @type {Result} */ (WRITING.kept(model, message))),
   become: (model, message) =>
