@@ -110,7 +110,7 @@ final class BulkArchive {
       posts.write(channel.source(), "post", inTeam().put("channel", channel.name()));
     }
     for (Direct direct : channels.directs()) {
-      lines.write("direct_channel", members(direct, "members"));
+      lines.write("direct_channel", members(direct, "members").setAll(members(direct, "shown_by")));
     }
     for (Direct direct : channels.directs()) {
       posts.write(direct.source(), "direct_post", members(direct, "channel_members"));
@@ -184,10 +184,10 @@ final class BulkArchive {
     if (!user.isActive()) {
       json.put("delete_at", madeAt);
     }
-    ArrayNode teams = json.putArray("teams");
+    // Former authors are in the team too, because Zulip drops the replies of users outside it.
+    ObjectNode team = json.putArray("teams").addObject();
+    ArrayNode joined = team.put("name", TEAM).put("roles", "team_user").putArray("channels");
     if (user.account().isPresent()) {
-      ArrayNode joined =
-          teams.addObject().put("name", TEAM).put("roles", "team_user").putArray("channels");
       for (Channel channel : channels.channels()) {
         if (channel.members().contains(user.account().getAsLong())) {
           joined.addObject().put("name", channel.name()).put("roles", "channel_user");

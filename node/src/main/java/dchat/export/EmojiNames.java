@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the names under which Mattermost stores reactions, in the browser client's list. */
 final class EmojiNames {
@@ -18,14 +19,21 @@ final class EmojiNames {
   private final Map<String, String> names = new HashMap<>();
 
   EmojiNames() throws IOException {
-    try (InputStream list = EmojiNames.class.getResourceAsStream("/dchat/web/emoji.txt")) {
-      new String(list.readAllBytes(), StandardCharsets.UTF_8)
+    lines("/dchat/web/emoji.txt")
+        .map(line -> line.replaceFirst(" \\|.*", "").split(" "))
+        .forEach(words -> names.put(plain(words[0]), words[words.length - 1]));
+    lines("mattermost-emoji.txt")
+        .flatMap(line -> Stream.of(line.split(" ")).map(entry -> entry.split("=", 2)))
+        .forEach(entry -> names.put(entry[0], entry[1]));
+    names.values().removeIf(String::isEmpty);
+  }
+
+  private static Stream<String> lines(String resource) throws IOException {
+    try (InputStream list = EmojiNames.class.getResourceAsStream(resource)) {
+      return new String(list.readAllBytes(), StandardCharsets.UTF_8)
           .lines()
           // The others are comments and headings.
-          .filter(line -> !line.startsWith("//") && !line.startsWith("# "))
-          .map(line -> line.split(" "))
-          .filter(words -> words.length > 1 && words[1].matches("[a-z0-9_+-]{1,40}"))
-          .forEach(words -> names.put(plain(words[0]), words[1]));
+          .filter(line -> !line.startsWith("//") && !line.startsWith("# "));
     }
   }
 
@@ -37,7 +45,8 @@ final class EmojiNames {
     String skin =
         emoji
             .codePoints()
-            .filter(Character::isEmojiModifier)
+            // Mattermost's handshake has no skin tones.
+            .filter(point -> Character.isEmojiModifier(point) && !emoji.startsWith("🤝"))
             .mapToObj(tone -> "_" + SKINS.get(tone - LIGHTEST_SKIN) + "_skin_tone")
             .findFirst()
             .orElse("");

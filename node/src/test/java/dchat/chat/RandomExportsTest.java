@@ -108,9 +108,15 @@ class RandomExportsTest {
           assertThat(export.user(name).has("delete_at")).as("%s, %s", seed, name).isTrue();
         }
       }
-      assertThat(export.all("user").stream().filter(user -> !user.get("teams").isEmpty()))
+      assertThat(export.all("user")).as(seed).allMatch(user -> user.get("teams").size() == 1);
+      assertThat(export.all("direct_channel"))
           .as(seed)
-          .hasSize((int) chat.chat.accounts().beginningWith("").count());
+          .allMatch(direct -> direct.get("members").equals(direct.get("shown_by")));
+      // Former authors follow the accounts.
+      assertThat(export.all("user").stream().skip(chat.chat.accounts().beginningWith("").count()))
+          .as(seed)
+          .hasSize((int) export.count("changed/former-authors"))
+          .allMatch(user -> user.has("delete_at") && user.at("/teams/0/channels").isEmpty());
       assertThat(export.posts()).as(seed).hasSize((int) export.count("exported/messages"));
       assertThat(export.posts().size() + export.count("leftOut/messages-in-deleted-rooms"))
           .as(seed)

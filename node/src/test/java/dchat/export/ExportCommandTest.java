@@ -237,7 +237,7 @@ class ExportCommandTest {
     long damaged = share("damaged", new byte[] {1});
     chat.sql("UPDATE chat_file_part SET bytes = x'02' WHERE file = " + damaged);
     people.accepted(message("m", "general", "hello"));
-    for (String emoji : List.of("👍🏽", "❤", "✁")) {
+    for (String emoji : List.of("👍🏽", "❤", "✁", "🤦", "🤩", "🥰", "🟢", "🫠", "🤝🏽")) {
       people.accepted(new MessageCommand.React(people.session("Bob"), GENERAL, "m", emoji, true));
     }
     people.accepted(new MessageCommand.Pin(people.session("ann"), GENERAL, "m", true));
@@ -253,7 +253,17 @@ class ExportCommandTest {
         .containsExactly(large, new byte[] {7});
     JsonNode last = export.posts().getLast().json();
     assertThat(last.findValuesAsText("emoji_name"))
-        .containsExactly("+1_medium_skin_tone", "heart", "2701");
+        .containsExactly(
+            "+1_medium_skin_tone",
+            "heart",
+            "2701",
+            "face_palm",
+            "star-struck",
+            "smiling_face_with_3_hearts",
+            "large_green_circle",
+            "1fae0",
+            "handshake");
+    assertThat(export.count("changed/unnamed-emoji")).isEqualTo(2);
     assertThat(last.path("is_pinned").asBoolean()).isTrue();
     assertThat(export.screen()).contains("1  files that are incomplete in the backup: damaged");
     assertThat(export.entries().values())
