@@ -120,8 +120,8 @@ final class ImportPlan {
 
   private static String place(ImportTarget target, boolean hasTeams) {
     Room room = target.contents().room();
-    String from =
-        room.name() + (hasTeams && !room.team().isEmpty() ? " (" + room.team() + ")" : "");
+    String name = room.name() + (room.title().isEmpty() ? "" : " \"" + room.title() + '"');
+    String from = name + (hasTeams && !room.team().isEmpty() ? " (" + room.team() + ")" : "");
     String as = target.name().equals(room.name()) ? from : from + " = " + target.name();
     boolean isLeftOut = target.rejection().isPresent();
     return switch (target.state()) {

@@ -77,6 +77,19 @@ class ImportCommandTest {
   }
 
   @Test
+  void a_dry_run_shows_a_display_name_that_a_room_cant_have() throws IOException {
+    Files.writeString(
+        folder.resolve("import.jsonl"),
+        """
+        {"type":"version","version":1}
+        {"type":"channel","channel":{"team":"t","name":"x7f3","display_name":"Отдел","type":"O"}}
+        """);
+
+    assertThat(run("--dry-run")).as("%s", err).isZero();
+    assertThat(out.toString()).contains("0  x7f3 \"Отдел\"");
+  }
+
+  @Test
   void an_import_needs_agreement() {
     assertThat(run()).isEqualTo(ExitCode.USAGE);
     assertThat(err.toString()).contains("add --yes");

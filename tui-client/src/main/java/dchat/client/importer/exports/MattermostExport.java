@@ -3,6 +3,7 @@ package dchat.client.importer.exports;
 import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dchat.client.tui.text.Emoji;
 import dchat.client.unicode.Sanitizer;
 import dchat.slack.SlackContent;
 import dchat.slack.SlackReader;
@@ -18,6 +19,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,6 +34,7 @@ final class MattermostExport {
   private static final long MAX_MILLIS = Long.MAX_VALUE / 1_000;
 
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern CHANNEL_LINK = Pattern.compile("(?<![\\w~/])~([\\w-]*[a-z0-9])");
 
   private final Archive archive;
   private final String file;
@@ -45,6 +48,7 @@ final class MattermostExport {
   private final SlackReader slack = new SlackReader(emoji::find);
   private final UsedIds ids = new UsedIds();
   private final Map<String, Spool.Contents> rooms = new HashMap<>();
+  private final Map<String, String> links = new HashMap<>();
 
   /** Whether DChat has written the export. Then names and texts need no conversion. */
   private boolean isOwn;
@@ -109,6 +113,7 @@ final class MattermostExport {
     }
     String type = text(object.get(), "type");
     JsonNode content = object.get().path(type);
+    spool.omit(Omitted.PROFILES, content.has("notify_props") ? 1 : 0);
     switch (type) {
       case "version" -> isOwn = text(object.get().path("info"), "generator").equals("dchat");
       case "team" -> teams.addTeam(content);
@@ -118,7 +123,10 @@ final class MattermostExport {
               key(content, "name"),
               content,
               (one, other) -> text(one, "type").equals("O") ? other : one);
-      default -> {}
+      case "direct_channel" ->
+          spool.omit(Omitted.TOPICS, text(content, "header").isBlank() ? 0 : 1);
+      case "post", "direct_post" -> {}
+      default -> spool.omit(Omitted.OTHER_ENTRIES, 1);
     }
   }
 
@@ -163,42 +171,53 @@ final class MattermostExport {
 
   private void addRooms() {
     Set<String> taken = new HashSet<>();
-    channels.forEach(
-        (key, channel) -> {
-          String name = text(channel, "name");
-          String title = text(channel, "display_name");
-          String room = People.unique(People.valid(isOwn ? title : name, "room"), taken);
-          taken.add(room.toLowerCase(Locale.ROOT));
-          String id = own(channel, "id").map("dchat."::concat).orElse(key.replace('/', '.'));
-          String topic = text(channel, "header");
-          String about = topic.isBlank() ? text(channel, "purpose") : topic;
-          boolean isSimilar =
-              People.valid(title, "").replace('.', '-').equalsIgnoreCase(name) || title.isBlank();
-          rooms.put(
-              key,
-              spool.add(
-                  new Room(
-                          ids.unique(Ids.of("mattermost", id)),
-                          room,
-                          text(channel, "team"),
-                          isOwn
-                              ? Sanitizer.sendable(topic)
-                              : Topics.of(isSimilar ? "" : title, emoji.inText(about)),
-                          teams.readers(channel))
-                      .with(teams.joined(channel), channel.path("deleted_at").asLong() > 0)));
-        });
+    for (JsonNode channel : channels.values()) {
+      String key = key(channel, "name");
+      String shown = text(channel, "display_name");
+      String name = People.unique(isOwn ? People.valid(shown, "room") : name(channel), taken);
+      taken.add(name.toLowerCase(Locale.ROOT));
+      String title = shown.replace(' ', '-').equalsIgnoreCase(name) ? "" : shown;
+      String source = own(channel, "id").map("dchat."::concat).orElse(key.replace('/', '.'));
+      String id = ids.unique(Ids.of("mattermost", source));
+      String topic = isOwn ? Sanitizer.sendable(text(channel, "header")) : topic(title, channel);
+      var room = new Room(id, name, text(channel, "team"), topic, teams.readers(channel));
+      boolean isArchived = channel.path("deleted_at").asLong() > 0;
+      rooms.put(key, spool.add(room.with(title, teams.joined(channel), isArchived)));
+      // A link must not reveal a private channel's new name. Direct messages have no team.
+      if (text(channel, "type").equals("O")) {
+        links.put(key, "#" + name);
+      }
+      String url = text(channel, "name");
+      links.merge(
+          "/" + url, room.members().isEmpty() ? "#" + name : "~" + url, (a, b) -> "~" + url);
+    }
+  }
+
+  /** Prefers a Latin display name, because the name in a channel's URL may be random or stale. */
+  private static String name(JsonNode channel) {
+    String url = People.valid(text(channel, "name"), "room");
+    String shown = text(channel, "display_name").toLowerCase(Locale.ROOT).replace(" - ", "-");
+    return shown.matches("[\\p{IsLatin}\\P{L}]*") ? People.valid(shown, url) : url;
+  }
+
+  private String topic(String title, JsonNode channel) {
+    String about = join(" · ", text(channel, "header"), text(channel, "purpose"));
+    String topic = Topics.of(title, emoji.inText(about));
+    spool.omit(Omitted.TOPICS, topic.codePoints().count() > Topics.LONGEST ? 1 : 0);
+    return topic;
   }
 
   private void addThread(Destination room, JsonNode post) throws IOException {
+    String team = text(post, "team");
     // A very long thread has several lines.
     String root =
         hasOwnFlag(post, "repeated") && id(room, post).equals(lastRoot)
             ? lastRoot
-            : add(room, post, Optional.empty()).orElseGet(() -> id(room, post));
+            : add(room, team, post, Optional.empty()).orElseGet(() -> id(room, post));
     lastRoot = root;
     for (JsonNode reply : post.path("replies")) {
       boolean alsoInRoom = hasOwnFlag(reply, "also_in_room");
-      add(room, reply, Optional.of(new Message.InThread(root, alsoInRoom)));
+      add(room, team, reply, Optional.of(new Message.InThread(root, alsoInRoom)));
     }
   }
 
@@ -219,14 +238,17 @@ final class MattermostExport {
   }
 
   /** Returns the id, or empty if the post is left out. */
-  private Optional<String> add(Destination room, JsonNode post, Optional<Message.InThread> thread)
+  private Optional<String> add(
+      Destination room, String team, JsonNode post, Optional<Message.InThread> thread)
       throws IOException {
-    if (text(post, "type").startsWith("system_")) {
-      spool.omit(Omitted.NOTICES, 1);
+    spool.omit(Omitted.SAVED, post.path("flagged_by").size());
+    boolean isNotice = text(post, "type").startsWith("system_");
+    if (isNotice || text(post, "type").equals("burn_on_read")) {
+      spool.omit(isNotice ? Omitted.NOTICES : Omitted.BURN_ON_READ, 1);
       return Optional.empty();
     }
     Attachments files = files(post);
-    String text = Sanitizer.sendable(files.in(text(post)));
+    String text = Sanitizer.sendable(files.in(message(post, team)));
     long at = post.path("create_at").asLong();
     if (text.isBlank() || at <= 0 || at > MAX_MILLIS) {
       spool.omit(Omitted.EMPTY, 1);
@@ -253,7 +275,7 @@ final class MattermostExport {
     return Optional.of(id);
   }
 
-  private String text(JsonNode post) {
+  private String message(JsonNode post, String team) {
     if (isOwn) {
       return text(post, "message");
     }
@@ -262,9 +284,18 @@ final class MattermostExport {
         slack.read(
             JSON.createObjectNode().set("attachments", post.path("props").get("attachments")));
     spool.omit(Omitted.INTERACTIVE, attached.notShown());
-    return Stream.of(emoji.inText(text(post, "message")), attached.text())
-        .filter(part -> !part.isBlank())
-        .collect(Collectors.joining("\n"));
+    String text = join("\n", emoji.inText(text(post, "message")), attached.text());
+    return text.contains("~") ? Emoji.written(text, words -> withLinks(words, team)) : text;
+  }
+
+  private String withLinks(String words, String team) {
+    return CHANNEL_LINK
+        .matcher(words)
+        .replaceAll(link -> links.getOrDefault(team + '/' + link.group(1), link.group()));
+  }
+
+  private static String join(String separator, String... parts) {
+    return Stream.of(parts).filter(part -> !part.isBlank()).collect(Collectors.joining(separator));
   }
 
   private Attachments files(JsonNode post) {

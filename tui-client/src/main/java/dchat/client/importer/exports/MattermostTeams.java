@@ -39,7 +39,7 @@ final class MattermostTeams {
   void addUser(JsonNode user, String distinction) {
     String name = text(user, "username");
     String realName = (text(user, "first_name") + " " + text(user, "last_name")).strip();
-    people.add(new Person(name, name, List.of(), realName, kind(user)), distinction);
+    people.add(new Person(name, name, List.of(), realName, kind(user, name)), distinction);
     for (JsonNode team : user.path("teams")) {
       if (!text(team, "roles").contains("team_guest")) {
         teamMembers.computeIfAbsent(text(team, "name"), t -> new LinkedHashSet<>()).add(name);
@@ -53,9 +53,15 @@ final class MattermostTeams {
     }
   }
 
-  private static Person.Kind kind(JsonNode user) {
+  private Person.Kind kind(JsonNode user, String name) {
     if (user.path("delete_at").asLong() > 0) {
       return Person.Kind.DEACTIVATED;
+    }
+    // Version 9 lists bots as users. One outside a team would make all its channels private.
+    if (text(user, "email").equals(name + "@localhost")
+        && user.path("teams").isEmpty()
+        && !people.isAccount(name)) {
+      return Person.Kind.BOT;
     }
     return text(user, "roles").contains("system_guest") ? Person.Kind.GUEST : Person.Kind.MEMBER;
   }

@@ -6,6 +6,7 @@ public enum Omitted {
   UNKNOWN_PARTICIPANTS(true, "direct messages whose participants the export doesn't list"),
   NO_PARTICIPANTS(true, "direct messages in which no participant has an account yet"),
   NOTICES(true, "notices, such as that somebody has joined"),
+  BURN_ON_READ(true, "burn-on-read messages"),
   EMPTY(true, "messages without a text or a time"),
   DUPLICATES(true, "copies of other messages in the export"),
   UNKNOWN_CHANNELS(true, "messages whose channel the export doesn't list, or not unambiguously"),
@@ -16,6 +17,10 @@ public enum Omitted {
 
   DAMAGED(false, "damaged files or lines of the export; export again to get their messages"),
   INTERACTIVE(false, "buttons, menus and similar parts of messages; the texts name them"),
+  SAVED(false, "entries in users' lists of saved messages"),
+  TOPICS(false, "headers of direct conversations, and the ends of topics above 250 characters"),
+  PROFILES(false, "user profiles: roles, avatars, statuses, favorites and other settings"),
+  OTHER_ENTRIES(false, "bot accounts, custom emoji, permission settings and unknown entries"),
   PREVIEWS(false, "previews of links; the links stay"),
   REACTIONS(
       false, "reactions of people without an account; import again when they have registered"),

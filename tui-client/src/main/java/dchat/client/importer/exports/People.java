@@ -153,6 +153,10 @@ public final class People {
     return new Room.Participant(importId(id), of(id).name(), reader(id));
   }
 
+  boolean isAccount(String name) {
+    return accounts.containsKey(key(name));
+  }
+
   boolean isBot(String id) {
     return known.containsKey(id) && known.get(id).kind() == Person.Kind.BOT;
   }

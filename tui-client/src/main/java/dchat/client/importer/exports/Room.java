@@ -8,6 +8,7 @@ import java.util.Optional;
  *
  * @param id the same in each export
  * @param name a name that rooms can have here; empty for a direct conversation
+ * @param title its former name, if that is different; otherwise empty
  * @param team its team or workspace, if it has one
  * @param members the accounts that may see it; empty for a public room
  * @param joined the accounts of those who had joined; empty if the export doesn't say
@@ -16,6 +17,7 @@ import java.util.Optional;
 public record Room(
     String id,
     String name,
+    String title,
     String team,
     String topic,
     Optional<List<String>> members,
@@ -33,15 +35,17 @@ public record Room(
 
   /** Creates an active room of which the export doesn't say who had joined. */
   public Room(String id, String name, String team, String topic, Optional<List<String>> members) {
-    this(id, name, team, topic, members, Optional.empty(), false, List.of());
+    this(id, name, "", team, topic, members, Optional.empty(), false, List.of());
   }
 
   static Room direct(String id, List<Participant> participants, List<String> accounts) {
-    return new Room(id, "", "", "", Optional.of(accounts), Optional.empty(), false, participants);
+    return new Room(
+        id, "", "", "", "", Optional.of(accounts), Optional.empty(), false, participants);
   }
 
-  Room with(Optional<List<String>> joinedAccounts, boolean archived) {
-    return new Room(id, name, team, topic, members, joinedAccounts, archived, participants);
+  Room with(String formerName, Optional<List<String>> joinedAccounts, boolean archived) {
+    return new Room(
+        id, name, formerName, team, topic, members, joinedAccounts, archived, participants);
   }
 
   public boolean isDirect() {

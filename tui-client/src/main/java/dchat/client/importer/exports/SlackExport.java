@@ -206,6 +206,7 @@ final class SlackExport {
     SlackConversation entry = channel.entry();
     var texts = new SlackReader(new Mentions(entry.id()));
     String name = names.get(entry.id());
+    String title = entry.name().equalsIgnoreCase(name) ? "" : entry.name();
     String topic = text(entry.json().path("topic"), "value");
     var room =
         new Room(
@@ -213,7 +214,7 @@ final class SlackExport {
             name,
             entry.team().name(),
             Topics.of(
-                entry.name().equalsIgnoreCase(name) ? "" : entry.name(),
+                title,
                 texts.plain(topic.isBlank() ? text(entry.json().path("purpose"), "value") : topic)),
             channel.members());
     Optional<List<String>> joined =
@@ -221,7 +222,7 @@ final class SlackExport {
             ? Optional.of(people.accounts(entry.members()))
             : Optional.empty();
     boolean isArchived = entry.json().path("is_archived").asBoolean();
-    read(channel, Destination.of(spool.add(room.with(joined, isArchived))));
+    read(channel, Destination.of(spool.add(room.with(title, joined, isArchived))));
   }
 
   private void read(Channel channel, Destination room) throws IOException {

@@ -103,7 +103,7 @@ public final class Spool implements AutoCloseable {
       List<String> parts =
           message.text().length() <= TextSplitter.LONGEST_MESSAGE
               ? List.of(message.text())
-              : TextSplitter.of(message.text());
+              : withFences(TextSplitter.of(message.text()));
       ArrayNode all = JSON.createArrayNode();
       for (int i = 0; i < parts.size(); i++) {
         // The first part has everything that belongs to the message.
@@ -144,6 +144,22 @@ public final class Spool implements AutoCloseable {
             i, JSON.readTree(json.array()).valueStream().map(ObjectNode.class::cast).toList());
       }
     }
+  }
+
+  /** Closes and reopens split code blocks. Moving a split would duplicate text in a new import. */
+  private static List<String> withFences(List<String> parts) {
+    List<String> all = new ArrayList<>(parts);
+    for (int i = 0; i + 1 < all.size(); i++) {
+      String[] pieces = all.get(i).split("```", -1);
+      if (pieces.length % 2 == 0 && all.stream().skip(i + 1L).anyMatch(p -> p.contains("```"))) {
+        String language = pieces[pieces.length - 1].split("\n", 2)[0];
+        String fence = language.matches("[\\w+#-]{1,20}") ? "```" + language : "```";
+        // A split next to a fence would leave an empty block.
+        all.set(i, (all.get(i) + "\n```").replaceFirst("\n?\\Q" + fence + "\\E\n```$", ""));
+        all.set(i + 1, (fence + "\n" + all.get(i + 1)).replaceFirst("^.*\n```\n?", ""));
+      }
+    }
+    return all.stream().filter(part -> !part.isBlank()).toList();
   }
 
   private static ObjectNode json(Message message, String text, String part, boolean isFirst) {

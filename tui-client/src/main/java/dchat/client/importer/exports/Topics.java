@@ -4,7 +4,7 @@ import dchat.client.unicode.Sanitizer;
 
 /** Makes topics of rooms. */
 final class Topics {
-  private static final int LONGEST = 250;
+  static final int LONGEST = 250;
 
   private Topics() {}
 

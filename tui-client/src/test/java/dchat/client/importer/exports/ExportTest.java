@@ -152,7 +152,8 @@ class ExportTest {
         .extracting(Spool.Contents::room)
         .containsExactly(
             new Room("slack.C1", "ops", "slack", "On call: @bob.k", Optional.empty()),
-            new Room("slack.C2", "cafe-grosse", "slack", "café-größe", Optional.empty()));
+            new Room("slack.C2", "cafe-grosse", "slack", "café-größe", Optional.empty())
+                .with("café-größe", Optional.empty(), false));
     assertThat(messages(0))
         .containsExactly(
             "{\"id\":\"slack.C1.1355517523.000005\",\"user\":\"ANN\",\"account\":\"ANN\",\"text\":\"a"
@@ -237,8 +238,7 @@ class ExportTest {
         .extracting(Room::name, Room::topic, Room::members)
         .containsExactly(
             org.assertj.core.groups.Tuple.tuple("town-square", "Hi 👋", Optional.empty()),
-            org.assertj.core.groups.Tuple.tuple(
-                "board", "Der Vorstand", Optional.of(List.of("ANN"))));
+            org.assertj.core.groups.Tuple.tuple("der-vorstand", "", Optional.of(List.of("ANN"))));
     List<String> messages = messages(0);
     assertThat(messages).hasSize(3);
     assertThat(messages.get(0)).contains("first", "\"editedAt\":1500", "🎉", "\"account\":\"ANN\"");
