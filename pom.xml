@@ -37,19 +37,19 @@
     <postgresql.version>42.7.15</postgresql.version>
     <!-- The line that Slick is made for. -->
     <hikaricp.version>4.0.3</hikaricp.version>
-    <flyway.version>11.20.0</flyway.version>
+    <flyway.version>13.15.0</flyway.version>
     <jdbi.version>3.55.0</jdbi.version>
-    <jackson.version>2.21.9</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <conscrypt.version>2.9.0</conscrypt.version>
     <acme4j.version>4.0.0</acme4j.version>
     <java-otp.version>0.4.0</java-otp.version>
     <zxing.version>3.5.4</zxing.version>
     <nimbus.version>11.39</nimbus.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <kubernetes-client.version>27.0.0</kubernetes-client.version>
     <snakeyaml.version>2.5</snakeyaml.version>
-    <micrometer.version>1.17.3</micrometer.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <picocli.version>4.7.7</picocli.version>
     <lanterna.version>3.1.5</lanterna.version>
@@ -210,6 +210,12 @@
         <groupId>org.flywaydb</groupId>
         <artifactId>flyway-database-postgresql</artifactId>
         <version>${flyway.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.flywaydb</groupId>
+            <artifactId>flyway-database-cockroachdb</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.jdbi</groupId>
