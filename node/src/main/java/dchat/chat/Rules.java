@@ -337,6 +337,7 @@ final class Rules {
     return switch (command) {
       case FileCommand.AddFile add -> by(add, now, a -> files.add(add, a, now));
       case FileCommand.AddFilePart part -> by(part, now, a -> files.addPart(part, a, now));
+      case FileCommand.AddPreview add -> by(add, now, a -> files.addPreview(add, a, now));
       case FileCommand.PostFiles post -> {
         Optional<Reason> refusal = batch.permissions().refusal(post, now.atMillis());
         Optional<Account> author = accounts.using(post.session(), now.atMillis());

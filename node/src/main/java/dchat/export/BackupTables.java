@@ -4,6 +4,7 @@ import dchat.backup.BackupFormat;
 import dchat.backup.BackupHeader;
 import dchat.backup.UnusableBackup;
 import dchat.chat.ChatStorageException;
+import dchat.chat.file.PartKey;
 import dchat.chat.file.StoredPart;
 import dchat.chat.snapshot.OlderBackup;
 import dchat.chat.snapshot.SnapshotRows;
@@ -168,6 +169,9 @@ final class BackupTables implements AutoCloseable {
       for (SnapshotRows.Row row : decode(chunk)) {
         List<Object> cells = row.cells();
         if (row.table().equals(PARTS)) {
+          if (cells.get(1).equals(PartKey.PREVIEW)) {
+            continue;
+          }
           byte[] bytes = (byte[]) cells.get(2);
           long checksum = StoredPart.checksumOf(bytes);
           insert(

@@ -2107,6 +2107,29 @@ paths:
       responses:
         "200": {$ref: "#/components/responses/Upload"}
         default: {$ref: "#/components/responses/Problem"}
+  /v1/files/{id}/preview:
+    parameters: [{$ref: "#/components/parameters/path-id"}]
+    get:
+      operationId: readFilePreview
+      summary: Read the preview of a file that you can read
+      security: [{}, {session: []}, {admin: []}]
+      responses:
+        "200":
+          description: The preview
+          content: {image/jpeg: {}}
+        "304": {description: "`If-None-Match` names this preview"}
+        default: {$ref: "#/components/responses/Problem"}
+    put:
+      operationId: sendFilePreview
+      summary: Add a preview to your complete file, before you post it
+      description: >-
+        An upright JPEG that is smaller than the file, with at most 96 KiB and 1,280 pixels on each side. The node
+        removes its metadata. The first preview stays. If this call fails, post the file without one.
+      security: [{session: []}]
+      requestBody: {required: true, content: {image/jpeg: {}}}
+      responses:
+        "200": {$ref: "#/components/responses/Upload"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/dms/{user}/typing:
     parameters: [{$ref: "#/components/parameters/path-user"}]
     put:
@@ -3201,8 +3224,9 @@ components:
               name: {type: string}
               type: {type: string, description: media type}
               size: {type: integer, format: int64, description: in bytes}
-              width: {type: integer, description: of a picture in pixels}
-              height: {type: integer, description: of a picture in pixels}
+              width: {type: integer, description: "of a picture in pixels, or else of the preview"}
+              height: {type: integer, description: "of a picture in pixels, or else of the preview"}
+              preview: {type: boolean, description: the file has a preview}
         mentions: {type: array, items: {type: string}, description: "the names in the text that mean an account, a group or everybody, in lower case"}
         cause: {type: string, enum: [mention, reply, group, here, channel, thread], description: "why the message is meant for you, if it is"}
         pinned: {type: boolean}

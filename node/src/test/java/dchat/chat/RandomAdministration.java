@@ -388,7 +388,7 @@ final class RandomAdministration {
                 0,
                 new byte[] {(byte) a.below(256)}));
     all.add(
-        8,
+        16,
         EndHookCall.class,
         this::hook,
         hook ->

@@ -10,6 +10,7 @@ import dchat.chat.command.ChatCommand.RoomDelete;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.FileCommand.AddFile;
 import dchat.chat.command.FileCommand.AddFilePart;
+import dchat.chat.command.FileCommand.AddPreview;
 import dchat.chat.command.FileCommand.ChecksumFiles;
 import dchat.chat.command.FileCommand.PostFiles;
 import dchat.chat.command.FileCommand.SetPicture;
@@ -314,6 +315,12 @@ final class RandomConversations {
           bytes[0] = (byte) a.below(256);
           return new AddFilePart(added.session(), added.file().id(), 0, bytes);
         });
+    all.add(
+        4,
+        AddPreview.class,
+        () -> a.earlier(AddFilePart.class),
+        part ->
+            new AddPreview(uploader(part), part.file(), 4, 3, new byte[] {(byte) a.below(256)}));
     all.add(
         4,
         PostFiles.class,

@@ -36,7 +36,7 @@ class RandomExportsTest {
       """
       SELECT log_index || ' ' || text || ' [' || coalesce((
         SELECT string_agg(lower(hex(p.bytes)), ', ' ORDER BY f.place)
-        FROM chat_file f JOIN chat_file_part p ON p.file = f.log_index
+        FROM chat_file f JOIN chat_file_part p ON p.file = f.log_index AND p.number >= 0
         WHERE f.message = chat_event.log_index), '') || ']'\
       """;
 

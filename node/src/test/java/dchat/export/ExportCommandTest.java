@@ -106,6 +106,7 @@ class ExportCommandTest {
       byte[] some = Arrays.copyOfRange(bytes, from, from + (int) file.bytesIn(part));
       people.accepted(new FileCommand.AddFilePart(session, file.id(), part, some));
     }
+    people.accepted(new FileCommand.AddPreview(session, file.id(), 4, 3, new byte[] {7}));
     people.accepted(
         new FileCommand.PostFiles(
             session, people.id(), GENERAL, List.of(file.id()), name, Optional.empty()));

@@ -77,6 +77,7 @@ final class CallExamples {
     transcript.define("$P256DH", subscription.get("key").asText());
     transcript.define("$AUTH", subscription.get("secret").asText());
     transcript.define("$CHUNK", "x".repeat(131_072));
+    transcript.define("$JPEG", SamplePreview.with("pixels"));
     transcript.define("$PICTURE", "GIF89a@\0@\0\0\0\0;");
   }
 

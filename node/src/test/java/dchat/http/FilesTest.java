@@ -476,4 +476,49 @@ class FilesTest extends HttpTest {
     assertThat(files.findValuesAsText("width")).containsExactly("640", "640");
     assertThat(files.findValuesAsText("height")).containsExactly("480", "480");
   }
+
+  @Test
+  void a_preview_loses_its_metadata_and_leaves_its_file_as_it_is() throws Exception {
+    String comment = SamplePreview.text("fffe0006") + "home";
+    String exif = SamplePreview.text("ffffe10005") + "GPS";
+    String data = SamplePreview.text("01ff00ffd002");
+    String sent = new StringBuilder(SamplePreview.with(data + comment)).insert(2, exif) + "tail";
+    for (int attempt = 0; attempt < 2; attempt++) {
+      upload("f1", "a.mp4", bytes(PART + 7));
+      assertThat(ann.put("/v1/files/f1/preview", sent).status()).isEqualTo(200);
+    }
+    assertProblem(bob.get("/v1/files/f1/preview"), 404, "unknown-file");
+    ann.put("/v1/rooms/general/messages/m1", "{\"files\":[\"f1\"]}");
+
+    assertThat(bob.get("/v1/rooms/general/messages").json().at("/messages/0/files").toString())
+        .endsWith("\"width\":4,\"height\":3,\"preview\":true}]");
+    HttpResponse<byte[]> preview = download(bob, "f1/preview");
+    assertThat(preview.body()).isEqualTo(SamplePreview.encode(SamplePreview.with(data)));
+    assertThat(preview.headers().firstValue("Content-Type")).contains("image/jpeg");
+    String tag = preview.headers().firstValue("ETag").orElseThrow();
+    assertThat(download(bob, "f1/preview", "If-None-Match", tag).statusCode()).isEqualTo(304);
+    assertThat(download(bob, "f1").body()).isEqualTo(bytes(PART + 7));
+    ann.delete("/v1/rooms/general/messages/m1");
+    assertThat(download(bob, "f1/preview", "If-None-Match", tag).statusCode()).isEqualTo(404);
+  }
+
+  @Test
+  void a_preview_is_a_whole_small_jpeg_and_does_not_make_its_file_a_picture() {
+    upload("f1", "a.mp4", bytes(100));
+    String path = "/v1/files/f1/preview";
+    String good = SamplePreview.with("x");
+    String wide = good.replace(SamplePreview.text("0004"), SamplePreview.text("0501"));
+    for (String bad : List.of("<svg/>", wide, SamplePreview.with("x".repeat(100)))) {
+      assertProblem(ann.put(path, bad), 400, "bad-request");
+    }
+    for (int length = 0; length < good.length(); length++) {
+      assertProblem(ann.put(path, good.substring(0, length)), 400, "bad-request");
+    }
+    assertProblem(ann.put(path, SamplePreview.with("x".repeat(96 * 1024))), 413, "body-too-large");
+    assertProblem(bob.put(path, good), 404, "unknown-file");
+    assertProblem(ann.get(path), 404, "unknown-file");
+
+    assertThat(ann.put(path, good).status()).isEqualTo(200);
+    assertProblem(ann.put("/v1/accounts/me/picture", "{\"file\":\"f1\"}"), 422, "not-a-picture");
+  }
 }

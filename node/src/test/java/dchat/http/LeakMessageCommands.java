@@ -101,11 +101,17 @@ final class LeakMessageCommands extends LeakCommands {
         sender,
         "PUT",
         "/v1/files/%s?name=%s.txt".formatted(id("f"), name),
-        marker('c'),
+        marker('c') + " ".repeat(50),
         reply -> {
           parts.add(model.write(name, Kind.FILE_NAME, sender, place));
           parts.add(model.write(marker('c'), Kind.FILE_CONTENT, sender, place));
         });
+    send(
+        sender,
+        "PUT",
+        "/v1/files/%s/preview".formatted(id("f")),
+        SamplePreview.with(marker('v')),
+        reply -> parts.add(model.write(marker('v'), Kind.FILE_PREVIEW, sender, place)));
     return parts;
   }
 

@@ -45,6 +45,7 @@ final class LeakModel {
     MESSAGE,
     FILE_NAME,
     FILE_CONTENT,
+    FILE_PREVIEW,
     TOPIC
   }
 

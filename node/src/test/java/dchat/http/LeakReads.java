@@ -48,6 +48,7 @@ final class LeakReads {
           "/v1/reports",
           "/v1/rooms/{room}",
           "/v1/files/{id}",
+          "/v1/files/{id}/preview",
           "/v1/accounts/{name}/export");
 
   private static final Map<String, List<String>> OPTIONS =
@@ -119,7 +120,8 @@ final class LeakReads {
         case "/v1/search" -> search();
         case "/v1/reports" -> reports();
         case "/v1/accounts/{name}/export" -> export();
-        case "/v1/files/{id}" -> message(one -> !one.attached.isEmpty()).ifPresent(this::file);
+        case "/v1/files/{id}", "/v1/files/{id}/preview" ->
+            message(one -> !one.attached.isEmpty()).ifPresent(this::file);
         case "/v1/messages/{index}" ->
             message(any -> true)
                 .ifPresent(one -> get("/v1/messages/" + one.index, Stream.of(one.text())));
@@ -186,7 +188,7 @@ final class LeakReads {
     private Stream<Text> shown(Stream<Message> messages) {
       return messages
           .flatMap(one -> Stream.concat(Stream.of(one.text()), one.attached.stream()))
-          .filter(text -> text.kind != Kind.FILE_CONTENT);
+          .filter(text -> text.kind != Kind.FILE_CONTENT && text.kind != Kind.FILE_PREVIEW);
     }
 
     private void replies(Message root) {
@@ -209,7 +211,10 @@ final class LeakReads {
 
     /** A message and its file have the number of their step. */
     private void file(Message message) {
-      get("/v1/files/f" + message.id.substring(1), message.attached.stream());
+      boolean isPreview = route.endsWith("/preview");
+      get(
+          route.replace("{id}", "f" + message.id.substring(1)),
+          message.attached.stream().filter(text -> isPreview == (text.kind == Kind.FILE_PREVIEW)));
     }
 
     private void publicEvents() {

@@ -35,7 +35,8 @@ record Person(HttpFixture node, String name, String token) {
     if (headers.length > 0) {
       request.headers(headers);
     }
-    return node.send(request.method(method, BodyPublishers.ofString(body)).build());
+    return node.send(
+        request.method(method, BodyPublishers.ofByteArray(SamplePreview.encode(body))).build());
   }
 
   Reply ask(String method, String path, String body) {

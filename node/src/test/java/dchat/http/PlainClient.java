@@ -1,5 +1,6 @@
 package dchat.http;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -47,6 +48,7 @@ final class PlainClient implements AutoCloseable {
   }
 
   Answer ask(String method, String path, Optional<String> token, String body) {
+    String content = new String(SamplePreview.encode(body), ISO_8859_1);
     String request =
         "%s %s HTTP/1.1\r\nHost: 127.0.0.1:%d\r\n%sContent-Length: %d\r\n\r\n%s"
             .formatted(
@@ -54,15 +56,15 @@ final class PlainClient implements AutoCloseable {
                 path,
                 server.getPort(),
                 token.map(text -> "Authorization: Bearer " + text + "\r\n").orElse(""),
-                body.getBytes(UTF_8).length,
-                body);
+                content.length(),
+                content);
     try {
       if (!socket.isConnected()) {
         socket.connect(server, TIMEOUT_MILLIS);
         socket.setSoTimeout(TIMEOUT_MILLIS);
         in = new BufferedInputStream(socket.getInputStream());
       }
-      socket.getOutputStream().write(request.getBytes(UTF_8));
+      socket.getOutputStream().write(request.getBytes(ISO_8859_1));
       Answer answer = read();
       if (answer.header("Connection").filter("close"::equalsIgnoreCase).isPresent()) {
         close();

@@ -69,7 +69,9 @@ final class Transcript {
       // The number of cluster events depends on timing.
       return stable(reply.body()).replaceAll("event: cluster\n.*\n\n", "").strip();
     }
-    return reply.body().contains("\n") ? "(" + type.split(";")[0] + ")" : reply.body();
+    return reply.body().contains("\n") || type.startsWith("image/")
+        ? "(" + type.split(";")[0] + ")"
+        : reply.body();
   }
 
   private void rememberSecrets(Reply reply) {

@@ -81,9 +81,9 @@ class WebEndpointTest extends HttpTest {
     assertThat(preflight.status()).isEqualTo(204);
     assertThat(preflight.header("Access-Control-Allow-Origin")).hasValue(origin);
     assertThat(preflight.header("Access-Control-Allow-Headers").orElseThrow())
-        .contains("Authorization", "X-DChat-Min-Index");
+        .contains("Authorization", "X-DChat-Min-Index", " Range", "If-Range");
     assertThat(messages.header("Access-Control-Expose-Headers").orElseThrow())
-        .contains("X-DChat-Applied-Index");
+        .contains("X-DChat-Applied-Index", "Content-Range", "ETag");
   }
 
   @ParameterizedTest

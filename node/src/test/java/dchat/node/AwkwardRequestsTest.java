@@ -188,6 +188,9 @@ class AwkwardRequestsTest {
   }
 
   private byte[] body(DescribedRoute route, Field changed, Change change) throws IOException {
+    if (route.name().equals("PUT /v1/files/{id}/preview")) {
+      return ValidRequests.PREVIEW;
+    }
     if (route.body().isEmpty()) {
       boolean isUpload = route.name().matches("P.* /v1/files/.*");
       return isUpload ? ValidRequests.PICTURE : new byte[0];

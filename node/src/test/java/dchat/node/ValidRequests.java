@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dchat.chat.account.OneTimeCodes;
 import dchat.chat.command.TwoFactorCommand.Secret;
+import dchat.http.SamplePreview;
 import dchat.node.MixedCluster.Reply;
 import dchat.push.FakePushService;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.util.regex.Pattern;
  */
 final class ValidRequests {
   static final byte[] PICTURE = HexFormat.of().parseHex("47494638396101000100f7");
+  static final byte[] PREVIEW = SamplePreview.encode(SamplePreview.with("pixels"));
   private static final String PASSWORD = "seven blue herons";
   private static final Pattern THING = Pattern.compile("<(\\w+)>");
 
@@ -75,6 +77,7 @@ final class ValidRequests {
       PUT /v1/rooms/.room./messages/.id. | id=<new> text!=hello
       .* /v1/dms/.* | id=<direct>
       .* /v1/rooms/.room./messages/.* | id=<message>
+      .* /v1/files/.id./preview | id=<previewed>
       PUT /v1/files/.* | name=a.gif size=11
       PATCH /v1/files/.* | id=<upload> offset!=131072
       GET /v1/files/.* | id=<file>
@@ -195,6 +198,10 @@ final class ValidRequests {
         yield name;
       }
       case "file" -> upload(name, PICTURE, PICTURE.length);
+      case "previewed" -> {
+        ask("PUT", "/v1/files/" + upload(name, new byte[100], 100) + "/preview", PREVIEW);
+        yield name;
+      }
       case "upload" -> upload(name, new byte[131_072], 131_072 + PICTURE.length);
       case "token" -> name + "t".repeat(32);
       case "bot" -> ask("POST", "/v1/bots", "{'name':'" + name + "'}").path("name").asText();

@@ -27,6 +27,32 @@ public sealed interface FileCommand extends LogCommand {
       implements FileCommand, InSession {}
 
   /**
+   * Stores the preview of a complete file that has no message yet. The first preview stays.
+   *
+   * @param width of the preview. A file without dimensions, such as a video, gets these
+   * @param bytes a JPEG without metadata
+   */
+  @Stored(name = "add_preview", format = 10, array = true)
+  record AddPreview(SessionRef session, String file, long width, long height, byte[] bytes)
+      implements FileCommand, InSession {
+    public static final int MAX_BYTES = 96 * 1024;
+    public static final int MAX_SIDE = 1280;
+
+    /**
+     * @throws IllegalArgumentException if the preview is empty or too large
+     */
+    public AddPreview {
+      if (!fits(width, height) || bytes.length == 0 || bytes.length > MAX_BYTES) {
+        throw new IllegalArgumentException("a preview is empty or too large");
+      }
+    }
+
+    public static boolean fits(long width, long height) {
+      return Math.min(width, height) > 0 && Math.max(width, height) <= MAX_SIDE;
+    }
+  }
+
+  /**
    * Posts a message with files that this account has stored.
    *
    * @param files their ids, in the order in which people see them

@@ -1,5 +1,7 @@
 package dchat.chat.command;
 
+import java.util.Set;
+
 /**
  * A file that belongs to a message.
  *
@@ -17,6 +19,10 @@ public record SharedFile(String id, String name, String type, long size, long wi
    * message between nodes. Commands in the log depend on it, so it never changes.
    */
   public static final int PART_BYTES = 128 * 1024;
+
+  /** Browsers may show these. They are recognized by their content, whatever the client says. */
+  public static final Set<String> PICTURES =
+      Set.of("image/png", "image/jpeg", "image/gif", "image/webp", "image/avif");
 
   private static final int MAX_NAME_CHARACTERS = 255;
   private static final int MAX_TYPE_CHARACTERS = 100;

@@ -76,6 +76,8 @@ public final class EventRows {
         FROM chat_reaction r JOIN chat_account a ON a.id = r.account
         WHERE a.deleted_at IS NULL AND r.message = chat_event.log_index),
       (SELECT string_agg(f.id || ' ' || f.type || ' ' || f.size || ' ' || f.width || ' ' || f.height
+          || ' ' || (SELECT count(*) FROM chat_file_checksum preview
+            WHERE preview.file = f.log_index AND preview.number < 0)
           || ' ' || f.name, '\n' ORDER BY f.place)
         FROM chat_file f WHERE f.message = chat_event.log_index),
       (SELECT string_agg(k.name, ',' ORDER BY k.name) FROM chat_mark k

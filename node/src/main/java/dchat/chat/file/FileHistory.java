@@ -51,6 +51,11 @@ public final class FileHistory {
     return find(id, IS_VISIBLE, reader.orElse(0));
   }
 
+  /** Finds a file that this account has stored, but not sent. */
+  public Optional<Found> findUnsent(String id, long account) {
+    return find(id, "message = 0 AND account = :me", account);
+  }
+
   /** Finds the file of any message, for an administrator. */
   public Optional<Found> find(String id) {
     return find(id, "message > :me", 0);
@@ -66,7 +71,7 @@ public final class FileHistory {
                 .createQuery(
                     "SELECT log_index, name, type, size, width, height,"
                         + " (SELECT count(*) FROM "
-                        + StoredParts.numbersOf("f.log_index")
+                        + StoredParts.contentOf("f.log_index")
                         + ") FROM chat_file f WHERE id = :id AND "
                         + condition)
                 .bind("id", id)
@@ -152,7 +157,7 @@ public final class FileHistory {
             handle ->
                 handle
                     .createQuery(
-                        "SELECT number FROM " + StoredParts.numbersOf(":file") + " ORDER BY number")
+                        "SELECT number FROM " + StoredParts.contentOf(":file") + " ORDER BY number")
                     .bind("file", file.index())
                     .mapTo(Long.class)
                     .list());

@@ -12,6 +12,7 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.FileCommand.AddFile;
 import dchat.chat.command.FileCommand.AddFilePart;
+import dchat.chat.command.FileCommand.AddPreview;
 import dchat.chat.command.FileCommand.PostFiles;
 import dchat.chat.command.FileCommand.SetPicture;
 import dchat.chat.command.Role;
@@ -19,6 +20,7 @@ import dchat.chat.command.SharedFile;
 import dchat.chat.command.ThreadRef;
 import dchat.chat.event.PersonalEvent;
 import dchat.chat.file.FileTables.Stored;
+import dchat.chat.message.AttachedFile;
 import dchat.chat.message.Draft;
 import dchat.chat.message.PostingRules;
 import java.sql.SQLException;
@@ -91,6 +93,25 @@ public class FileRules {
     return new Accepted(now.index(), false);
   }
 
+  public ChatResult addPreview(AddPreview command, Account author, Moment now) throws SQLException {
+    Optional<Stored> found =
+        tables.find(command.file()).filter(file -> file.account() == author.id() && file.isFree());
+    if (found.isEmpty() || !tables.isComplete(found.get())) {
+      return new Rejected(Reason.UNKNOWN_FILE);
+    }
+    PartKey preview = found.get().preview();
+    if (tables.hasPart(preview)) {
+      return new Accepted(now.index(), true);
+    }
+    tables.addPart(preview, command.bytes());
+    tables.addChecksum(preview, command.bytes());
+    SharedFile file = found.get().file();
+    if (file.width() == 0 && file.height() == 0) {
+      tables.setDimensions(preview.file(), file.withDimensions(command.width(), command.height()));
+    }
+    return new Accepted(now.index(), false);
+  }
+
   protected void addChecksum(PartKey part, byte[] bytes) throws SQLException {
     tables.addChecksum(part, bytes);
   }
@@ -130,10 +151,12 @@ public class FileRules {
       Moment now)
       throws SQLException {
     List<Stored> ready = new ArrayList<>();
+    List<AttachedFile> listed = new ArrayList<>();
     for (String id : new LinkedHashSet<>(command.files())) {
       Optional<Stored> file = tables.find(id).filter(found -> found.account() == author.id());
       if (file.isPresent() && file.get().isFree() && tables.isComplete(file.get())) {
         ready.add(file.get());
+        listed.add(new AttachedFile(file.get().file(), tables.hasPart(file.get().preview())));
       }
     }
     var draft =
@@ -146,7 +169,7 @@ public class FileRules {
             command.replyTo(),
             thread,
             command.files(),
-            ready.stream().map(Stored::file).toList());
+            List.copyOf(listed));
     // In a room, the same holds as for a message without files.
     Optional<Chat> inRoom =
         command

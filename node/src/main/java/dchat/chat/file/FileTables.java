@@ -31,6 +31,10 @@ public record FileTables(Statements sql) {
       return message == NONE;
     }
 
+    PartKey preview() {
+      return new PartKey(index, PartKey.PREVIEW);
+    }
+
     boolean isPictureOfPerson() {
       return message == PERSON;
     }
@@ -115,7 +119,7 @@ public record FileTables(Statements sql) {
 
   public boolean isComplete(Stored file) throws SQLException {
     return sql.first(
-            "SELECT count(*) FROM " + StoredParts.numbersOf("?"),
+            "SELECT count(*) FROM " + StoredParts.contentOf("?"),
             row -> row.getLong(1) == file.file().parts(),
             file.index(),
             file.index())

@@ -32,6 +32,11 @@ public record StoredParts(Statements sql) {
         .formatted(file);
   }
 
+  /** Like {@link #numbersOf}, without the preview. Ends with a WHERE clause. */
+  static String contentOf(String file) {
+    return numbersOf(file) + " WHERE number >= 0";
+  }
+
   /**
    * Returns an SQL expression for a value of the row in {@code table} with the key of {@code p}.
    */

@@ -30,7 +30,7 @@ public record Draft(
     Optional<String> replyTo,
     Optional<ThreadRef> thread,
     List<String> uploads,
-    List<SharedFile> files) {
+    List<AttachedFile> files) {
 
   /** Returns a message in a room. */
   public static Draft of(Chat message, Optional<SessionRef> session, Optional<ThreadRef> thread) {
@@ -62,7 +62,9 @@ public record Draft(
   }
 
   Draft with(List<SharedFile> attached) {
-    return new Draft(id, user, session, where, text, replyTo, thread, uploads, attached);
+    List<AttachedFile> listed =
+        attached.stream().map(file -> new AttachedFile(file, false)).toList();
+    return new Draft(id, user, session, where, text, replyTo, thread, uploads, listed);
   }
 
   boolean isDirect() {
@@ -80,7 +82,7 @@ public record Draft(
    */
   String shownText() {
     return text.isBlank() && !uploads.isEmpty()
-        ? files.stream().map(SharedFile::name).collect(Collectors.joining(", "))
+        ? files.stream().map(AttachedFile::name).collect(Collectors.joining(", "))
         : text;
   }
 

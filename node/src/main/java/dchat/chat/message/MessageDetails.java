@@ -24,7 +24,7 @@ public record MessageDetails(
     Optional<Quote> about,
     OptionalLong editedAtMillis,
     Map<String, List<String>> reactions,
-    List<SharedFile> files,
+    List<AttachedFile> files,
     List<String> marks,
     Mentioned mentioned,
     Threading threading) {
@@ -36,7 +36,7 @@ public record MessageDetails(
       Optional<Quote> about,
       OptionalLong editedAtMillis,
       Map<String, List<String>> reactions,
-      List<SharedFile> files,
+      List<AttachedFile> files,
       List<String> marks) {
     this(about, editedAtMillis, reactions, files, marks, Mentioned.NOBODY, Threading.NONE);
   }
@@ -85,8 +85,8 @@ public record MessageDetails(
    * @param editedAtMillis 0 if never
    * @param reactions pairs of emoji and name with a space between them, separated by commas; may be
    *     null
-   * @param files one per line: id, type, size, width, height and name, separated by spaces; may be
-   *     null
+   * @param files one per line: id, type, size, width, height, number of previews and name,
+   *     separated by spaces; may be null
    * @param marks names, separated by commas; may be null
    */
   public static MessageDetails stored(
@@ -106,15 +106,17 @@ public record MessageDetails(
         marks == null ? List.of() : List.of(marks.split(",")));
   }
 
-  private static SharedFile file(String stored) {
-    String[] parts = stored.split(" ", 6);
-    return new SharedFile(
-        parts[0],
-        parts[5],
-        parts[1],
-        Long.parseLong(parts[2]),
-        Long.parseLong(parts[3]),
-        Long.parseLong(parts[4]));
+  private static AttachedFile file(String stored) {
+    String[] parts = stored.split(" ", 7);
+    var file =
+        new SharedFile(
+            parts[0],
+            parts[6],
+            parts[1],
+            Long.parseLong(parts[2]),
+            Long.parseLong(parts[3]),
+            Long.parseLong(parts[4]));
+    return new AttachedFile(file, !parts[5].equals("0"));
   }
 
   private static Map<String, List<String>> namesByEmoji(String stored) {
@@ -146,7 +148,7 @@ public record MessageDetails(
   }
 
   /** Returns the details of a new message with files. */
-  MessageDetails with(List<SharedFile> attached) {
+  MessageDetails with(List<AttachedFile> attached) {
     return attached.isEmpty()
         ? this
         : new MessageDetails(

@@ -3,11 +3,11 @@ package dchat.chat.search;
 import dchat.chat.Page;
 import dchat.chat.ReadOnlyJdbi;
 import dchat.chat.command.ChatSyntax;
-import dchat.chat.command.SharedFile;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.EventRows;
+import dchat.chat.message.AttachedFile;
 import dchat.chat.search.FilterNames.Place;
 import dchat.chat.search.SearchIndex.Question;
 import dchat.chat.search.SearchWords.Scope;
@@ -114,7 +114,7 @@ final class MessageSearch {
   }
 
   private static boolean matches(ChatEvent message, Plan plan) {
-    List<String> files = message.details().files().stream().map(SharedFile::name).toList();
+    List<String> files = message.details().files().stream().map(AttachedFile::name).toList();
     return !(plan.scope().needsFile() && files.isEmpty())
         && plan.wanted().matches(message.text().orElseThrow(), files);
   }

@@ -18,7 +18,8 @@ public final class TableSize {
 
   /** A file without a message may be an upload that hasn't reached its announced size. */
   private static final String FILES =
-      "SELECT coalesce(sum(CASE WHEN message > 0 THEN size ELSE"
+      "SELECT coalesce(sum(CASE WHEN message > 0 THEN size + coalesce((SELECT length(bytes)"
+          + " FROM chat_file_part WHERE file = log_index AND number < 0), 0) ELSE"
           + " (SELECT sum(length(bytes)) FROM chat_file_part WHERE file = log_index) END), 0)"
           + " FROM chat_file";
 

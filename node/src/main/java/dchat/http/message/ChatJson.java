@@ -14,6 +14,7 @@ import dchat.chat.command.SharedFile;
 import dchat.chat.conversation.Room;
 import dchat.chat.event.ChatEvent;
 import dchat.chat.event.PersonalEvent;
+import dchat.chat.message.AttachedFile;
 import dchat.chat.message.ConversationHistory;
 import dchat.chat.message.ConversationHistory.DirectUnread;
 import dchat.chat.message.ConversationHistory.Unread;
@@ -171,9 +172,10 @@ public final class ChatJson {
     }
   }
 
-  private static void writeFiles(JsonGenerator json, List<SharedFile> files) throws IOException {
+  private static void writeFiles(JsonGenerator json, List<AttachedFile> files) throws IOException {
     json.writeArrayFieldStart("files");
-    for (SharedFile file : files) {
+    for (AttachedFile attached : files) {
+      SharedFile file = attached.file();
       json.writeStartObject();
       json.writeStringField("id", file.id());
       json.writeStringField("name", file.name());
@@ -182,6 +184,9 @@ public final class ChatJson {
       if (file.width() > 0 && file.height() > 0) {
         json.writeNumberField("width", file.width());
         json.writeNumberField("height", file.height());
+      }
+      if (attached.hasPreview()) {
+        json.writeBooleanField("preview", true);
       }
       json.writeEndObject();
     }

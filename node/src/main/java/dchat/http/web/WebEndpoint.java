@@ -37,11 +37,12 @@ public final class WebEndpoint {
   private static final String RETURN_PATH = "/sign-in";
 
   private static final String ALLOWED_HEADERS =
-      "Authorization, Content-Type, Prefer, Idempotency-Key, Last-Event-ID, X-DChat-Min-Index";
+      "Authorization, Content-Type, Prefer, Idempotency-Key, Last-Event-ID, X-DChat-Min-Index,"
+          + " Range, If-Range";
 
   private static final String READABLE_HEADERS =
       "Retry-After, Idempotency-Replayed, X-DChat-Node, X-DChat-Leader, X-DChat-Term,"
-          + " X-DChat-Applied-Index, X-DChat-Cluster";
+          + " X-DChat-Applied-Index, X-DChat-Cluster, Accept-Ranges, Content-Range, ETag";
 
   private final Context context;
   private final HttpSettings settings;
@@ -205,7 +206,8 @@ public final class WebEndpoint {
         + loaded.scriptHash()
         + "'; style-src 'self' 'sha256-"
         + loaded.styleHash()
-        + "'; img-src 'self' blob:; manifest-src 'self'; worker-src 'self'; connect-src 'self'"
+        + "'; img-src 'self' blob:; media-src 'self' blob:"
+        + "; manifest-src 'self'; worker-src 'self'; connect-src 'self'"
         + reachable
         + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'"
         + "; require-trusted-types-for 'script'; trusted-types dchat";

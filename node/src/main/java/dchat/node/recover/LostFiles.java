@@ -103,7 +103,8 @@ final class LostFiles {
    * @return whether the parts are readable and match all checksums that the folder has for them
    */
   private static boolean copy(ReadOnlyDatabase chat, long file, Path path) throws IOException {
-    String numbers = "SELECT number FROM chat_file_part WHERE file = ? ORDER BY number";
+    String withoutPreview = " WHERE file = ? AND number >= 0";
+    String numbers = "SELECT number FROM chat_file_part" + withoutPreview + " ORDER BY number";
     String bytes = "SELECT bytes FROM chat_file_part WHERE file = ? AND number = ?";
     Map<Object, Long> found = new HashMap<>();
     boolean isReadable = true;
@@ -126,7 +127,7 @@ final class LostFiles {
     return isReadable
         && (!chat.hasTable("chat_file_checksum")
             || chat
-                .rows("SELECT number, checksum FROM chat_file_checksum WHERE file = ?", file)
+                .rows("SELECT number, checksum FROM chat_file_checksum" + withoutPreview, file)
                 .stream()
                 .allMatch(
                     row -> Objects.equals(row.get("checksum"), found.get(row.get("number")))));

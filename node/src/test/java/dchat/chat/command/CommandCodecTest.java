@@ -29,6 +29,7 @@ import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.ChatResult.Rejected;
 import dchat.chat.command.FileCommand.AddFile;
 import dchat.chat.command.FileCommand.AddFilePart;
+import dchat.chat.command.FileCommand.AddPreview;
 import dchat.chat.command.FileCommand.PostFiles;
 import dchat.chat.command.FileCommand.SetPicture;
 import dchat.chat.command.ImportCommand.EndImport;
@@ -305,6 +306,7 @@ class CommandCodecTest {
         new RetentionCommand.ConfirmTime(ADMINISTRATOR, 1_700_000_000_000L),
         new AddFile(ANN, new SharedFile("f1", "a cat.png", "image/png", 300_000, 640, 480)),
         new AddFilePart(ANN, "f1", 2, new byte[] {1, -1, 0}),
+        new AddPreview(ANN, "f1", 4, 3, new byte[] {1, -1, 0}),
         new PostFiles(ANN, "m1", ROOM, List.of("f1", "f2"), "look", Optional.of("m0")),
         new PostFiles(ANN, "d1", DIRECT, List.of("f1"), "", Optional.empty()),
         // These also show that a repetition of an earlier request is recognised.

@@ -11,6 +11,7 @@ import dchat.chat.command.Conversation;
 import dchat.chat.command.Conversation.InRoom;
 import dchat.chat.command.FileCommand.AddFile;
 import dchat.chat.command.FileCommand.AddFilePart;
+import dchat.chat.command.FileCommand.AddPreview;
 import dchat.chat.command.FileCommand.PostFiles;
 import dchat.chat.command.MessageCommand.DeleteDirect;
 import dchat.chat.command.MessageCommand.DeleteMessage;
@@ -23,6 +24,7 @@ import dchat.chat.command.RetentionCommand.EraseAccount;
 import dchat.chat.command.RoomCommand.RestoreRoom;
 import dchat.chat.command.SessionRef;
 import dchat.chat.command.SharedFile;
+import dchat.chat.message.AttachedFile;
 import dchat.chat.snapshot.Backup;
 import dchat.chat.snapshot.BackupFile;
 import dchat.chat.snapshot.RestoredAccess;
@@ -88,6 +90,10 @@ class FileRulesTest {
     people.accepted(file(name, id, PART + 9));
     people.accepted(part(name, id, 1, 9));
     people.accepted(part(name, id, 0, PART));
+  }
+
+  private AddPreview preview(String name, int size) {
+    return new AddPreview(people.session(name), "f1", 4, 3, bytes(size));
   }
 
   private PostFiles post(String name, String id, Conversation where, String... files) {
@@ -322,6 +328,7 @@ class FileRulesTest {
   void a_file_is_erased_with_its_room() throws Exception {
     people.accepted(people.create("ann", "plans"));
     store("ann", "f1");
+    people.accepted(preview("ann", 5));
     people.accepted(post("ann", "m1", new InRoom("plans"), "f1"));
     people.accepted(people.delete("ann", "plans"));
     for (int i = 0; i < 35; i++) {
@@ -337,6 +344,8 @@ class FileRulesTest {
   @Tag("heavy")
   void snapshots_and_backups_contain_files() throws Exception {
     store("ann", "f1");
+    people.accepted(preview("ann", 5));
+    people.accepted(preview("ann", 6));
     people.accepted(post("ann", "m1", new InRoom("general"), "f1"));
 
     try (ChatFixture other = new ChatFixture(folder.resolve("other"))) {
@@ -367,7 +376,24 @@ class FileRulesTest {
       try (var checked = new CheckedFiles(restored.data().chat(), PartRecovery.NONE, why -> {})) {
         assertThat(checked.read(found.part(0))).contains(bytes(PART));
         assertThat(checked.read(found.part(1))).contains(bytes(9));
+        assertThat(checked.read(found.part(PartKey.PREVIEW))).contains(bytes(5));
       }
     }
+  }
+
+  @Test
+  void only_the_sender_adds_a_preview_and_only_between_upload_and_message() {
+    people.accepted(file("ann", "f1", 9));
+    assertThat(people.answer(preview("ann", 5))).isEqualTo("unknown-file");
+    people.accepted(part("ann", "f1", 0, 9));
+    assertThat(people.answer(preview("bob", 5))).isEqualTo("unknown-file");
+    assertThat(people.answer(part("ann", "f1", PartKey.PREVIEW, 9))).isEqualTo("unknown-file");
+    people.accepted(preview("ann", 5));
+    people.accepted(post("ann", "m1", new InRoom("general"), "f1"));
+
+    assertThat(node.chatEvents.getLast().details().files())
+        .extracting(AttachedFile::hasPreview)
+        .containsExactly(true);
+    assertThat(people.answer(preview("ann", 5))).isEqualTo("unknown-file");
   }
 }

@@ -21,6 +21,7 @@ import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.chat.command.WebhookCommand.RemoveHook;
 import dchat.chat.command.WebhookCommand.RenewHook;
 import dchat.chat.event.ChatEvent;
+import dchat.chat.message.AttachedFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -160,7 +161,7 @@ class HookRulesTest {
     assertThat(node.chatEvents)
         .filteredOn(event -> event.type() == ChatEvent.Type.CHAT)
         .extracting(event -> event.details().files())
-        .containsExactly(List.of(), List.of(file), List.of());
+        .containsExactly(List.of(), List.of(new AttachedFile(file, false)), List.of());
     assertThat(people.answer(last)).isEqualTo("id-reused");
   }
 

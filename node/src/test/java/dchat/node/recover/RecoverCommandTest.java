@@ -196,7 +196,15 @@ class RecoverCommandTest {
   }
 
   @Test
-  void files_are_saved_and_named() throws Exception {
+  void files_are_saved_and_named_without_their_previews() throws Exception {
+    try (var sql =
+        new Statements(DriverManager.getConnection("jdbc:sqlite:" + data.resolve("chat.db")))) {
+      sql.update(
+          "INSERT INTO chat_file_part SELECT file, -1, bytes FROM chat_file_part WHERE number = 1");
+      sql.update(
+          "INSERT INTO chat_file_checksum SELECT file, -1, checksum FROM chat_file_checksum"
+              + " WHERE number = 1");
+    }
     try (var chat = new FakeNode(Answer.json(200, "{\"known\":false}"))) {
       recover(data, chat.url());
 

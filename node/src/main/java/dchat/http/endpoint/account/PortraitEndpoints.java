@@ -133,7 +133,9 @@ public final class PortraitEndpoints extends Endpoint {
   }
 
   private static void requirePicture(SharedFile file) {
-    if (file.width() == 0 || file.size() > MAX_BYTES) {
+    if (!SharedFile.PICTURES.contains(file.type())
+        || file.width() == 0
+        || file.size() > MAX_BYTES) {
       throw ProblemType.NOT_A_PICTURE.exception(
           "file", "A profile picture must be PNG, JPEG, GIF, WebP or AVIF, with at most 128 KiB.");
     }

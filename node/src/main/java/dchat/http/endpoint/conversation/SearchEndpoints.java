@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.Page;
 import dchat.chat.account.Account;
-import dchat.chat.command.SharedFile;
 import dchat.chat.event.ChatEvent;
+import dchat.chat.message.AttachedFile;
 import dchat.chat.search.InvalidSearchException;
 import dchat.chat.search.Match;
 import dchat.chat.search.SearchIndex;
@@ -168,7 +168,7 @@ public final class SearchEndpoints extends Endpoint {
 
   private static void addMatches(ObjectNode matches, ChatEvent message, SearchQuery query) {
     addRanges(matches.putArray("text"), query.matchesIn(message.text().orElseThrow()));
-    for (SharedFile file : message.details().files()) {
+    for (AttachedFile file : message.details().files()) {
       addRanges(matches.withArray("files").addArray(), query.matchesInFileName(file.name()));
     }
   }

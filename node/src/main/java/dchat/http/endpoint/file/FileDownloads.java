@@ -4,6 +4,7 @@ import dchat.chat.command.SharedFile;
 import dchat.chat.file.CheckedFiles;
 import dchat.chat.file.FileHistory;
 import dchat.chat.file.FileHistory.Found;
+import dchat.chat.file.PartKey;
 import dchat.http.api.Request;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
@@ -44,8 +45,10 @@ final class FileDownloads {
       return CompletableFuture.supplyAsync(() -> progress(found), blocking);
     }
     String tag = "\"" + found.index() + "\"";
-    HttpResponse response = described(found.file()).addHeader(RawHeader.create("ETag", tag));
-    if (request.header("If-None-Match").filter(known -> known.contains(tag)).isPresent()) {
+    HttpResponse response =
+        described(FileName.disposition(found.file().name(), isPicture(found.file())), tag)
+            .addHeader(RawHeader.create("Accept-Ranges", "bytes"));
+    if (isCached(request, tag)) {
       return CompletableFuture.completedFuture(response.withStatus(StatusCodes.NOT_MODIFIED));
     }
     Optional<List<ByteSpan>> ranges = ranges(request, tag, found.file().size());
@@ -55,6 +58,22 @@ final class FileDownloads {
             blocking);
   }
 
+  /** Returns empty if the file has no preview. Blocks on the disk. */
+  Optional<HttpResponse> preview(Request request, Found found) {
+    String tag = "\"" + found.index() + "-preview\"";
+    HttpResponse response = described("inline", tag);
+    return FileEndpoints.unlessDamaged(() -> files.read(found.part(PartKey.PREVIEW)))
+        .map(
+            bytes ->
+                isCached(request, tag)
+                    ? response.withStatus(StatusCodes.NOT_MODIFIED)
+                    : response.withEntity(MediaTypes.IMAGE_JPEG.toContentType(), bytes));
+  }
+
+  private static boolean isCached(Request request, String tag) {
+    return request.header("If-None-Match").filter(known -> known.contains(tag)).isPresent();
+  }
+
   private HttpResponse progress(Found found) {
     return HttpResponse.create()
         .withStatus(StatusCodes.NO_CONTENT)
@@ -62,10 +81,9 @@ final class FileDownloads {
         .addHeader(RawHeader.create("Upload-Length", Long.toString(found.file().size())));
   }
 
-  private static HttpResponse described(SharedFile file) {
-    String disposition = FileName.disposition(file.name(), isPicture(file));
+  private static HttpResponse described(String disposition, String tag) {
     return HttpResponse.create()
-        .addHeader(RawHeader.create("Accept-Ranges", "bytes"))
+        .addHeader(RawHeader.create("ETag", tag))
         // A browser may keep the file, but has to ask whether the reader may still see it.
         .addHeader(RawHeader.create("Cache-Control", "private, no-cache"))
         .addHeader(RawHeader.create("Content-Disposition", disposition))
@@ -75,7 +93,7 @@ final class FileDownloads {
   }
 
   private static boolean isPicture(SharedFile file) {
-    return FileEndpoints.PICTURES.contains(file.type());
+    return SharedFile.PICTURES.contains(file.type());
   }
 
   private static ContentType typeOf(SharedFile file) {

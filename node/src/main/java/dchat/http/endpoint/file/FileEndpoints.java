@@ -8,6 +8,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.withoutRequestTime
 
 import dchat.chat.command.ChatResult.Reason;
 import dchat.chat.command.FileCommand.AddFile;
+import dchat.chat.command.FileCommand.AddPreview;
 import dchat.chat.command.SharedFile;
 import dchat.chat.file.DamagedFileException;
 import dchat.chat.file.FileHistory;
@@ -26,7 +27,6 @@ import dchat.service.Pacer;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -41,10 +41,6 @@ import org.apache.pekko.util.ByteString;
 /** {@code /v1/files}: files of messages. They are stored and read in parts. */
 public final class FileEndpoints extends Endpoint {
   private static final String UNKNOWN_TYPE = "application/octet-stream";
-
-  /** Browsers may show these. They are recognized by their content, whatever the client says. */
-  static final Set<String> PICTURES =
-      Set.of("image/png", "image/jpeg", "image/gif", "image/webp", "image/avif");
 
   private static final long DAY_MILLIS = 24L * 60 * 60_000;
 
@@ -63,6 +59,19 @@ public final class FileEndpoints extends Endpoint {
 
   @Override
   public Route routes() {
+    return concat(files(), previews());
+  }
+
+  private Route previews() {
+    return api.resource(
+        "/v1/files/{id}/preview",
+        id ->
+            concat(
+                get(() -> api.readerOrAuthority((request, by) -> readPreview(request, by, id))),
+                put(() -> asMember((request, member) -> addPreview(request, member, id)))));
+  }
+
+  private Route files() {
     return api.resource(
         "/v1/files/{id}",
         id ->
@@ -183,7 +192,7 @@ public final class FileEndpoints extends Endpoint {
   /** Returns the type that the client names, without parameters. */
   private static String type(String named) {
     String type = named.split(";")[0].strip().toLowerCase(Locale.ROOT);
-    return SharedFile.isType(type) && !PICTURES.contains(type) ? type : UNKNOWN_TYPE;
+    return SharedFile.isType(type) && !SharedFile.PICTURES.contains(type) ? type : UNKNOWN_TYPE;
   }
 
   /** Continues a file whose upload was interrupted, or which is sent in several requests. */
@@ -225,33 +234,57 @@ public final class FileEndpoints extends Endpoint {
             stored ->
                 stored.orElseThrow(() -> ProblemType.EMPTY_FILE.exception("The body is empty.")))
         .thenComposeAsync(upload::addDimensions, blocking)
-        .thenApplyAsync(
-            file ->
-                Json.response(
-                    Json.object()
-                        .put("id", file.file().id())
-                        .put("received", history.received(file))
-                        .put("size", file.file().size())),
-            blocking);
+        .thenApplyAsync(this::progress, blocking);
+  }
+
+  private HttpResponse progress(Found file) {
+    return Json.response(
+        Json.object()
+            .put("id", file.file().id())
+            .put("received", history.received(file))
+            .put("size", file.file().size()));
+  }
+
+  private HttpResponse addPreview(Request request, Caller member, String given) {
+    request.parameters();
+    String id = Valid.id("id", given);
+    byte[] jpeg = await(request.body(AddPreview.MAX_BYTES));
+    requireSpace(jpeg.length);
+    Supplier<Optional<Found>> complete =
+        () -> history.findUnsent(id, member.id()).filter(Found::isComplete);
+    Found file = await(lookups.inDatabase(complete, Reason.UNKNOWN_FILE, id));
+    await(query(() -> upload(member).addPreview(file, jpeg)));
+    return query(() -> progress(file));
   }
 
   static RuntimeException unknown() {
     return Rejections.of(Reason.UNKNOWN_FILE, "").asException();
   }
 
-  /** An administrator can read every file, because exports of personal data name them. */
   private CompletionStage<HttpResponse> read(
       Request request, Optional<Authority> reader, String given) {
     request.parameters();
     String id = Valid.id("id", given);
-    boolean administrator = reader.filter(by -> by.member().isEmpty()).isPresent();
-    OptionalLong account = Caller.idOf(reader.flatMap(Authority::member));
     return lookups
-        .inDatabase(
-            () -> administrator ? history.find(id) : history.find(id, account),
-            Reason.UNKNOWN_FILE,
-            id)
+        .inDatabase(() -> find(id, reader), Reason.UNKNOWN_FILE, id)
         .thenCompose(found -> downloads.answer(request, found));
+  }
+
+  private CompletionStage<HttpResponse> readPreview(
+      Request request, Optional<Authority> reader, String given) {
+    request.parameters();
+    String id = Valid.id("id", given);
+    return lookups.inDatabase(
+        () -> find(id, reader).flatMap(found -> downloads.preview(request, found)),
+        Reason.UNKNOWN_FILE,
+        id);
+  }
+
+  /** An administrator can read every file, because exports of personal data name them. */
+  private Optional<Found> find(String id, Optional<Authority> reader) {
+    return reader.filter(by -> by.member().isEmpty()).isPresent()
+        ? history.find(id)
+        : history.find(id, Caller.idOf(reader.flatMap(Authority::member)));
   }
 
   static <T> T unlessDamaged(Supplier<T> read) {

@@ -3,11 +3,13 @@ package dchat.http.endpoint.file;
 import dchat.chat.command.ChatResult;
 import dchat.chat.command.FileCommand.AddFile;
 import dchat.chat.command.FileCommand.AddFilePart;
+import dchat.chat.command.FileCommand.AddPreview;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.SharedFile;
 import dchat.chat.file.CheckedFiles;
 import dchat.chat.file.FileHistory;
 import dchat.chat.file.FileHistory.Found;
+import dchat.chat.file.PartKey;
 import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
 import dchat.http.message.Problem;
@@ -108,6 +110,30 @@ final class Upload {
     return propose(new AddFile(member.session(), measured)).handle((done, failure) -> found);
   }
 
+  /** Stores a preview, unless the file has one. Blocks on the disk. */
+  CompletionStage<Found> addPreview(Found file, byte[] jpeg) {
+    byte[] bytes = PreviewJpeg.withoutMetadata(jpeg).orElseThrow(Upload::notAPreview);
+    // The limits on files don't count previews, so a tiny file must not carry a large one.
+    Picture picture =
+        Picture.in(bytes)
+            .filter(found -> AddPreview.fits(found.width(), found.height()))
+            .filter(found -> bytes.length < file.file().size())
+            .orElseThrow(Upload::notAPreview);
+    if (FileEndpoints.unlessDamaged(() -> files.read(file.part(PartKey.PREVIEW))).isPresent()) {
+      return CompletableFuture.completedFuture(file);
+    }
+    var command =
+        new AddPreview(
+            member.session(), file.file().id(), picture.width(), picture.height(), bytes);
+    return proposeInTurn(command, bytes.length, file).thenCompose(Begun::stored);
+  }
+
+  private static RuntimeException notAPreview() {
+    return ProblemType.BAD_REQUEST.exception(
+        "A preview must be a JPEG with at most %d pixels on each side, and smaller than its file."
+            .formatted(AddPreview.MAX_SIDE));
+  }
+
   /** Reads single bytes of a file, with one part in memory. */
   private final class StoredBytes implements IntUnaryOperator {
     private final Found file;
@@ -198,13 +224,13 @@ final class Upload {
     }
     var command = new AddFilePart(member.session(), file.file().id(), number, bytes);
     return CompletableFuture.supplyAsync(() -> isThere(file, number, bytes), blocking)
-        .thenCompose(there -> there ? needless : proposeInTurn(command, file));
+        .thenCompose(there -> there ? needless : proposeInTurn(command, bytes.length, file));
   }
 
-  private CompletionStage<Begun> proposeInTurn(AddFilePart part, Found file) {
+  private CompletionStage<Begun> proposeInTurn(LogCommand part, int bytes, Found file) {
     long deadlineNanos = System.nanoTime() + GIVE_UP_AFTER_NANOS;
     return pacer
-        .start(part.bytes().length, () -> propose(part, deadlineNanos))
+        .start(bytes, () -> propose(part, deadlineNanos))
         .thenApply(
             proposed ->
                 new Begun(
