@@ -130,7 +130,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
     /** Only the latest notice is kept. */
     private Optional<ByteString> typingFrame = Optional.empty();
 
-    private final HeldNotices heldNotices = new HeldNotices(System.nanoTime());
+    private final HeldNotices heldNotices = new HeldNotices(System::nanoTime);
     private Runnable leaveTyping = () -> {};
     private Runnable withdraw = () -> {};
     private boolean asked;
@@ -178,7 +178,7 @@ final class EventStream extends GraphStage<SourceShape<ByteString>> {
     }
 
     private void onTyping(ByteString frame) {
-      if (!heldNotices.hold(frame, System.nanoTime())) {
+      if (!heldNotices.hold(frame)) {
         callback.invoke(new TypingChanged(frame));
       }
     }

@@ -1,6 +1,8 @@
 package dchat.http.events;
 
+import dchat.service.RateLimiter;
 import java.time.Duration;
+import java.util.function.LongSupplier;
 import org.apache.pekko.util.ByteString;
 
 /**
@@ -20,18 +22,15 @@ final class HeldNotices {
 
   private ByteString held = ByteString.emptyByteString();
 
-  /** When a whole burst is allowed again. */
-  private long restedNanos;
+  private final RateLimiter immediate;
 
-  HeldNotices(long nowNanos) {
-    restedNanos = nowNanos;
+  HeldNotices(LongSupplier nanoTime) {
+    immediate = new RateLimiter(new RateLimiter.Rate(BURST, INTERVAL), nanoTime);
   }
 
   /** Holds a notice back if the stream has had many. Returns false if it should be sent at once. */
-  synchronized boolean hold(ByteString notice, long nowNanos) {
-    long debt = Math.max(0, restedNanos - nowNanos) + INTERVAL.toNanos();
-    if (debt <= BURST * INTERVAL.toNanos()) {
-      restedNanos = nowNanos + debt;
+  synchronized boolean hold(ByteString notice) {
+    if (immediate.tryTake("").isEmpty()) {
       return false;
     }
     held = held.size() < MAX_BYTES ? held.concat(notice) : notice;

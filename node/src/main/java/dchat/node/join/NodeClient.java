@@ -56,8 +56,8 @@ public final class NodeClient implements AutoCloseable {
    */
   private static final Duration ANSWER = Duration.ofSeconds(8);
 
-  /** Before JDK 26, a request's timeout ends with the response's headers. */
-  private static final Duration WHOLE_ANSWER = ANSWER.plusSeconds(2);
+  /** The extra time for the body of a response. */
+  private static final Duration BODY = Duration.ofSeconds(2);
 
   private static final int MAX_HOPS = 5;
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -247,10 +247,16 @@ public final class NodeClient implements AutoCloseable {
   private CompletableFuture<HttpResponse<String>> send(
       HttpRequest.Builder request, Optional<AdminToken> token) {
     token.ifPresent(given -> request.setHeader("Authorization", "Bearer " + given.text()));
-    var exchange = http.sendAsync(request.timeout(ANSWER).build(), BodyHandlers.ofString());
+    return sendWithin(ANSWER, http, request);
+  }
+
+  /** Also limits the body, because before JDK 26 a request's timeout ends with the headers. */
+  public static CompletableFuture<HttpResponse<String>> sendWithin(
+      Duration timeout, HttpClient http, HttpRequest.Builder request) {
+    var exchange = http.sendAsync(request.timeout(timeout).build(), BodyHandlers.ofString());
     return exchange
         .copy()
-        .orTimeout(WHOLE_ANSWER.toMillis(), TimeUnit.MILLISECONDS)
+        .orTimeout(timeout.plus(BODY).toMillis(), TimeUnit.MILLISECONDS)
         .whenComplete((response, failure) -> exchange.cancel(true));
   }
 

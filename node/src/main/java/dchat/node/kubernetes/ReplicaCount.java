@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
@@ -119,14 +118,9 @@ public final class ReplicaCount implements AutoCloseable {
 
   /** Kubernetes replaces the token about once an hour. */
   private HttpResponse<String> ask() throws IOException {
-    HttpRequest request =
-        HttpRequest.newBuilder(scale)
-            .header("Authorization", "Bearer " + Files.readString(token).strip())
-            .timeout(ANSWER_WITHIN)
-            .build();
-    return http.sendAsync(request, HttpResponse.BodyHandlers.ofString())
-        .orTimeout(2 * ANSWER_WITHIN.toMillis(), TimeUnit.MILLISECONDS)
-        .join();
+    String bearer = "Bearer " + Files.readString(token).strip();
+    var request = HttpRequest.newBuilder(scale).header("Authorization", bearer);
+    return NodeClient.sendWithin(ANSWER_WITHIN, http, request).join();
   }
 
   private OptionalInt unknown(String reason) {

@@ -7,7 +7,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class HeldNoticesTest {
-  private final HeldNotices notices = new HeldNotices(0);
+  private long now;
+  private final HeldNotices notices = new HeldNotices(() -> now);
 
   @BeforeEach
   void sendBurst() {
@@ -40,6 +41,7 @@ class HeldNoticesTest {
   }
 
   private boolean hold(String notice, long nowNanos) {
-    return notices.hold(ByteString.fromString(notice), nowNanos);
+    now = nowNanos;
+    return notices.hold(ByteString.fromString(notice));
   }
 }
