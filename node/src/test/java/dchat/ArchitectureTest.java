@@ -1,11 +1,17 @@
 package dchat;
 
 import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
+import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.targetOwner;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.conditions.ArchConditions.be;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -17,11 +23,18 @@ import com.tngtech.archunit.junit.ArchTest;
 import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.conditions.ArchConditions;
+import dchat.http.api.Api;
+import dchat.http.endpoint.Endpoint;
 import dchat.raft.RaftActor;
 import dchat.service.OutboundProxy;
+import java.io.IOException;
 import java.net.Socket;
 import java.net.http.HttpClient;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Holds the layers of the code, which docs/develop/architecture.md describes. */
@@ -148,6 +161,62 @@ class ArchitectureTest {
           .callMethod(HttpClient.class, "newHttpClient")
           .orShould()
           .callConstructor(Socket.class);
+
+  /** Posting, probes, uploads and streams. */
+  private static final String ASYNCHRONOUS =
+      "ChatEndpoint|ExpectedConversations|HookDeliveries|HealthEndpoints|FileEndpoints|Upload"
+          + "|EventsEndpoint";
+
+  /** {@code Lookups} and {@code MemberReports} provide futures that handlers await. */
+  @ArchTest
+  static final ArchRule handlers_do_not_chain_futures =
+      noClasses()
+          .that(resideInAPackage("dchat.http.endpoint..").or(assignableTo(Endpoint.class)))
+          .and()
+          .haveNameNotMatching(anyOf(ASYNCHRONOUS + "|Lookups|MemberReports"))
+          .should()
+          .accessTargetWhere(
+              targetOwner(assignableTo(CompletionStage.class))
+                  .and(target(nameMatching("(then|handle|when|exceptionally).*"))));
+
+  @ArchTest
+  static final ArchRule handlers_run_on_virtual_threads =
+      noClasses()
+          .that()
+          .haveNameNotMatching(anyOf(ASYNCHRONOUS + "|Api|Endpoint"))
+          .should()
+          .accessTargetWhere(
+              targetOwner(assignableTo(Api.class))
+                  .and(target(nameMatching("anyone|reader|asReader|member|withoutRouter"))));
+
+  /** Artery's internals are private only to Scala, and share a package with its public events. */
+  private static final Pattern PEKKO_INTERNALS =
+      Pattern.compile("org/apache/pekko/(\\w+/)*(impl/|internal/|artery/(?!\\w+Event)[A-Z])");
+
+  /** Reads the class files, because ArchUnit doesn't see the types in a switch's patterns. */
+  @ArchTest
+  static void five_classes_use_the_internals_of_pekko(JavaClasses classes) throws IOException {
+    Set<String> users = new TreeSet<>();
+    for (JavaClass type : classes) {
+      try (var file = type.getSource().orElseThrow().getUri().toURL().openStream()) {
+        if (PEKKO_INTERNALS.matcher(new String(file.readAllBytes(), ISO_8859_1)).find()) {
+          users.add(type.getName().split("\\$")[0]);
+        }
+      }
+    }
+    assertThat(users)
+        .containsExactlyInAnyOrder(
+            "dchat.http.ConnectionGate",
+            "dchat.http.HttpListener",
+            "dchat.raft.OutboundStreams",
+            "dchat.raft.Quarantines",
+            "dchat.webhook.ProgramClient");
+  }
+
+  /** Returns a pattern for the classes with these simple names, and their nested classes. */
+  private static String anyOf(String names) {
+    return ".*\\.(" + names + ")(\\$.*)?";
+  }
 
   @ArchTest
   static final ArchRule services_know_no_protocol =

@@ -19,8 +19,6 @@ import dchat.http.message.Responses;
 import dchat.service.Caller;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -40,26 +38,25 @@ public final class PushEndpoint extends Endpoint {
         "/v1/session/push",
         () ->
             concat(
-                get(() -> api.member(this::state)),
-                put(() -> api.member(this::begin)),
-                delete(() -> api.member(this::end))));
+                get(() -> asMember(this::state)),
+                put(() -> asMember(this::begin)),
+                delete(() -> asMember(this::end))));
   }
 
   /** Nobody needs the chat's keys before the first device asks for them. */
-  private CompletionStage<HttpResponse> state(Request request, Caller member) {
+  private HttpResponse state(Request request, Caller member) {
     request.parameters();
     if (!services.policy().sendsPush()) {
-      return answer(Json.object().put("on", false));
+      return Json.response(Json.object().put("on", false));
     }
-    return CompletableFuture.supplyAsync(() -> state(member), blocking)
-        .thenCompose(
-            state ->
-                state.isPresent()
-                    ? answer(state.get())
-                    : proposals.submitAsOne(
-                        request,
-                        List.of(SenderKeys.create()),
-                        () -> answerFromDatabase(() -> state(member).orElseThrow())));
+    Optional<ObjectNode> state = query(() -> state(member));
+    if (state.isPresent()) {
+      return Json.response(state.get());
+    }
+    return proposals.submitAsOne(
+        request,
+        List.of(SenderKeys.create()),
+        () -> answerFromDatabase(() -> state(member).orElseThrow()));
   }
 
   private Optional<ObjectNode> state(Caller member) {
@@ -69,18 +66,15 @@ public final class PushEndpoint extends Endpoint {
     return history.sender().map(keys -> Json.object().put("on", on).put("key", keys.publicKey()));
   }
 
-  private CompletionStage<HttpResponse> begin(Request request, Caller member) {
-    return request
-        .fields("address", "key", "secret", "muted")
-        .thenCompose(
-            fields ->
-                // Checking the browser's key takes a key agreement.
-                proposals.prepareAndSubmit(
-                    request,
-                    noDevice(member),
-                    () -> CompletableFuture.completedFuture(device(fields, member)),
-                    Responses::ok,
-                    reason -> Rejections.of(reason, member.name()).response()));
+  private HttpResponse begin(Request request, Caller member) {
+    JsonFields fields = await(request.fields("address", "key", "secret", "muted"));
+    // Checking the browser's key takes a key agreement.
+    return proposals.prepareAndSubmit(
+        request,
+        noDevice(member),
+        () -> device(fields, member),
+        Responses::ok,
+        reason -> Rejections.of(reason, member.name()).response());
   }
 
   private SetPush device(JsonFields fields, Caller member) {
@@ -95,7 +89,7 @@ public final class PushEndpoint extends Endpoint {
         member.session(), fields.conversations("muted", SetPush.MAX_MUTED), address, key, secret);
   }
 
-  private CompletionStage<HttpResponse> end(Request request, Caller member) {
+  private HttpResponse end(Request request, Caller member) {
     return proposals.submit(request, noDevice(member), member.name(), Responses::ok);
   }
 

@@ -57,6 +57,6 @@ public final class LinkEndpoints extends Endpoint {
   private HttpResponse unlink(Request request, Authority by, String name) {
     Account account = await(lookups.account(name));
     var command = new SsoCommand.SsoUnlink(by.origin(), account.id());
-    return await(proposals.submit(request, command, name, Responses::ok));
+    return proposals.submit(request, command, name, Responses::ok);
   }
 }

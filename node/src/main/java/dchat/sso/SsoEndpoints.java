@@ -36,8 +36,6 @@ import dchat.sso.OpenIdProvider.Answer;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -78,13 +76,6 @@ public final class SsoEndpoints extends Endpoint {
             "/v1/accounts/me/sso/authorization", () -> post(() -> asMember(this::beginLink))));
   }
 
-  private Route asAnyone(Function<Request, HttpResponse> handler) {
-    return api.anyone(
-        request ->
-            CompletableFuture.supplyAsync(
-                () -> handler.apply(request), Thread::startVirtualThread));
-  }
-
   private AuthorizationFlow authorization() {
     return configured.orElseThrow(
         () -> ProblemType.SSO_OFF.exception("This node has no single sign-on."));
@@ -116,7 +107,7 @@ public final class SsoEndpoints extends Endpoint {
     await(services.authenticator().confirm(request.addressName(), member, password));
     if (query(() -> codes.factorOf(member.id())).isOn()) {
       HttpResponse checked =
-          await(codes.use(request, member, fields, Purpose.LINK, (done, on) -> Responses.ok(done)));
+          codes.use(request, member, fields, Purpose.LINK, (done, on) -> Responses.ok(done));
       if (!checked.status().equals(StatusCodes.OK)) {
         return checked;
       }

@@ -21,6 +21,7 @@ import dchat.http.api.Request;
 import dchat.http.endpoint.ChosenToken;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
@@ -28,7 +29,6 @@ import dchat.http.message.Valid;
 import dchat.service.Tokens;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -46,17 +46,16 @@ public final class HookEndpoints extends Endpoint {
     return concat(
         api.resource(
             "/v1/hooks",
-            () ->
-                concat(get(() -> api.authority(this::list)), post(() -> api.authority(this::add)))),
+            () -> concat(get(() -> asAuthority(this::list)), post(() -> asAuthority(this::add)))),
         api.resource(
             "/v1/hooks/{name}",
             name ->
                 concat(
-                    post(() -> api.authority((request, by) -> renew(request, by, name))),
-                    delete(() -> api.authority((request, by) -> remove(request, by, name))))));
+                    post(() -> asAuthority((request, by) -> renew(request, by, name))),
+                    delete(() -> asAuthority((request, by) -> remove(request, by, name))))));
   }
 
-  private CompletionStage<HttpResponse> list(Request request, Authority by) {
+  private HttpResponse list(Request request, Authority by) {
     request.parameters();
     require(Role.MODERATOR, by);
     ObjectNode body = Json.object();
@@ -65,7 +64,7 @@ public final class HookEndpoints extends Endpoint {
         .sorted(Comparator.comparing(Hook::name))
         .map(this::json)
         .forEach(body.putArray("hooks")::add);
-    return answer(body);
+    return Json.response(body);
   }
 
   private ObjectNode json(Hook hook) {
@@ -92,28 +91,23 @@ public final class HookEndpoints extends Endpoint {
         : services.accounts().withId(hook.madeBy()).map(Account::name).orElse("a former member");
   }
 
-  private CompletionStage<HttpResponse> add(Request request, Authority by) {
+  private HttpResponse add(Request request, Authority by) {
     String id = request.idempotencyKey();
-    return request
-        .fields("name", "room", "to", "word", ChosenToken.FIELD)
-        .thenCompose(
-            fields -> {
-              String name = Valid.accountName("name", fields.name("name"));
-              String room = fields.name("room");
-              String token = ChosenToken.in(fields, tokens);
-              if (fields.has("to")) {
-                // Others mustn't find out which programs are allowed.
-                require(Role.MODERATOR, by);
-              }
-              Optional<AddHook.Target> target = HookTarget.in(fields, settings.hookTargets());
-              return proposals.submit(
-                  request,
-                  new AddHook(by.origin(), id, name, room, Tokens.hash(token), target),
-                  accepted ->
-                      secret(request, name, token, target.isPresent())
-                          .withStatus(StatusCodes.CREATED),
-                  reason -> refusal(reason, name, room).response());
-            });
+    JsonFields fields = await(request.fields("name", "room", "to", "word", ChosenToken.FIELD));
+    String name = Valid.accountName("name", fields.name("name"));
+    String room = fields.name("room");
+    String token = ChosenToken.in(fields, tokens);
+    if (fields.has("to")) {
+      // Others mustn't find out which programs are allowed.
+      require(Role.MODERATOR, by);
+    }
+    Optional<AddHook.Target> target = HookTarget.in(fields, settings.hookTargets());
+    return proposals.submit(
+        request,
+        new AddHook(by.origin(), id, name, room, Tokens.hash(token), target),
+        accepted ->
+            secret(request, name, token, target.isPresent()).withStatus(StatusCodes.CREATED),
+        reason -> refusal(reason, name, room).response());
   }
 
   private static Problem refusal(Reason reason, String name, String room) {
@@ -127,18 +121,14 @@ public final class HookEndpoints extends Endpoint {
         : Rejections.of(reason, reason == Reason.UNKNOWN_ROOM ? room : name);
   }
 
-  private CompletionStage<HttpResponse> renew(Request request, Authority by, String name) {
-    return request
-        .optionalFields(ChosenToken.FIELD)
-        .thenCompose(
-            fields -> {
-              String token = ChosenToken.in(fields, tokens);
-              return proposals.submit(
-                  request,
-                  new RenewHook(by.origin(), Valid.name("name", name), Tokens.hash(token)),
-                  name,
-                  accepted -> secret(request, name, token, hasTarget(name)));
-            });
+  private HttpResponse renew(Request request, Authority by, String name) {
+    JsonFields fields = await(request.optionalFields(ChosenToken.FIELD));
+    String token = ChosenToken.in(fields, tokens);
+    return proposals.submit(
+        request,
+        new RenewHook(by.origin(), Valid.name("name", name), Tokens.hash(token)),
+        name,
+        accepted -> secret(request, name, token, hasTarget(name)));
   }
 
   private boolean hasTarget(String name) {
@@ -157,7 +147,7 @@ public final class HookEndpoints extends Endpoint {
             : body.put("url", proposals.publicUrl(request) + "/v1/hooks/" + name + "/" + token));
   }
 
-  private CompletionStage<HttpResponse> remove(Request request, Authority by, String name) {
+  private HttpResponse remove(Request request, Authority by, String name) {
     return proposals.submit(
         request, new RemoveHook(by.origin(), Valid.name("name", name)), name, Responses::ok);
   }

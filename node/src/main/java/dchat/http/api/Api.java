@@ -43,8 +43,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The directives that all routes share. An endpoint declares its path with {@link #resource}, the
- * method with Pekko's {@code get}, {@code put} and so on, and then who may send the request: {@link
- * #anyone}, {@link #reader}, {@link #member} or {@link #administrator}.
+ * method with Pekko's {@code get}, {@code put} and so on, and then who may send the request. {@link
+ * #anyone}, {@link #reader} and {@link #member} take handlers that never block; {@code Endpoint}
+ * has the directives for all others.
  *
  * <p>An endpoint may throw a {@link ProblemException} or {@link Refusal}, or complete its future
  * with one.
@@ -277,54 +278,47 @@ public final class Api {
   }
 
   /**
-   * For signed-in users and administrators. The state machine decides whether they may run a
-   * command.
+   * Returns the signed-in user or administrator who sent the request. The admin token is checked
+   * before an unknown session, because administrators need these routes most when no majority can
+   * confirm a session. Blocks.
    */
-  public Route authority(BiFunction<Request, Authority, CompletionStage<HttpResponse>> endpoint) {
-    return anyone(
-        request -> {
-          if (request.bearer().isEmpty()) {
-            throw administrators.signInOrToken(request.http()).asException();
-          }
-          return asAdministratorOr(
-              request,
-              () -> authenticator.member(request.token()).thenApply(Optional::of),
-              member -> endpoint.apply(request, new Authority(member, request.addressName())));
-        });
+  public Authority authorityOf(Request request) {
+    String token =
+        request
+            .bearer()
+            .orElseThrow(() -> administrators.signInOrToken(request.http()).asException());
+    Optional<Caller> member =
+        authenticator.isKnown(token)
+            ? Optional.of(memberOf(request))
+            : administrators.refusal(request.http()).map(refusal -> memberOr(refusal, request));
+    return new Authority(member, request.addressName());
   }
 
-  /**
-   * Answers a request with the admin token or a session's. The admin token is checked before an
-   * unknown session, because administrators need these routes most when no majority can confirm a
-   * session.
-   *
-   * @param session finds the signed-in user
-   * @param endpoint gets an empty user for an administrator
-   */
-  private CompletionStage<HttpResponse> asAdministratorOr(
-      Request request,
-      Supplier<CompletionStage<Optional<Caller>>> session,
-      Function<Optional<Caller>, CompletionStage<HttpResponse>> endpoint) {
-    if (request.bearer().filter(token -> !authenticator.isKnown(token)).isEmpty()) {
-      return session.get().thenCompose(endpoint);
+  /** The same, but returns empty for a guest where guests may read. */
+  public Optional<Authority> readerOrAuthorityOf(Request request) {
+    // token() refuses an Authorization header of another scheme.
+    if (request.bearer().isEmpty() && authenticator.guestsMayRead() && request.token().isEmpty()) {
+      return Optional.empty();
     }
-    Optional<Problem> refusal = administrators.refusal(request.http());
-    if (refusal.isEmpty()) {
-      return endpoint.apply(Optional.empty());
+    return Optional.of(authorityOf(request));
+  }
+
+  /** Returns the signed-in user who sent the request. Blocks. */
+  public Caller memberOf(Request request) {
+    return Futures.await(authenticator.member(request.token()));
+  }
+
+  /** Looks for a session that this node doesn't know yet, after the admin token didn't match. */
+  private Caller memberOr(Problem refusal, Request request) {
+    try {
+      Caller member = memberOf(request);
+      administrators.forgive(request.http());
+      return member;
+    } catch (RuntimeException e) {
+      throw isNoSession(cause(e))
+          ? administrators.neither(request.http(), refusal).asException()
+          : e;
     }
-    return CompletableFuture.completedFuture(request)
-        .thenCompose(unknown -> session.get())
-        .exceptionallyCompose(
-            failure ->
-                CompletableFuture.failedFuture(
-                    isNoSession(cause(failure))
-                        ? administrators.neither(request.http(), refusal.get()).asException()
-                        : failure))
-        .thenCompose(
-            reader -> {
-              administrators.forgive(request.http());
-              return endpoint.apply(reader);
-            });
   }
 
   private static boolean isNoSession(Throwable failure) {
@@ -335,37 +329,10 @@ public final class Api {
     };
   }
 
-  /** For requests with the admin token. */
-  public Route administrator(Function<Request, CompletionStage<HttpResponse>> endpoint) {
+  /** Refuses requests without the admin token. */
+  public Route withAdminToken(Supplier<Route> inner) {
     return extractRequest(
-        request ->
-            administrators.refusal(request).map(this::refuse).orElseGet(() -> anyone(endpoint)));
-  }
-
-  /** For readers and administrators. */
-  public Route readerOrAdministrator(Function<Request, CompletionStage<HttpResponse>> endpoint) {
-    return readerOrAuthority((request, reader) -> endpoint.apply(request));
-  }
-
-  /** The same if the answer depends on who sends the request, which is empty for a guest. */
-  public Route readerOrAuthority(
-      BiFunction<Request, Optional<Authority>, CompletionStage<HttpResponse>> endpoint) {
-    return anyone(
-        request -> {
-          boolean guest = request.bearer().isEmpty();
-          if (guest && !authenticator.guestsMayRead()) {
-            throw administrators.signInOrToken(request.http()).asException();
-          }
-          return asAdministratorOr(
-              request,
-              () -> authenticator.reader(request.token()),
-              member ->
-                  endpoint.apply(
-                      request,
-                      guest
-                          ? Optional.empty()
-                          : Optional.of(new Authority(member, request.addressName()))));
-        });
+        request -> administrators.refusal(request).map(this::refuse).orElseGet(inner));
   }
 
   /** Refuses the request. */

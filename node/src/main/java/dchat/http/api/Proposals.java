@@ -1,5 +1,7 @@
 package dchat.http.api;
 
+import static dchat.http.api.Futures.await;
+
 import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
 import dchat.chat.command.ChatResult;
@@ -33,7 +35,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
-/** Proposes commands and turns their outcomes into responses. */
+/**
+ * Proposes commands and turns their outcomes into responses. Unless they return a future, the
+ * methods that submit wait for the outcome, and need a virtual thread.
+ */
 public final class Proposals {
   private static final String SEND_AGAIN =
       " Send it again with the same id, if it has one, so that it takes effect at most once.";
@@ -77,7 +82,7 @@ public final class Proposals {
    *     rejected
    * @param accepted creates the response if the command took effect
    */
-  public CompletionStage<HttpResponse> submit(
+  public HttpResponse submit(
       Request request,
       LogCommand command,
       String about,
@@ -91,7 +96,16 @@ public final class Proposals {
    * @param accepted creates the response if the command took effect
    * @param rejected creates the response if it was rejected
    */
-  public CompletionStage<HttpResponse> submit(
+  public HttpResponse submit(
+      Request request,
+      LogCommand command,
+      Function<ChatResult.Accepted, HttpResponse> accepted,
+      Function<ChatResult.Reason, HttpResponse> rejected) {
+    return await(respond(request, command, await(propose(request, command)), accepted, rejected));
+  }
+
+  /** The same without waiting. Neither function may block. */
+  public CompletionStage<HttpResponse> submitAsync(
       Request request,
       LogCommand command,
       Function<ChatResult.Accepted, HttpResponse> accepted,
@@ -100,20 +114,22 @@ public final class Proposals {
         .thenCompose(outcome -> respond(request, command, outcome, accepted, rejected));
   }
 
-  /** The same, but both functions may query the database, which has an accepted command by then. */
-  public CompletionStage<HttpResponse> submitAndQuery(
+  /**
+   * Like {@link #submit}, but both functions may query the database, which has an accepted command
+   * by then.
+   */
+  public HttpResponse submitAndQuery(
       Request request,
       LogCommand command,
       Function<ChatResult.Accepted, HttpResponse> accepted,
       Function<ChatResult.Reason, HttpResponse> rejected) {
-    return propose(request, command)
-        .thenCompose(
-            outcome ->
-                outcome instanceof Outcome.Applied(ChatResult.Accepted done)
-                    ? consensus.awaitApplied(done.index()).thenApply(here -> outcome)
-                    : CompletableFuture.completedFuture(outcome))
-        .thenComposeAsync(
-            outcome -> respond(request, command, outcome, accepted, rejected), blocking);
+    Outcome outcome = await(propose(request, command));
+    if (outcome instanceof Outcome.Applied(ChatResult.Accepted done)) {
+      await(consensus.awaitApplied(done.index()));
+    }
+    return await(
+        CompletableFuture.completedFuture(outcome)
+            .thenComposeAsync(it -> respond(request, command, it, accepted, rejected), blocking));
   }
 
   /**
@@ -121,21 +137,17 @@ public final class Proposals {
    *
    * @param draft counts towards the limits in place of the command
    */
-  public CompletionStage<HttpResponse> prepareAndSubmit(
+  public HttpResponse prepareAndSubmit(
       Request request,
       LogCommand draft,
-      Supplier<CompletionStage<LogCommand>> prepare,
+      Supplier<LogCommand> prepare,
       Function<ChatResult.Accepted, HttpResponse> accepted,
       Function<ChatResult.Reason, HttpResponse> rejected) {
     request.refuseRest();
     count(request, draft);
-    return prepare
-        .get()
-        .thenCompose(
-            command ->
-                proposeCounted(request, command)
-                    .thenCompose(
-                        outcome -> respond(request, command, outcome, accepted, rejected)));
+    LogCommand command = prepare.get();
+    Outcome outcome = await(proposeCounted(request, command));
+    return await(respond(request, command, outcome, accepted, rejected));
   }
 
   /**
@@ -269,41 +281,34 @@ public final class Proposals {
    *
    * @param accepted creates the response when all have taken effect and this node has applied them
    */
-  public CompletionStage<HttpResponse> submitAsOne(
-      Request request,
-      List<? extends LogCommand> commands,
-      Supplier<CompletionStage<HttpResponse>> accepted) {
+  public HttpResponse submitAsOne(
+      Request request, List<? extends LogCommand> commands, Supplier<HttpResponse> accepted) {
+    if (commands.isEmpty()) {
+      return accepted.get();
+    }
     request.refuseRest();
     count(request, commands.subList(0, 1));
-    return consensus
-        .submitAll(commands, redirects.forwards(request))
-        .thenCompose(
-            outcomes -> {
-              long applied = 0;
-              for (int i = 0; i < outcomes.size(); i++) {
-                if (!(outcomes.get(i) instanceof Outcome.Applied(ChatResult.Accepted done))) {
-                  return respond(
-                      request,
-                      commands.get(i),
-                      outcomes.get(i),
-                      Responses::ok,
-                      reason -> Rejections.of(reason, "").response());
-                }
-                applied = done.index();
-              }
-              return consensus.awaitApplied(applied).thenCompose(here -> accepted.get());
-            });
+    List<Outcome> outcomes = await(consensus.submitAll(commands, redirects.forwards(request)));
+    Function<ChatResult.Reason, HttpResponse> rejected = why -> Rejections.of(why, "").response();
+    long applied = 0;
+    for (int i = 0; i < outcomes.size(); i++) {
+      if (!(outcomes.get(i) instanceof Outcome.Applied(ChatResult.Accepted done))) {
+        return await(respond(request, commands.get(i), outcomes.get(i), Responses::ok, rejected));
+      }
+      applied = done.index();
+    }
+    await(consensus.awaitApplied(applied));
+    return accepted.get();
   }
 
   /**
    * Does expensive work that ends with a proposal. If this node would redirect the proposal anyway,
    * it redirects the request at once instead.
    */
-  public CompletionStage<HttpResponse> orRedirect(
-      Request request, Supplier<CompletionStage<HttpResponse>> work) {
+  public HttpResponse orRedirect(Request request, Supplier<HttpResponse> work) {
     return consensus.status().isLeader() || redirects.forwards(request)
         ? work.get()
-        : CompletableFuture.completedFuture(redirect(request, consensus.status().leader()));
+        : redirect(request, consensus.status().leader());
   }
 
   /** Counts a command that the caller proposes itself. */

@@ -6,6 +6,7 @@ import dchat.http.api.Api;
 import dchat.http.api.Authority;
 import dchat.http.api.Consistency;
 import dchat.http.api.Context;
+import dchat.http.api.Futures;
 import dchat.http.api.HttpSettings;
 import dchat.http.api.Proposals;
 import dchat.http.api.Rejections;
@@ -20,14 +21,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /**
  * The routes of one resource, and what their handlers work with. A handler is a plain method that
- * runs on a virtual thread ({@link #asMember}, {@link #await}), or returns a future if it must not
- * change threads ({@link Api#member}).
+ * runs on a virtual thread, and may {@link #await} results. Only posting, probes, uploads and
+ * streams use the asynchronous directives of {@link Api}.
  */
 public abstract class Endpoint {
   protected final Api api;
@@ -54,31 +56,49 @@ public abstract class Endpoint {
 
   public abstract Route routes();
 
-  /** Like {@link Api#reader}, for a handler that may wait. */
+  /** For everyone. */
+  protected final Route asAnyone(Function<Request, HttpResponse> handler) {
+    return api.anyone(request -> onVirtualThread(() -> handler.apply(request)));
+  }
+
+  /** For signed-in users, and for guests where they are allowed. */
   protected final Route asReader(BiFunction<Request, Optional<Caller>, HttpResponse> handler) {
-    return api.reader(onVirtualThread(handler));
+    return api.reader((request, reader) -> onVirtualThread(() -> handler.apply(request, reader)));
   }
 
-  /** Like {@link Api#member}, for a handler that may wait. */
+  /** For signed-in users. */
   protected final Route asMember(BiFunction<Request, Caller, HttpResponse> handler) {
-    return api.member(onVirtualThread(handler));
+    return api.member((request, member) -> onVirtualThread(() -> handler.apply(request, member)));
   }
 
-  /** Like {@link Api#authority}, for a handler that may wait. */
+  /** For signed-in users and administrators. The state machine decides who may run a command. */
   protected final Route asAuthority(BiFunction<Request, Authority, HttpResponse> handler) {
-    return api.authority(onVirtualThread(handler));
+    return asAnyone(request -> handler.apply(request, api.authorityOf(request)));
   }
 
-  private static <T> BiFunction<Request, T, CompletionStage<HttpResponse>> onVirtualThread(
-      BiFunction<Request, T, HttpResponse> handler) {
-    return (request, sender) ->
-        CompletableFuture.supplyAsync(
-            () -> handler.apply(request, sender), Thread::startVirtualThread);
+  /** For readers and administrators. The sender is empty for a guest. */
+  protected final Route asReaderOrAuthority(
+      BiFunction<Request, Optional<Authority>, HttpResponse> handler) {
+    return asAnyone(request -> handler.apply(request, api.readerOrAuthorityOf(request)));
+  }
+
+  /** The same if all of them get the same response. */
+  protected final Route asReaderOrAdministrator(Function<Request, HttpResponse> handler) {
+    return asReaderOrAuthority((request, sender) -> handler.apply(request));
+  }
+
+  /** For requests with the admin token. */
+  protected final Route asAdministrator(Function<Request, HttpResponse> handler) {
+    return api.withAdminToken(() -> asAnyone(handler));
+  }
+
+  protected static <T> CompletionStage<T> onVirtualThread(Supplier<T> work) {
+    return CompletableFuture.supplyAsync(work, Thread::startVirtualThread);
   }
 
   /** Waits for a result. If it fails, the request is answered with that failure. */
   protected static <T> T await(CompletionStage<T> result) {
-    return result.toCompletableFuture().join();
+    return Futures.await(result);
   }
 
   /**
@@ -99,12 +119,8 @@ public abstract class Endpoint {
     }
   }
 
-  protected static CompletionStage<HttpResponse> answer(ObjectNode body) {
-    return CompletableFuture.completedFuture(Json.response(body));
-  }
-
   /** Answers with a body that needs the database. */
-  protected final CompletionStage<HttpResponse> answerFromDatabase(Supplier<ObjectNode> body) {
-    return CompletableFuture.supplyAsync(() -> Json.response(body.get()), blocking);
+  protected final HttpResponse answerFromDatabase(Supplier<ObjectNode> body) {
+    return query(() -> Json.response(body.get()));
   }
 }

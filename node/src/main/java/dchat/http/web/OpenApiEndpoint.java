@@ -10,8 +10,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpCharsets;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -30,13 +28,12 @@ public final class OpenApiEndpoint extends Endpoint {
 
   @Override
   public Route routes() {
-    return api.resource("/openapi.yaml", () -> get(() -> api.anyone(OpenApiEndpoint::describe)));
+    return api.resource("/openapi.yaml", () -> get(() -> asAnyone(OpenApiEndpoint::describe)));
   }
 
-  private static CompletionStage<HttpResponse> describe(Request request) {
+  private static HttpResponse describe(Request request) {
     request.parameters();
-    return CompletableFuture.completedFuture(
-        HttpResponse.create().withEntity(YAML, text().getBytes(StandardCharsets.UTF_8)));
+    return HttpResponse.create().withEntity(YAML, text().getBytes(StandardCharsets.UTF_8));
   }
 
   public static String text() {

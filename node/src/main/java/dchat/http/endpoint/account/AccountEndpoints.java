@@ -21,6 +21,7 @@ import dchat.http.api.Rejections;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
 import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
@@ -31,8 +32,7 @@ import dchat.service.Refusal;
 import dchat.service.Services;
 import dchat.service.Tokens;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -67,61 +67,40 @@ public final class AccountEndpoints extends Endpoint {
             "/v1/accounts",
             () ->
                 concat(
-                    post(() -> api.anyone(this::register)),
-                    get(() -> api.readerOrAuthority(this::find)))),
+                    post(() -> asAnyone(this::register)),
+                    get(() -> asReaderOrAuthority(this::find)))),
         api.resource(
             "/v1/accounts/me",
             () ->
-                concat(
-                    get(() -> api.member(this::me)),
-                    delete(() -> api.member(this::deleteAccount)))),
+                concat(get(() -> asMember(this::me)), delete(() -> asMember(this::deleteAccount)))),
         // Some proxies refuse a DELETE with a body.
-        api.resource("/v1/accounts/me/deletion", () -> post(() -> api.member(this::deleteAccount))),
-        api.resource(
-            "/v1/accounts/me/password", () -> put(() -> api.anyone(this::changePassword))));
+        api.resource("/v1/accounts/me/deletion", () -> post(() -> asMember(this::deleteAccount))),
+        api.resource("/v1/accounts/me/password", () -> put(() -> asAnyone(this::changePassword))));
   }
 
-  private CompletionStage<HttpResponse> register(Request request) {
+  private HttpResponse register(Request request) {
     String id = request.idempotencyKey();
-    return request
-        .fields("name", "password", "invitation", "displayName")
-        .thenCompose(
-            fields -> {
-              String name = Valid.accountName("name", fields.name("name"));
-              String password = fields.required("password");
-              requireStrong(services, "password", password, name);
-              Optional<String> invitation =
-                  fields
-                      .optional("invitation")
-                      .map(code -> Valid.id("invitation", Tokens.typedCode(code)));
-              Optional<String> displayName =
-                  fields
-                      .optional("displayName")
-                      .map(given -> Valid.displayName("displayName", given));
-              return proposals.orRedirect(
-                  request,
-                  () ->
-                      registrations.run(
-                          request.addressName(),
-                          invitation,
-                          onCreation ->
-                              authenticator
-                                  .passwords()
-                                  .hash(password, id, name)
-                                  .thenCompose(
-                                      phc ->
-                                          register(
-                                              request,
-                                              new AccountCommand.RegisterFrom(
-                                                  new AccountCommand.Register(id, name, phc),
-                                                  invitation,
-                                                  request.addressName(),
-                                                  displayName),
-                                              onCreation))));
-            });
+    JsonFields fields = await(request.fields("name", "password", "invitation", "displayName"));
+    String name = Valid.accountName("name", fields.name("name"));
+    String password = fields.required("password");
+    requireStrong(services, "password", password, name);
+    Optional<String> invitation =
+        fields.optional("invitation").map(code -> Valid.id("invitation", Tokens.typedCode(code)));
+    Optional<String> displayName =
+        fields.optional("displayName").map(given -> Valid.displayName("displayName", given));
+    String address = request.addressName();
+    Function<Runnable, HttpResponse> registration =
+        onCreation -> {
+          String phc = await(authenticator.passwords().hash(password, id, name));
+          var account = new AccountCommand.Register(id, name, phc);
+          var command = new AccountCommand.RegisterFrom(account, invitation, address, displayName);
+          return register(request, command, onCreation);
+        };
+    return proposals.orRedirect(
+        request, () -> registrations.run(address, invitation, registration));
   }
 
-  private CompletionStage<HttpResponse> register(
+  private HttpResponse register(
       Request request, AccountCommand.RegisterFrom command, Runnable onCreation) {
     String name = command.account().name();
     return proposals.submit(
@@ -146,7 +125,7 @@ public final class AccountEndpoints extends Endpoint {
     return services.moderation().role(account);
   }
 
-  private CompletionStage<HttpResponse> me(Request request, Caller member) {
+  private HttpResponse me(Request request, Caller member) {
     request.parameters();
     ObjectNode body =
         Json.object()
@@ -154,7 +133,7 @@ public final class AccountEndpoints extends Endpoint {
             .put("role", role(member.id()).code())
             .put("createdAt", Json.time(member.account().createdAtMillis()));
     member.account().displayName().ifPresent(name -> body.put("displayName", name));
-    return answer(body);
+    return Json.response(body);
   }
 
   /** Refuses a new password that is too short, too long or too common. */
@@ -165,7 +144,7 @@ public final class AccountEndpoints extends Endpoint {
     }
   }
 
-  private CompletionStage<HttpResponse> find(Request request, Optional<Authority> reader) {
+  private HttpResponse find(Request request, Optional<Authority> reader) {
     QueryParameters parameters = request.parameters("prefix", "search", "after", "role", "limit");
     String prefix =
         parameters
@@ -185,7 +164,7 @@ public final class AccountEndpoints extends Endpoint {
     return reader
         .filter(by -> list.isShownTo(by.role(moderation)))
         .map(by -> answerFromDatabase(() -> list.page(by, found, parameters, limit)))
-        .orElseGet(() -> answer(names(request, prefix + search, found, parameters, limit)));
+        .orElseGet(() -> Json.response(names(request, prefix + search, found, parameters, limit)));
   }
 
   /** Finds names, without showing who else is here. */
@@ -218,63 +197,39 @@ public final class AccountEndpoints extends Endpoint {
    * Looks for a repetition before checking the session, because the first request has ended it and
    * made the old password invalid.
    */
-  private CompletionStage<HttpResponse> changePassword(Request request) {
+  private HttpResponse changePassword(Request request) {
     String id = request.idempotencyKey();
     return earlierChange(request, id)
-        .thenCompose(
-            earlier ->
-                earlier.isPresent()
-                    ? CompletableFuture.completedFuture(
-                        Responses.ok(new ChatResult.Accepted(earlier.get(), true)))
-                    : authenticator
-                        .member(request.token())
-                        .thenCompose(member -> changePassword(request, id, member)));
+        .map(index -> Responses.ok(new ChatResult.Accepted(index, true)))
+        .orElseGet(() -> changePassword(request, id, api.memberOf(request)));
   }
 
-  private CompletionStage<Optional<Long>> earlierChange(Request request, String id) {
+  private Optional<Long> earlierChange(Request request, String id) {
     Optional<Account> owner = request.token().flatMap(authenticator::owner);
-    return owner.isEmpty() || request.header("Idempotency-Key").isEmpty()
-        ? CompletableFuture.completedFuture(Optional.empty())
-        : consensus.find(
-            () -> services.history().findAccepted(RequestIds.passwordChange(owner.get().id(), id)),
-            blocking);
+    if (owner.isEmpty() || request.header("Idempotency-Key").isEmpty()) {
+      return Optional.empty();
+    }
+    String change = RequestIds.passwordChange(owner.get().id(), id);
+    return await(consensus.find(() -> services.history().findAccepted(change), blocking));
   }
 
-  private CompletionStage<HttpResponse> changePassword(Request request, String id, Caller member) {
-    return request
-        .fields("old", "new")
-        .thenCompose(
-            fields -> {
-              String old = fields.required("old");
-              String next = fields.required("new");
-              requireStrong(services, "new", next, member.name());
-              return proposals.orRedirect(
-                  request, () -> replacePassword(request, id, member, old, next));
-            });
+  private HttpResponse changePassword(Request request, String id, Caller member) {
+    JsonFields fields = await(request.fields("old", "new"));
+    String old = fields.required("old");
+    String next = fields.required("new");
+    requireStrong(services, "new", next, member.name());
+    return proposals.orRedirect(request, () -> replacePassword(request, id, member, old, next));
   }
 
-  private CompletionStage<HttpResponse> replacePassword(
+  private HttpResponse replacePassword(
       Request request, String id, Caller member, String old, String next) {
+    Account account = reauthentication.confirmForNewPassword(request, member, old);
+    String phc = await(authenticator.passwords().hash(next, id, member.name()));
     String token = tokens.next();
-    return reauthentication
-        .confirmForNewPassword(request, member, old)
-        .thenCompose(
-            account ->
-                authenticator
-                    .passwords()
-                    .hash(next, id, member.name())
-                    .thenApply(
-                        phc ->
-                            new AccountCommand.ChangePassword(
-                                id,
-                                member.session(),
-                                account.passwordIndex(),
-                                phc,
-                                Optional.of(Tokens.hash(token)))))
-        .thenCompose(
-            command ->
-                proposals.submit(
-                    request, command, member.name(), accepted -> passwordChanged(token, accepted)));
+    var command =
+        new AccountCommand.ChangePassword(
+            id, member.session(), account.passwordIndex(), phc, Optional.of(Tokens.hash(token)));
+    return proposals.submit(request, command, member.name(), done -> passwordChanged(token, done));
   }
 
   /** A repeated request starts no session, because the first response contained the token. */
@@ -284,26 +239,15 @@ public final class AccountEndpoints extends Endpoint {
         StatusCodes.OK, accepted.replayed() ? body : body.put("token", token), accepted);
   }
 
-  private CompletionStage<HttpResponse> deleteAccount(Request request, Caller member) {
-    return request
-        .fields("password")
-        .thenCompose(
-            fields -> {
-              String password = fields.required("password");
-              return proposals.orRedirect(request, () -> deleteAccount(request, member, password));
-            });
+  private HttpResponse deleteAccount(Request request, Caller member) {
+    JsonFields fields = await(request.fields("password"));
+    String password = fields.required("password");
+    return proposals.orRedirect(request, () -> deleteAccount(request, member, password));
   }
 
-  private CompletionStage<HttpResponse> deleteAccount(
-      Request request, Caller member, String password) {
-    return reauthentication
-        .confirm(request, member, password)
-        .thenCompose(
-            account ->
-                proposals.submit(
-                    request,
-                    new AccountCommand.DeleteAccount(member.session(), account.passwordIndex()),
-                    member.name(),
-                    Responses::ok));
+  private HttpResponse deleteAccount(Request request, Caller member, String password) {
+    Account account = reauthentication.confirm(request, member, password);
+    var command = new AccountCommand.DeleteAccount(member.session(), account.passwordIndex());
+    return proposals.submit(request, command, member.name(), Responses::ok);
   }
 }

@@ -16,12 +16,12 @@ import dchat.http.api.Request;
 import dchat.http.endpoint.ChosenToken;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Valid;
 import dchat.service.Passwords;
 import dchat.service.Tokens;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -40,7 +40,7 @@ public final class BotEndpoint extends Endpoint {
   @Override
   public Route routes() {
     return concat(
-        api.resource("/v1/bots", () -> post(() -> api.authority(this::add))),
+        api.resource("/v1/bots", () -> post(() -> asAuthority(this::add))),
         api.resource(
             "/v1/bots/{name}",
             name -> post(() -> asAuthority((request, by) -> renew(request, by, name)))));
@@ -54,33 +54,27 @@ public final class BotEndpoint extends Endpoint {
     long validMillis = SessionEndpoints.OF_BOTS.toMillis();
     Function<String, LogCommand> withPassword =
         phc -> new RenewBot(by.origin(), bot.id(), phc, Tokens.hash(token), validMillis);
-    return await(
-        proposals.orRedirect(
-            request,
-            () ->
-                proposals.prepareAndSubmit(
-                    request,
-                    withPassword.apply(""),
-                    () -> passwords.hash(token, id, bot.name()).thenApply(withPassword),
-                    accepted ->
-                        Json.response(Json.object().put("name", bot.name()).put("token", token)),
-                    reason -> Rejections.of(reason, name).response())));
+    return proposals.orRedirect(
+        request,
+        () ->
+            proposals.prepareAndSubmit(
+                request,
+                withPassword.apply(""),
+                () -> withPassword.apply(await(passwords.hash(token, id, bot.name()))),
+                accepted ->
+                    Json.response(Json.object().put("name", bot.name()).put("token", token)),
+                reason -> Rejections.of(reason, name).response()));
   }
 
-  private CompletionStage<HttpResponse> add(Request request, Authority by) {
+  private HttpResponse add(Request request, Authority by) {
     String id = request.idempotencyKey();
-    return request
-        .fields("name", ChosenToken.FIELD)
-        .thenCompose(
-            fields -> {
-              String name = Valid.accountName("name", fields.name("name"));
-              String token = ChosenToken.in(fields, tokens);
-              return proposals.orRedirect(request, () -> add(request, by, id, name, token));
-            });
+    JsonFields fields = await(request.fields("name", ChosenToken.FIELD));
+    String name = Valid.accountName("name", fields.name("name"));
+    String token = ChosenToken.in(fields, tokens);
+    return proposals.orRedirect(request, () -> add(request, by, id, name, token));
   }
 
-  private CompletionStage<HttpResponse> add(
-      Request request, Authority by, String id, String name, String token) {
+  private HttpResponse add(Request request, Authority by, String id, String name, String token) {
     require(Role.OWNER, by);
     long validMillis = SessionEndpoints.OF_BOTS.toMillis();
     Function<String, LogCommand> withPassword =
@@ -88,7 +82,7 @@ public final class BotEndpoint extends Endpoint {
     return proposals.prepareAndSubmit(
         request,
         withPassword.apply(""),
-        () -> passwords.hash(token, id, name).thenApply(withPassword),
+        () -> withPassword.apply(await(passwords.hash(token, id, name))),
         accepted ->
             Json.response(Json.object().put("name", name).put("token", token))
                 .withStatus(StatusCodes.CREATED),

@@ -16,7 +16,6 @@ import dchat.http.message.JsonFields;
 import dchat.service.Caller;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -33,7 +32,7 @@ public record CodeRequests(Context context) {
   }
 
   /** Proposes what a signed-in person has entered a code for. */
-  public CompletionStage<HttpResponse> use(
+  public HttpResponse use(
       Request request,
       Caller member,
       JsonFields fields,
@@ -56,7 +55,7 @@ public record CodeRequests(Context context) {
    *
    * @param accepted creates the response from the second factor as it is afterwards
    */
-  CompletionStage<HttpResponse> submit(
+  HttpResponse submit(
       Request request,
       long account,
       TwoFactorCommand command,

@@ -45,26 +45,8 @@ public final class DeviceCodeEndpoints extends Endpoint {
   @Override
   public Route routes() {
     return concat(
-        api.resource(
-            "/v1/device-codes",
-            () ->
-                post(
-                    () ->
-                        api.anyone(
-                            request ->
-                                request
-                                    .optionalFields("device")
-                                    .thenApply(fields -> issue(request, fields))))),
-        api.resource(
-            "/v1/session/device",
-            () ->
-                post(
-                    () ->
-                        api.anyone(
-                            request ->
-                                request
-                                    .fields("deviceCode", "device")
-                                    .thenApply(fields -> poll(request, fields))))),
+        api.resource("/v1/device-codes", () -> post(() -> asAnyone(this::issue))),
+        api.resource("/v1/session/device", () -> post(() -> asAnyone(this::poll))),
         api.resource(
             "/v1/device-codes/{code}",
             code -> get(() -> asMember((request, member) -> describe(request, member, code)))),
@@ -73,7 +55,8 @@ public final class DeviceCodeEndpoints extends Endpoint {
             code -> put(() -> asMember((request, member) -> approve(request, member, code)))));
   }
 
-  private HttpResponse issue(Request request, JsonFields fields) {
+  private HttpResponse issue(Request request) {
+    JsonFields fields = await(request.optionalFields("device"));
     request.parameters();
     DeviceCode code = DeviceCode.issue(tokens, services.clock().millis());
     waiting.add(code, deviceName(fields), request.addressName());
@@ -92,7 +75,8 @@ public final class DeviceCodeEndpoints extends Endpoint {
   }
 
   /** Reads only this node's state. A node that lags behind finds the session with a later poll. */
-  private HttpResponse poll(Request request, JsonFields fields) {
+  private HttpResponse poll(Request request) {
+    JsonFields fields = await(request.fields("deviceCode", "device"));
     request.parameters();
     String name = deviceName(fields);
     long now = services.clock().millis();
@@ -144,7 +128,7 @@ public final class DeviceCodeEndpoints extends Endpoint {
             device.name(),
             device.address(),
             takeover);
-    return await(proposals.submit(request, command, member.name(), Responses::ok));
+    return proposals.submit(request, command, member.name(), Responses::ok);
   }
 
   private Device find(Caller member, String typed) {

@@ -103,9 +103,8 @@ public final class GroupEndpoints extends Endpoint {
   }
 
   private HttpResponse submit(Request request, PeopleCommand command, String name) {
-    return await(
-        proposals.submit(
-            request, command, Responses::ok, reason -> problem(reason, name).response()));
+    return proposals.submit(
+        request, command, Responses::ok, reason -> problem(reason, name).response());
   }
 
   private static Problem problem(Reason reason, String name) {

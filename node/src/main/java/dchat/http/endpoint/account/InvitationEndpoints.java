@@ -21,6 +21,7 @@ import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.endpoint.Periods;
 import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
 import dchat.http.message.Numbers;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
@@ -29,8 +30,6 @@ import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Tokens;
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -55,35 +54,32 @@ public final class InvitationEndpoints extends Endpoint {
             "/v1/invitations",
             () ->
                 concat(
-                    get(() -> api.authority(this::list)),
-                    post(() -> api.authority(this::invite)),
-                    delete(() -> api.authority(this::revokeAll)))),
+                    get(() -> asAuthority(this::list)),
+                    post(() -> asAuthority(this::invite)),
+                    delete(() -> asAuthority(this::revokeAll)))),
         api.resource(
             "/v1/invitations/{code}",
-            code -> delete(() -> api.authority((request, by) -> revoke(request, by, code)))));
+            code -> delete(() -> asAuthority((request, by) -> revoke(request, by, code)))));
   }
 
-  private CompletionStage<HttpResponse> list(Request request, Authority by) {
+  private HttpResponse list(Request request, Authority by) {
     QueryParameters parameters = request.parameters("before", "limit");
     int limit = parameters.number("limit", 1, MAX_LISTED, MAX_LISTED);
     Place before = parameters.text("before").map(Place::of).orElse(Place.START);
     require(Role.MODERATOR, by);
-    return read(before, limit)
-        .thenApply(
-            page -> {
-              ObjectNode body = Json.object();
-              ArrayNode list = body.putArray("invitations");
-              page.items()
-                  .forEach(
-                      invitation ->
-                          list.addObject()
-                              .put("code", invitation.code())
-                              .put("by", invitation.by())
-                              .put("uses", invitation.usesLeft())
-                              .put("expiresAt", Json.time(invitation.expiresAtMillis())));
-              body.put("prev", page.more() ? Place.of(page.items().getLast()).text() : null);
-              return Json.response(body);
-            });
+    Page<Invitation> page = read(before, limit);
+    ObjectNode body = Json.object();
+    ArrayNode list = body.putArray("invitations");
+    page.items()
+        .forEach(
+            invitation ->
+                list.addObject()
+                    .put("code", invitation.code())
+                    .put("by", invitation.by())
+                    .put("uses", invitation.usesLeft())
+                    .put("expiresAt", Json.time(invitation.expiresAtMillis())));
+    body.put("prev", page.more() ? Place.of(page.items().getLast()).text() : null);
+    return Json.response(body);
   }
 
   /** A place in the list: before this invitation. */
@@ -108,41 +104,31 @@ public final class InvitationEndpoints extends Endpoint {
     }
   }
 
-  private CompletionStage<Page<Invitation>> read(Place before, int limit) {
-    return CompletableFuture.supplyAsync(
-        () ->
-            history.invitations(
-                services.clock().millis(), before.madeAtMillis(), before.code(), limit),
-        blocking);
+  private Page<Invitation> read(Place before, int limit) {
+    long now = services.clock().millis();
+    return query(() -> history.invitations(now, before.madeAtMillis(), before.code(), limit));
   }
 
-  private CompletionStage<HttpResponse> invite(Request request, Authority by) {
-    return request
-        .fields("uses", "expires")
-        .thenCompose(
-            fields -> {
-              long uses = fields.has("uses") ? fields.number("uses") : 1;
-              if (uses < 1 || uses > MAX_USES) {
-                throw ProblemType.WRONG_FIELD_TYPE.exception(
-                    "uses", "uses must be 1 to " + MAX_USES + ".");
-              }
-              Duration valid = Periods.parse("expires", fields.optional("expires").orElse("7d"));
-              String code = tokens.shortCode();
-              return proposals.submit(
-                  request,
-                  new AccountCommand.Invite(by.origin(), code, (int) uses, valid.toMillis()),
-                  accepted ->
-                      Json.response(
-                              Json.object()
-                                  .put("code", code)
-                                  .put("link", proposals.publicUrl(request) + "/#invite=" + code)
-                                  .put("uses", uses)
-                                  .put(
-                                      "expiresAt",
-                                      Json.time(services.clock().millis() + valid.toMillis())))
-                          .withStatus(StatusCodes.CREATED),
-                  reason -> refusal(reason).response());
-            });
+  private HttpResponse invite(Request request, Authority by) {
+    JsonFields fields = await(request.fields("uses", "expires"));
+    long uses = fields.has("uses") ? fields.number("uses") : 1;
+    if (uses < 1 || uses > MAX_USES) {
+      throw ProblemType.WRONG_FIELD_TYPE.exception("uses", "uses must be 1 to " + MAX_USES + ".");
+    }
+    Duration valid = Periods.parse("expires", fields.optional("expires").orElse("7d"));
+    String code = tokens.shortCode();
+    return proposals.submit(
+        request,
+        new AccountCommand.Invite(by.origin(), code, (int) uses, valid.toMillis()),
+        accepted ->
+            Json.response(
+                    Json.object()
+                        .put("code", code)
+                        .put("link", proposals.publicUrl(request) + "/#invite=" + code)
+                        .put("uses", uses)
+                        .put("expiresAt", Json.time(services.clock().millis() + valid.toMillis())))
+                .withStatus(StatusCodes.CREATED),
+        reason -> refusal(reason).response());
   }
 
   private static Problem refusal(ChatResult.Reason reason) {
@@ -154,7 +140,7 @@ public final class InvitationEndpoints extends Endpoint {
         : Rejections.of(reason, "");
   }
 
-  private CompletionStage<HttpResponse> revoke(Request request, Authority by, String code) {
+  private HttpResponse revoke(Request request, Authority by, String code) {
     return proposals.submit(
         request,
         new RevokeInvitation(by.origin(), Valid.id("code", Tokens.typedCode(code))),
@@ -162,27 +148,24 @@ public final class InvitationEndpoints extends Endpoint {
         Responses::ok);
   }
 
-  private CompletionStage<HttpResponse> revokeAll(Request request, Authority by) {
+  private HttpResponse revokeAll(Request request, Authority by) {
     request.parameters();
     require(Role.MODERATOR, by);
-    return request
-        .optionalFields()
-        .thenCompose(none -> consensus.awaitLatest())
-        .thenCompose(latest -> revokeRest(request, by, 0));
+    await(request.optionalFields());
+    await(consensus.awaitLatest());
+    return revokeRest(request, by, 0);
   }
 
   /** Revokes them in portions, because a leader accepts only so many commands at once. */
-  private CompletionStage<HttpResponse> revokeRest(Request request, Authority by, int revoked) {
-    return read(Place.START, MAX_LISTED)
-        .thenCompose(
-            page ->
-                page.items().isEmpty()
-                    ? answer(Json.object().put("revoked", revoked))
-                    : proposals.submitAsOne(
-                        request,
-                        page.items().stream()
-                            .map(one -> new RevokeInvitation(by.origin(), one.code()))
-                            .toList(),
-                        () -> revokeRest(request, by, revoked + page.items().size())));
+  private HttpResponse revokeRest(Request request, Authority by, int revoked) {
+    Page<Invitation> page = read(Place.START, MAX_LISTED);
+    return page.items().isEmpty()
+        ? Json.response(Json.object().put("revoked", revoked))
+        : proposals.submitAsOne(
+            request,
+            page.items().stream()
+                .map(one -> new RevokeInvitation(by.origin(), one.code()))
+                .toList(),
+            () -> revokeRest(request, by, revoked + page.items().size()));
   }
 }

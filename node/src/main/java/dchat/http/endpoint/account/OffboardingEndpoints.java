@@ -28,7 +28,7 @@ import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -59,38 +59,31 @@ public final class OffboardingEndpoints extends Endpoint {
 
   private HttpResponse deactivate(Request request, Authority by, String name) {
     long account = await(lookups.account(name)).id();
-    var result = new CompletableFuture<Accepted>();
-    HttpResponse response =
-        await(
-            proposals.submit(
-                request,
-                new SetDeactivated(by.origin(), account, true),
-                name,
-                accepted -> {
-                  result.complete(accepted);
-                  return Responses.ok(accepted);
-                }));
-    if (!result.isDone()) {
-      return response;
-    }
-    Accepted accepted = result.join();
+    var command = new SetDeactivated(by.origin(), account, true);
+    return proposals.submit(request, command, name, done -> deactivated(done, account, by));
+  }
+
+  private HttpResponse deactivated(Accepted accepted, long account, Authority by) {
     ObjectNode body = Json.object().put("index", accepted.index());
-    // The deactivation is stored, so it must not fail because this node lags behind.
-    if (await(consensus.awaitApplied(accepted.index()).handle((done, late) -> late == null))) {
-      body.set("holdings", holdings(account, by));
+    try {
+      await(consensus.awaitApplied(accepted.index()));
+    } catch (CompletionException late) {
+      // The deactivation is stored, so it must not fail because this node lags behind.
+      return Responses.of(StatusCodes.OK, body, accepted);
     }
+    body.set("holdings", holdings(account, by));
     return Responses.of(StatusCodes.OK, body, accepted);
   }
 
   private HttpResponse reactivate(Request request, Authority by, String name) {
     var command = new SetDeactivated(by.origin(), await(lookups.account(name)).id(), false);
-    return await(proposals.submit(request, command, name, Responses::ok));
+    return proposals.submit(request, command, name, Responses::ok);
   }
 
   private HttpResponse end(Request request, Authority by, String name, String id) {
     long session = SessionEndpoints.id(id);
     var command = new EndSessionOf(by.origin(), await(lookups.account(name)).id(), session);
-    return await(proposals.submit(request, command, name, Responses::ok));
+    return proposals.submit(request, command, name, Responses::ok);
   }
 
   private HttpResponse list(Request request, Authority by, String name) {

@@ -14,10 +14,10 @@ import dchat.chat.command.TwoFactorCommand.RemoveSecondFactor;
 import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
+import dchat.http.message.Json;
 import dchat.service.Tokens;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -37,13 +37,7 @@ public final class OwnerRecoveryEndpoint extends Endpoint {
   public Route routes() {
     return api.resource(
         "/v1/accounts/{name}/recovery",
-        name ->
-            post(
-                () ->
-                    api.administrator(
-                        request ->
-                            CompletableFuture.supplyAsync(
-                                () -> recover(request, name), Thread::startVirtualThread))));
+        name -> post(() -> asAdministrator(request -> recover(request, name))));
   }
 
   private HttpResponse recover(Request request, String name) {
@@ -67,10 +61,9 @@ public final class OwnerRecoveryEndpoint extends Endpoint {
     String code = tokens.shortCode();
     long validMillis = PersonEndpoints.RESET_CODE_VALID.toMillis();
     steps.add(new AllowReset(origin, account, Tokens.hash(code), validMillis));
-    return await(
-        proposals.submitAsOne(
-            request,
-            steps,
-            () -> answer(PersonEndpoints.resetCode(code, services.clock().millis()))));
+    return proposals.submitAsOne(
+        request,
+        steps,
+        () -> Json.response(PersonEndpoints.resetCode(code, services.clock().millis())));
   }
 }

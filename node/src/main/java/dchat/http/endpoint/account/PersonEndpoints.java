@@ -30,6 +30,7 @@ import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.endpoint.moderation.AuditEndpoint;
 import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
 import dchat.http.message.LongAnswer;
 import dchat.http.message.QueryParameters;
 import dchat.http.message.Responses;
@@ -41,8 +42,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -69,35 +68,30 @@ public final class PersonEndpoints extends Endpoint {
     return concat(
         api.resource(
             "/v1/accounts/{name}/reset",
-            name -> post(() -> api.authority((request, by) -> allowReset(request, by, name)))),
+            name -> post(() -> asAuthority((request, by) -> allowReset(request, by, name)))),
         api.resource(
             "/v1/accounts/{name}/password",
-            name -> put(() -> api.anyone(request -> resetPassword(request, name)))),
+            name -> put(() -> asAnyone(request -> resetPassword(request, name)))),
         api.resource(
             "/v1/accounts/{name}/export",
-            name -> get(() -> api.authority((request, by) -> export(request, by, name)))),
+            name -> get(() -> asAuthority((request, by) -> export(request, by, name)))),
         api.resource(
             "/v1/accounts/{name}/erasure",
-            name -> get(() -> api.authority((request, by) -> preview(request, by, name)))),
+            name -> get(() -> asAuthority((request, by) -> preview(request, by, name)))),
         api.resource(
             "/v1/accounts/{name}",
-            name -> delete(() -> api.authority((request, by) -> erase(request, by, name)))));
+            name -> delete(() -> asAuthority((request, by) -> erase(request, by, name)))));
   }
 
-  private CompletionStage<HttpResponse> allowReset(Request request, Authority by, String name) {
+  private HttpResponse allowReset(Request request, Authority by, String name) {
     String code = tokens.shortCode();
-    return find(name)
-        .thenCompose(
-            person ->
-                proposals.submit(
-                    request,
-                    new AccountCommand.AllowReset(
-                        by.origin(),
-                        person.account(),
-                        Tokens.hash(code),
-                        RESET_CODE_VALID.toMillis()),
-                    name,
-                    accepted -> Json.response(resetCode(code, services.clock().millis()))));
+    Person person = find(name);
+    return proposals.submit(
+        request,
+        new AccountCommand.AllowReset(
+            by.origin(), person.account(), Tokens.hash(code), RESET_CODE_VALID.toMillis()),
+        name,
+        accepted -> Json.response(resetCode(code, services.clock().millis())));
   }
 
   static ObjectNode resetCode(String code, long nowMillis) {
@@ -106,69 +100,52 @@ public final class PersonEndpoints extends Endpoint {
   }
 
   /** Answers the same for an unknown name as for a wrong code. Attempts are limited. */
-  private CompletionStage<HttpResponse> resetPassword(Request request, String name) {
+  private HttpResponse resetPassword(Request request, String name) {
     String id = request.idempotencyKey();
     Valid.name("name", name);
-    return request
-        .fields("resetCode", "new")
-        .thenCompose(
-            fields -> {
-              String code = Tokens.typedCode(fields.required("resetCode"));
-              String password = fields.required("new");
-              AccountEndpoints.requireStrong(services, "new", password, name);
-              services.authenticator().limits().beforeRegistration(request.addressName());
-              return proposals.orRedirect(
-                  request, () -> resetPassword(request, id, name, code, password));
-            });
+    JsonFields fields = await(request.fields("resetCode", "new"));
+    String code = Tokens.typedCode(fields.required("resetCode"));
+    String password = fields.required("new");
+    AccountEndpoints.requireStrong(services, "new", password, name);
+    services.authenticator().limits().beforeRegistration(request.addressName());
+    return proposals.orRedirect(request, () -> resetPassword(request, id, name, code, password));
   }
 
-  private CompletionStage<HttpResponse> resetPassword(
+  private HttpResponse resetPassword(
       Request request, String id, String name, String code, String password) {
-    return services
-        .authenticator()
-        .passwords()
-        .hash(password, id, name)
-        .thenApplyAsync(
-            phc ->
-                new AccountCommand.ResetPassword(
-                    id,
-                    person(name).map(Person::account).orElse(0L),
-                    Tokens.hash(code),
-                    phc,
-                    request.addressName()),
-            blocking)
-        .thenCompose(command -> proposals.submit(request, command, name, Responses::ok));
+    String phc = await(services.authenticator().passwords().hash(password, id, name));
+    long account = query(() -> person(name)).map(Person::account).orElse(0L);
+    var command =
+        new AccountCommand.ResetPassword(
+            id, account, Tokens.hash(code), phc, request.addressName());
+    return proposals.submit(request, command, name, Responses::ok);
   }
 
-  private CompletionStage<HttpResponse> export(Request request, Authority by, String name) {
+  private HttpResponse export(Request request, Authority by, String name) {
     request.parameters();
-    return find(name)
-        .thenComposeAsync(
-            person -> {
-              boolean own = by.member().isPresent() && by.id() == person.account();
-              if (!own) {
-                require(Role.OWNER, by);
-              }
-              if (by.member().isEmpty()) {
-                // Without the name, which an erasure has to remove everywhere.
-                proposals.note(request, "export", "a person's data");
-              }
-              // Owners see no more than elsewhere. Administrators could read a backup anyway.
-              return export(person, own ? OptionalLong.empty() : by.account());
-            },
-            blocking);
+    Person person = find(name);
+    boolean own = by.member().isPresent() && by.id() == person.account();
+    if (!own) {
+      require(Role.OWNER, by);
+    }
+    if (by.member().isEmpty()) {
+      // Without the name, which an erasure has to remove everywhere.
+      proposals.note(request, "export", "a person's data");
+    }
+    // Owners see no more than elsewhere. Administrators could read a backup anyway.
+    return export(person, own ? OptionalLong.empty() : by.account());
   }
 
   /**
    * Finds an account, a deleted account whose messages still have its name, or a guest by the name
    * after a tilde.
    */
-  private CompletionStage<Person> find(String name) {
+  private Person find(String name) {
     if (name.startsWith("~")) {
-      return CompletableFuture.completedFuture(Person.guest(Valid.name("name", name.substring(1))));
+      return Person.guest(Valid.name("name", name.substring(1)));
     }
     Valid.name("name", name);
-    return lookups.inDatabase(() -> person(name), Reason.UNKNOWN_ACCOUNT, name);
+    return await(lookups.inDatabase(() -> person(name), Reason.UNKNOWN_ACCOUNT, name));
   }
 
   /** Returns a present or deleted account. */
@@ -183,11 +160,11 @@ public final class PersonEndpoints extends Endpoint {
         .or(() -> history.former(name));
   }
 
-  private CompletionStage<HttpResponse> export(Person person, OptionalLong reader) {
+  private HttpResponse export(Person person, OptionalLong reader) {
     LongAnswer answer =
         new LongAnswer(blocking)
             .with(about(person))
-            .with(profile(person.account(), reader.isEmpty()))
+            .with(query(() -> profile(person.account(), reader.isEmpty())))
             .with(postingRights(person.account(), reader))
             .<Written>with(
                 "messages",
@@ -212,7 +189,7 @@ public final class PersonEndpoints extends Endpoint {
               history.details(kind, person, reader, last.map(Detail::number).orElse(0L), AT_A_TIME),
           PersonEndpoints::json);
     }
-    return answer.response();
+    return await(answer.response());
   }
 
   private ObjectNode about(Person person) {
@@ -296,46 +273,38 @@ public final class PersonEndpoints extends Endpoint {
     return Json.object().put("message", reaction.message()).put("emoji", reaction.emoji());
   }
 
-  private CompletionStage<HttpResponse> erase(Request request, Authority by, String name) {
+  private HttpResponse erase(Request request, Authority by, String name) {
     String messages = request.parameters("messages").text("messages").orElse("keep");
     if (!messages.equals("keep") && !messages.equals("erase")) {
       throw QueryParameters.invalid("messages", "messages must be keep or erase.");
     }
-    return find(name)
-        .thenCompose(
-            person -> {
-              if (person.account() == 0 && messages.equals("keep")) {
-                throw QueryParameters.invalid(
-                    "messages",
-                    "Guests have no account. Add messages=erase to erase their messages.");
-              }
-              return proposals.submit(
-                  request,
-                  person.account() == 0
-                      ? new RetentionCommand.EraseGuest(by.origin(), person.name())
-                      : new RetentionCommand.EraseAccount(
-                          by.origin(), person.account(), messages.equals("erase")),
-                  name,
-                  Responses::ok);
-            });
+    Person person = find(name);
+    if (person.account() == 0 && messages.equals("keep")) {
+      throw QueryParameters.invalid(
+          "messages", "Guests have no account. Add messages=erase to erase their messages.");
+    }
+    return proposals.submit(
+        request,
+        person.account() == 0
+            ? new RetentionCommand.EraseGuest(by.origin(), person.name())
+            : new RetentionCommand.EraseAccount(
+                by.origin(), person.account(), messages.equals("erase")),
+        name,
+        Responses::ok);
   }
 
   /** Tells what an erasure would erase, and what would stay. */
-  private CompletionStage<HttpResponse> preview(Request request, Authority by, String name) {
+  private HttpResponse preview(Request request, Authority by, String name) {
     request.parameters();
-    return find(name)
-        .thenApplyAsync(
-            person -> {
-              require(person.account() == 0 ? Role.MODERATOR : Role.OWNER, by);
-              PersonHistory.Extent extent = history.extentOf(person);
-              ObjectNode answer =
-                  Json.object()
-                      .put("messages", extent.messages())
-                      .put("directMessages", extent.directMessages());
-              staying(person, extent).forEach(answer.putArray("stays")::add);
-              return Json.response(answer);
-            },
-            blocking);
+    Person person = find(name);
+    require(person.account() == 0 ? Role.MODERATOR : Role.OWNER, by);
+    PersonHistory.Extent extent = query(() -> history.extentOf(person));
+    ObjectNode answer =
+        Json.object()
+            .put("messages", extent.messages())
+            .put("directMessages", extent.directMessages());
+    staying(person, extent).forEach(answer.putArray("stays")::add);
+    return Json.response(answer);
   }
 
   private static List<String> staying(Person person, PersonHistory.Extent extent) {

@@ -29,8 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -55,26 +53,25 @@ public final class PortraitEndpoints extends Endpoint {
   @Override
   public Route routes() {
     return concat(
-        api.resource("/v1/people", () -> get(() -> api.reader(this::list))),
+        api.resource("/v1/people", () -> get(() -> asReader(this::list))),
         api.resource(
             "/v1/accounts/{name}/picture",
             name ->
                 concat(
-                    put(() -> api.member((request, member) -> choose(request, member, name))),
-                    delete(() -> api.member((request, member) -> remove(request, member, name))))),
+                    put(() -> asMember((request, member) -> choose(request, member, name))),
+                    delete(() -> asMember((request, member) -> remove(request, member, name))))),
         api.resource(
             "/v1/accounts/{name}/display-name",
             name ->
                 concat(
-                    put(() -> api.authority((request, by) -> rename(request, by, name))),
+                    put(() -> asAuthority((request, by) -> rename(request, by, name))),
                     delete(
                         () ->
-                            api.authority(
-                                (request, by) ->
-                                    rename(request, by, name, Optional.<String>empty()))))));
+                            asAuthority(
+                                (request, by) -> rename(request, by, name, Optional.empty()))))));
   }
 
-  private CompletionStage<HttpResponse> list(Request request, Optional<Caller> reader) {
+  private HttpResponse list(Request request, Optional<Caller> reader) {
     request.parameters();
     return answerFromDatabase(() -> people(reader.isPresent()));
   }
@@ -112,24 +109,17 @@ public final class PortraitEndpoints extends Endpoint {
     return body;
   }
 
-  private CompletionStage<HttpResponse> choose(Request request, Caller member, String name) {
+  private HttpResponse choose(Request request, Caller member, String name) {
     if (!name.equals("me") && !Account.key(name).equals(Account.key(member.name()))) {
       throw ProblemType.NOT_ALLOWED.exception("Nobody may choose somebody else's picture.");
     }
-    return request
-        .fields("file")
-        .thenApply(fields -> fields.requiredId("file"))
-        .thenCompose(
-            id ->
-                lookups.inDatabase(
-                    () -> history.find(id, OptionalLong.of(member.id())), Reason.UNKNOWN_FILE, id))
-        .thenCompose(
-            found -> {
-              requirePicture(found.file());
-              var command =
-                  new SetPicture(member.session(), member.id(), Optional.of(found.file().id()));
-              return proposals.submit(request, command, "", Responses::ok);
-            });
+    String id = await(request.fields("file")).requiredId("file");
+    OptionalLong reader = OptionalLong.of(member.id());
+    SharedFile file =
+        await(lookups.inDatabase(() -> history.find(id, reader), Reason.UNKNOWN_FILE, id)).file();
+    requirePicture(file);
+    var command = new SetPicture(member.session(), member.id(), Optional.of(file.id()));
+    return proposals.submit(request, command, "", Responses::ok);
   }
 
   private static void requirePicture(SharedFile file) {
@@ -141,42 +131,22 @@ public final class PortraitEndpoints extends Endpoint {
     }
   }
 
-  private CompletionStage<HttpResponse> remove(Request request, Caller member, String name) {
-    return (name.equals("me")
-            ? CompletableFuture.completedFuture(member.account())
-            : lookups.account(name))
-        .thenCompose(
-            account ->
-                proposals.submit(
-                    request,
-                    new SetPicture(member.session(), account.id(), Optional.empty()),
-                    name,
-                    Responses::ok));
+  private HttpResponse remove(Request request, Caller member, String name) {
+    long account = name.equals("me") ? member.id() : await(lookups.account(name)).id();
+    var command = new SetPicture(member.session(), account, Optional.empty());
+    return proposals.submit(request, command, name, Responses::ok);
   }
 
-  private CompletionStage<HttpResponse> rename(Request request, Authority by, String name) {
-    return request
-        .fields("displayName")
-        .thenCompose(
-            fields ->
-                rename(
-                    request,
-                    by,
-                    name,
-                    Optional.of(Valid.displayName("displayName", fields.required("displayName")))));
+  private HttpResponse rename(Request request, Authority by, String name) {
+    String given = await(request.fields("displayName")).required("displayName");
+    return rename(request, by, name, Optional.of(Valid.displayName("displayName", given)));
   }
 
-  private CompletionStage<HttpResponse> rename(
+  private HttpResponse rename(
       Request request, Authority by, String name, Optional<String> displayName) {
-    return (name.equals("me") && by.member().isPresent()
-            ? CompletableFuture.completedFuture(by.id())
-            : lookups.account(name).thenApply(Account::id))
-        .thenCompose(
-            account ->
-                proposals.submit(
-                    request,
-                    new SetDisplayName(by.origin(), account, displayName),
-                    name,
-                    Responses::ok));
+    boolean own = name.equals("me") && by.member().isPresent();
+    long account = own ? by.id() : await(lookups.account(name)).id();
+    var command = new SetDisplayName(by.origin(), account, displayName);
+    return proposals.submit(request, command, name, Responses::ok);
   }
 }

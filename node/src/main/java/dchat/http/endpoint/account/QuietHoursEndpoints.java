@@ -61,17 +61,16 @@ public final class QuietHoursEndpoints extends Endpoint {
     String typedHours = fields.optionalText("hours", MAX_HOURS_CHARACTERS);
     String zone = understood("timeZone", () -> TimeZones.typed(typedZone));
     String hours = understood("hours", () -> HoursSyntax.parse(typedHours).toString());
-    return await(
-        proposals.submit(
-            request,
-            new SetQuietHours(member.session(), zone, hours),
-            member.name(),
-            accepted ->
-                Json.response(
-                    Json.object()
-                        .put("index", accepted.index())
-                        .put("timeZone", zone)
-                        .put("hours", hours))));
+    return proposals.submit(
+        request,
+        new SetQuietHours(member.session(), zone, hours),
+        member.name(),
+        accepted ->
+            Json.response(
+                Json.object()
+                    .put("index", accepted.index())
+                    .put("timeZone", zone)
+                    .put("hours", hours)));
   }
 
   private static String understood(String field, Supplier<String> read) {
@@ -84,7 +83,7 @@ public final class QuietHoursEndpoints extends Endpoint {
 
   private HttpResponse remove(Request request, Caller member) {
     var command = new SetQuietHours(member.session(), "", "");
-    return await(proposals.submit(request, command, member.name(), Responses::ok));
+    return proposals.submit(request, command, member.name(), Responses::ok);
   }
 
   private HttpResponse localTime(Request request, Caller member, String name) {
@@ -104,7 +103,7 @@ public final class QuietHoursEndpoints extends Endpoint {
         (request, member) -> {
           var where = new Conversation.InRoom(Valid.name("room", room));
           var command = new BreakThrough(member.session(), where, allowed);
-          return await(proposals.submit(request, command, room, Responses::ok));
+          return proposals.submit(request, command, room, Responses::ok);
         });
   }
 }

@@ -1,5 +1,7 @@
 package dchat.http.endpoint.account;
 
+import static dchat.http.api.Futures.await;
+
 import dchat.chat.account.Account;
 import dchat.chat.account.Session;
 import dchat.chat.command.Role;
@@ -9,7 +11,6 @@ import dchat.service.Caller;
 import dchat.service.Services;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
@@ -28,41 +29,38 @@ record Reauthentication(Services services, Executor blocking) {
   }
 
   /** Returns the account with the index of its password, or fails with the reason. */
-  CompletionStage<Account> confirm(Request request, Caller member, String given) {
-    return hasPassword(member).thenCompose(has -> confirm(request, member, given, has));
+  Account confirm(Request request, Caller member, String given) {
+    return confirm(request, member, given, hasPassword(member));
   }
 
   /**
    * The same before a new password. Only owners get a first one in this way, because it lets people
    * in whom the provider isn't asked about. A paired device can't, because its code may be phished.
    */
-  CompletionStage<Account> confirmForNewPassword(Request request, Caller member, String given) {
-    return hasPassword(member)
-        .thenCompose(
-            has -> {
-              if (!has && services.moderation().role(member.id()) != Role.OWNER) {
-                throw ProblemType.PASSWORDS_OFF.exception(
-                    "Your account has no password here. Change it where you sign in.");
-              }
-              if (!has && sessionOf(member).isPaired()) {
-                throw ProblemType.SIGN_IN_TOO_OLD.exception(
-                    "A device that was signed in with a code can't set the first password. Sign"
-                        + " in with single sign-on in a browser, and set it there.");
-              }
-              return confirm(request, member, given, has);
-            });
+  Account confirmForNewPassword(Request request, Caller member, String given) {
+    boolean has = hasPassword(member);
+    if (!has && services.moderation().role(member.id()) != Role.OWNER) {
+      throw ProblemType.PASSWORDS_OFF.exception(
+          "Your account has no password here. Change it where you sign in.");
+    }
+    if (!has && sessionOf(member).isPaired()) {
+      throw ProblemType.SIGN_IN_TOO_OLD.exception(
+          "A device that was signed in with a code can't set the first password. Sign"
+              + " in with single sign-on in a browser, and set it there.");
+    }
+    return confirm(request, member, given, has);
   }
 
-  private CompletionStage<Boolean> hasPassword(Caller member) {
-    return CompletableFuture.supplyAsync(
-        () -> services.history().password(member.id()).isPresent(), blocking);
+  private boolean hasPassword(Caller member) {
+    return await(
+        CompletableFuture.supplyAsync(
+            () -> services.history().password(member.id()).isPresent(), blocking));
   }
 
-  private CompletionStage<Account> confirm(
-      Request request, Caller member, String given, boolean hasPassword) {
+  private Account confirm(Request request, Caller member, String given, boolean hasPassword) {
     boolean isName = given.strip().equalsIgnoreCase(member.name());
     if (hasPassword && (!isName || services.moderation().mayUsePassword(member.id()))) {
-      return services.authenticator().confirm(request.addressName(), member, given);
+      return await(services.authenticator().confirm(request.addressName(), member, given));
     }
     if (!isName) {
       throw ProblemType.WRONG_FIELD_TYPE.exception(
@@ -73,7 +71,7 @@ record Reauthentication(Services services, Executor blocking) {
           "To confirm that it is you, sign in again with single sign-on. Then repeat this within"
               + " ten minutes.");
     }
-    return CompletableFuture.completedFuture(member.account());
+    return member.account();
   }
 
   /** A session from a code inherits its expiry, which therefore tells when the person signed in. */

@@ -1,13 +1,14 @@
 package dchat.http.endpoint.account;
 
+import static dchat.http.api.Futures.await;
+import static java.util.concurrent.CompletableFuture.supplyAsync;
+
 import dchat.chat.account.PeopleQueries;
 import dchat.service.Services;
 import dchat.service.SignInLimits;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -49,43 +50,36 @@ final class RegistrationLimit {
    * @param registration runs its argument if it has created an account
    * @throws dchat.service.Refusal if the address has made too many attempts
    */
-  CompletionStage<HttpResponse> run(
-      String address,
-      Optional<String> invitation,
-      Function<Runnable, CompletionStage<HttpResponse>> registration) {
+  HttpResponse run(
+      String address, Optional<String> invitation, Function<Runnable, HttpResponse> registration) {
     if (invitation.isEmpty()) {
       limits.beforeRegistration(address);
       return registration.apply(() -> {});
     }
     limits.beforeInvited(address);
     var created = new AtomicBoolean();
-    Runnable onCreation = () -> created.set(true);
-    return CompletableFuture.runAsync(() -> noteUses(invitation.get()), blocking)
-        .thenCompose(noted -> registration.apply(onCreation))
-        .whenCompleteAsync(
-            (response, failure) -> end(address, invitation.get(), created.get(), failure != null),
-            blocking);
+    boolean counts = false;
+    try {
+      noteUses(invitation.get());
+      HttpResponse response = registration.apply(() -> created.set(true));
+      counts = !(created.get() && covers(invitation.get()));
+      return response;
+    } finally {
+      // An attempt that failed, for example on a busy node, has revealed nothing about the code.
+      limits.afterInvited(address, counts);
+    }
   }
 
   /** Looks before the registration, which may take the last use. */
   private void noteUses(String invitation) {
-    int left = queries.usesLeft(invitation, services.clock().millis());
+    long now = services.clock().millis();
+    int left = await(supplyAsync(() -> queries.usesLeft(invitation, now), blocking));
     synchronized (uses) {
       if (left > 0) {
         uses.putIfAbsent(invitation, left);
       } else {
         uses.remove(invitation);
       }
-    }
-  }
-
-  /** An attempt that failed, for example on a busy node, has revealed nothing about the code. */
-  private void end(String address, String invitation, boolean created, boolean failed) {
-    boolean counts = true;
-    try {
-      counts = !failed && !(created && covers(invitation));
-    } finally {
-      limits.afterInvited(address, counts);
     }
   }
 

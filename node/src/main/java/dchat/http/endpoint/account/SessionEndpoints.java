@@ -20,6 +20,7 @@ import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
 import dchat.http.message.Numbers;
 import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
@@ -30,8 +31,6 @@ import dchat.service.Caller;
 import dchat.service.Tokens;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -60,12 +59,11 @@ public final class SessionEndpoints extends Endpoint {
         api.resource(
             "/v1/session",
             () ->
-                concat(
-                    post(() -> api.anyone(this::signIn)), delete(() -> api.member(this::signOut)))),
-        api.resource("/v1/sessions", () -> get(() -> api.member(this::list))),
+                concat(post(() -> asAnyone(this::signIn)), delete(() -> asMember(this::signOut)))),
+        api.resource("/v1/sessions", () -> get(() -> asMember(this::list))),
         api.resource(
             "/v1/sessions/{id}",
-            id -> delete(() -> api.member((request, member) -> end(request, member, id)))));
+            id -> delete(() -> asMember((request, member) -> end(request, member, id)))));
   }
 
   private record Credentials(
@@ -86,46 +84,34 @@ public final class SessionEndpoints extends Endpoint {
         : new Lifetime(people.sessionIdle(), people.sessionTotal());
   }
 
-  private CompletionStage<HttpResponse> signIn(Request request) {
+  private HttpResponse signIn(Request request) {
     String id = request.idempotencyKey();
-    return request
-        .fields("name", "password", "code", "takeover", "device")
-        .thenCompose(
-            fields -> {
-              var given =
-                  new Credentials(
-                      id,
-                      fields.name("name"),
-                      fields.required("password"),
-                      codes.code(fields),
-                      fields.flag("takeover"),
-                      fields.optionalText("device", MAX_DEVICE_LENGTH));
-              return proposals.orRedirect(request, () -> signIn(request, given));
-            });
+    JsonFields fields = await(request.fields("name", "password", "code", "takeover", "device"));
+    var given =
+        new Credentials(
+            id,
+            fields.name("name"),
+            fields.required("password"),
+            codes.code(fields),
+            fields.flag("takeover"),
+            fields.optionalText("device", MAX_DEVICE_LENGTH));
+    return proposals.orRedirect(request, () -> signIn(request, given));
   }
 
-  private CompletionStage<HttpResponse> signIn(Request request, Credentials given) {
-    return authenticator
-        .verify(request.addressName(), given.name(), given.password())
-        .thenCompose(
-            verified ->
-                rehashed(verified, given)
-                    .thenCompose(newPhc -> begin(request, given, verified, newPhc)));
-  }
-
-  private CompletionStage<Optional<String>> rehashed(Verified verified, Credentials given) {
-    return authenticator.passwords().isOutdated(verified.phc())
-        ? authenticator
-            .passwords()
-            .hash(given.password(), given.id(), given.name())
-            .thenApply(Optional::of)
-        : CompletableFuture.completedFuture(Optional.empty());
+  private HttpResponse signIn(Request request, Credentials given) {
+    Verified verified =
+        await(authenticator.verify(request.addressName(), given.name(), given.password()));
+    if (!authenticator.passwords().isOutdated(verified.phc())) {
+      return begin(request, given, verified, Optional.empty());
+    }
+    String phc = await(authenticator.passwords().hash(given.password(), given.id(), given.name()));
+    return begin(request, given, verified, Optional.of(phc));
   }
 
   /**
    * Reads the unread counts before the session begins, so that no session is started if that fails.
    */
-  private CompletionStage<HttpResponse> begin(
+  private HttpResponse begin(
       Request request, Credentials given, Verified verified, Optional<String> newPhc) {
     String token = tokens.next();
     Lifetime lifetime = lifetime(verified.account().id());
@@ -139,24 +125,22 @@ public final class SessionEndpoints extends Endpoint {
             lifetime.idle().toMillis(),
             lifetime.total().toMillis(),
             newPhc);
-    return CompletableFuture.supplyAsync(() -> history.unread(verified.account().id()), blocking)
-        .thenCompose(
-            unread ->
-                submit(
-                    request,
-                    given,
-                    new AccountCommand.SignIn(command, given.device(), request.addressName()),
-                    accepted ->
-                        Json.object()
-                            .put("token", token)
-                            .put("name", verified.account().name())
-                            .put("index", accepted.index())
-                            .put("idleSeconds", lifetime.idle().toSeconds())
-                            .put("totalSeconds", lifetime.total().toSeconds())
-                            .putPOJO("unread", unread)));
+    ConversationHistory.Unread unread = query(() -> history.unread(verified.account().id()));
+    return submit(
+        request,
+        given,
+        new AccountCommand.SignIn(command, given.device(), request.addressName()),
+        accepted ->
+            Json.object()
+                .put("token", token)
+                .put("name", verified.account().name())
+                .put("index", accepted.index())
+                .put("idleSeconds", lifetime.idle().toSeconds())
+                .put("totalSeconds", lifetime.total().toSeconds())
+                .putPOJO("unread", unread));
   }
 
-  private CompletionStage<HttpResponse> submit(
+  private HttpResponse submit(
       Request request,
       Credentials given,
       AccountCommand.SignIn signIn,
@@ -186,12 +170,12 @@ public final class SessionEndpoints extends Endpoint {
     return Json.response(body).withStatus(StatusCodes.CREATED);
   }
 
-  private CompletionStage<HttpResponse> signOut(Request request, Caller member) {
+  private HttpResponse signOut(Request request, Caller member) {
     return proposals.submit(
         request, new AccountCommand.LogOut(member.session()), member.name(), Responses::ok);
   }
 
-  private CompletionStage<HttpResponse> list(Request request, Caller member) {
+  private HttpResponse list(Request request, Caller member) {
     request.parameters();
     ObjectNode body = Json.object();
     ArrayNode list = body.putArray("sessions");
@@ -202,7 +186,7 @@ public final class SessionEndpoints extends Endpoint {
         one.put("current", session.index() == member.session().session());
       }
     }
-    return answer(body);
+    return Json.response(body);
   }
 
   static ObjectNode json(Session session) {
@@ -218,7 +202,7 @@ public final class SessionEndpoints extends Endpoint {
         .orElseThrow(() -> ProblemType.INVALID_ID.exception("id", "A session's id is a number."));
   }
 
-  private CompletionStage<HttpResponse> end(Request request, Caller member, String id) {
+  private HttpResponse end(Request request, Caller member, String id) {
     long session = id(id);
     return proposals.submit(
         request,

@@ -123,6 +123,6 @@ public final class StatusEndpoints extends Endpoint {
   }
 
   private HttpResponse submit(Request request, PeopleCommand command, String name) {
-    return await(proposals.submit(request, command, name, Responses::ok));
+    return proposals.submit(request, command, name, Responses::ok);
   }
 }

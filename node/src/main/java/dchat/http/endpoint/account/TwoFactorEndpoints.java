@@ -25,8 +25,6 @@ import dchat.http.message.Responses;
 import dchat.service.Authenticator;
 import dchat.service.Caller;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -52,7 +50,7 @@ public final class TwoFactorEndpoints extends Endpoint {
             () ->
                 concat(
                     get(() -> asMember(this::describe)),
-                    post(() -> api.anyone(this::offer)),
+                    post(() -> asAnyone(this::offer)),
                     put(() -> asMember(this::turnOn)))),
         api.resource(
             "/v1/accounts/me/totp/recovery-codes", () -> post(() -> asMember(this::renew))),
@@ -78,23 +76,13 @@ public final class TwoFactorEndpoints extends Endpoint {
         && query(() -> services.history().password(member.id())).isPresent();
   }
 
-  private CompletionStage<HttpResponse> offer(Request request) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          Optional<Caller> member =
-              request.token().map(token -> await(authenticator.member(Optional.of(token))));
-          JsonFields fields = await(request.optionalFields("name", "password", "code"));
-          return offer(
-              request,
-              fields,
-              member
-                  .map(caller -> signedIn(request, fields, caller))
-                  .orElseGet(() -> withoutSession(request, fields)));
-        },
-        Thread::startVirtualThread);
-  }
-
-  private HttpResponse offer(Request request, JsonFields fields, Account account) {
+  private HttpResponse offer(Request request) {
+    Optional<Caller> member = request.token().map(token -> api.memberOf(request));
+    JsonFields fields = await(request.optionalFields("name", "password", "code"));
+    Account account =
+        member
+            .map(caller -> signedIn(request, fields, caller))
+            .orElseGet(() -> withoutSession(request, fields));
     var command =
         new OfferSecret(
             request.idempotencyKey(),
@@ -104,18 +92,17 @@ public final class TwoFactorEndpoints extends Endpoint {
             codes.code(fields),
             request.addressName());
     String host = settings.publicHost().or(() -> request.header("Host")).orElse("");
-    return await(
-        codes.submit(
-            request,
-            account.id(),
-            command,
-            // A repetition gets the secret of the first request, and never a later one.
-            (accepted, factor) ->
-                factor
-                    .offerOf(accepted.index())
-                    .map(secret -> Enrolment.json(secret, account.name(), withoutPort(host)))
-                    .map(body -> Responses.of(StatusCodes.OK, body, accepted))
-                    .orElseGet(() -> Rejections.of(Reason.ID_REUSED, "").response())));
+    return codes.submit(
+        request,
+        account.id(),
+        command,
+        // A repetition gets the secret of the first request, and never a later one.
+        (accepted, factor) ->
+            factor
+                .offerOf(accepted.index())
+                .map(secret -> Enrolment.json(secret, account.name(), withoutPort(host)))
+                .map(body -> Responses.of(StatusCodes.OK, body, accepted))
+                .orElseGet(() -> Rejections.of(Reason.ID_REUSED, "").response()));
   }
 
   private static String withoutPort(String host) {
@@ -153,20 +140,14 @@ public final class TwoFactorEndpoints extends Endpoint {
 
   private HttpResponse turnOn(Request request, Caller member) {
     JsonFields fields = await(request.fields("code"));
-    return await(
-        codes.use(request, member, fields, Purpose.TURN_ON, TwoFactorEndpoints::recoveryCodes));
+    return codes.use(request, member, fields, Purpose.TURN_ON, TwoFactorEndpoints::recoveryCodes);
   }
 
   private HttpResponse renew(Request request, Caller member) {
     JsonFields fields = await(request.fields("password", "code"));
     confirm(request, fields, member);
-    return await(
-        codes.use(
-            request,
-            member,
-            fields,
-            Purpose.NEW_RECOVERY_CODES,
-            TwoFactorEndpoints::recoveryCodes));
+    return codes.use(
+        request, member, fields, Purpose.NEW_RECOVERY_CODES, TwoFactorEndpoints::recoveryCodes);
   }
 
   private static HttpResponse recoveryCodes(Accepted accepted, SecondFactor factor) {
@@ -181,12 +162,11 @@ public final class TwoFactorEndpoints extends Endpoint {
   private HttpResponse turnOff(Request request, Caller member) {
     JsonFields fields = await(request.fields("password", "code"));
     confirm(request, fields, member);
-    return await(
-        codes.use(request, member, fields, Purpose.TURN_OFF, (done, off) -> Responses.ok(done)));
+    return codes.use(request, member, fields, Purpose.TURN_OFF, (done, off) -> Responses.ok(done));
   }
 
   private HttpResponse remove(Request request, Authority by, String name) {
     var command = new RemoveSecondFactor(by.origin(), await(lookups.account(name)).id());
-    return await(proposals.submit(request, command, name, Responses::ok));
+    return proposals.submit(request, command, name, Responses::ok);
   }
 }

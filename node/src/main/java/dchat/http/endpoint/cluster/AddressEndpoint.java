@@ -6,12 +6,12 @@ import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
 import dchat.http.message.ProblemType;
 import dchat.net.Subnet;
 import dchat.raft.AnnouncedAddresses;
 import dchat.raft.cluster.Member;
 import java.net.InetAddress;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -29,24 +29,20 @@ public final class AddressEndpoint extends Endpoint {
   public Route routes() {
     return api.resource(
         "/v1/cluster/members/{id}/address",
-        id -> put(() -> api.administrator(request -> announce(request, id))));
+        id -> put(() -> asAdministrator(request -> announce(request, id))));
   }
 
-  private CompletionStage<HttpResponse> announce(Request request, String id) {
+  private HttpResponse announce(Request request, String id) {
     request.parameters();
-    return request
-        .fields("ip")
-        .thenApply(
-            fields -> {
-              InetAddress address =
-                  Subnet.address(fields.required("ip"))
-                      .orElseThrow(
-                          () ->
-                              ProblemType.INVALID_ADDRESS.exception(
-                                  "ip", "ip must be an address such as 10.0.0.1."));
-              AnnouncedAddresses.ofThisProcess().announce(hostOf(id), address);
-              return Json.response(Json.object().put("status", "ok"));
-            });
+    JsonFields fields = await(request.fields("ip"));
+    InetAddress address =
+        Subnet.address(fields.required("ip"))
+            .orElseThrow(
+                () ->
+                    ProblemType.INVALID_ADDRESS.exception(
+                        "ip", "ip must be an address such as 10.0.0.1."));
+    AnnouncedAddresses.ofThisProcess().announce(hostOf(id), address);
+    return Json.response(Json.object().put("status", "ok"));
   }
 
   /** Returns the member's name in DNS. No other name can be redirected. */

@@ -1,5 +1,6 @@
 package dchat.http.endpoint.cluster;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
 
 import dchat.http.api.Consistency;
@@ -10,11 +11,8 @@ import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.http.message.QueryParameters;
 import dchat.verification.Verdict;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -37,38 +35,28 @@ public final class BackupEndpoint extends Endpoint {
 
   @Override
   public Route routes() {
-    return api.resource("/v1/cluster/backup", () -> get(() -> api.administrator(this::backup)));
+    return api.resource("/v1/cluster/backup", () -> get(() -> asAdministrator(this::backup)));
   }
 
-  private CompletionStage<HttpResponse> backup(Request request) {
+  private HttpResponse backup(Request request) {
     QueryParameters parameters = request.parameters(Consistency.PARAMETER);
     boolean local = !Consistency.isLinearizable(parameters);
-    return consistency
-        .await(request, parameters)
-        .thenCompose(
-            fresh -> respond(request, services.verify().get().toCompletableFuture(), local));
-  }
-
-  /** Clients and proxies don't wait for minutes, so a large chat is answered before its verdict. */
-  private CompletionStage<HttpResponse> respond(
-      Request request, CompletableFuture<Verdict> verdict, boolean local) {
-    CompletableFuture<Optional<Problem>> refusal =
-        verdict.thenApply(found -> refusal(found, local));
-    Duration wait = settings.proposeTimeout().plus(settings.readTimeout());
-    return verdict
-        .thenApply(Optional::of)
-        .completeOnTimeout(Optional.empty(), wait.toMillis(), TimeUnit.MILLISECONDS)
-        .thenApply(
-            known -> {
-              Optional<Problem> problem = known.flatMap(found -> refusal(found, local));
-              if (problem.isPresent()) {
-                return problem.get().response();
-              }
-              proposals.note(request, "backup", consensus.status().self().value());
-              String verified =
-                  known.map(found -> Boolean.toString(found == Verdict.VERIFIED)).orElse("pending");
-              return stream.response(refusal).addHeader(RawHeader.create(VERIFIED, verified));
-            });
+    await(consistency.await(request, parameters));
+    CompletableFuture<Verdict> verdict = services.verify().get().toCompletableFuture();
+    // Clients and proxies don't wait for minutes, so a large chat is answered before its verdict.
+    long wait = settings.proposeTimeout().plus(settings.readTimeout()).toMillis();
+    Optional<Verdict> known =
+        Optional.ofNullable(await(verdict.copy().completeOnTimeout(null, wait, MILLISECONDS)));
+    Optional<Problem> problem = known.flatMap(found -> refusal(found, local));
+    if (problem.isPresent()) {
+      return problem.get().response();
+    }
+    proposals.note(request, "backup", consensus.status().self().value());
+    String verified =
+        known.map(found -> Boolean.toString(found == Verdict.VERIFIED)).orElse("pending");
+    return stream
+        .response(onVirtualThread(() -> refusal(await(verdict), local)).toCompletableFuture())
+        .addHeader(RawHeader.create(VERIFIED, verified));
   }
 
   /** While the nodes differ, an administrator needs a local backup of each before repairing any. */

@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -48,7 +47,7 @@ public final class ClusterEndpoints extends Endpoint {
 
   public ClusterEndpoints(Context context) {
     super(context);
-    services.peers().serve(REPORT, question -> report());
+    services.peers().serve(REPORT, question -> onVirtualThread(this::report));
     others =
         new MemberReports(
             member -> services.peers().call(member, REPORT, Json.object(), REPORT_TIMEOUT),
@@ -58,70 +57,58 @@ public final class ClusterEndpoints extends Endpoint {
   @Override
   public Route routes() {
     return concat(
-        api.resource("/leader", () -> get(() -> api.readerOrAdministrator(this::leader))),
-        api.resource("/instances", () -> get(() -> api.readerOrAdministrator(this::instances))),
-        api.resource("/v1/cluster", () -> get(() -> api.readerOrAdministrator(this::cluster))),
-        api.resource(
-            "/v1/cluster/verification", () -> post(() -> api.administrator(this::verify))));
+        api.resource("/leader", () -> get(() -> asReaderOrAdministrator(this::leader))),
+        api.resource("/instances", () -> get(() -> asReaderOrAdministrator(this::instances))),
+        api.resource("/v1/cluster", () -> get(() -> asReaderOrAdministrator(this::cluster))),
+        api.resource("/v1/cluster/verification", () -> post(() -> asAdministrator(this::verify))));
   }
 
   /** Answers at once, because hashing may take minutes. {@code /v1/cluster} shows the result. */
-  private CompletionStage<HttpResponse> verify(Request request) {
+  private HttpResponse verify(Request request) {
     request.parameters();
-    return request
-        .optionalFields()
-        .thenCompose(
-            none ->
-                proposals.submit(
-                    request,
-                    new VerificationCommand.Verify(true, true),
-                    "the verification",
-                    accepted ->
-                        Json.response(
-                            Json.object().put("status", "ok").put("index", accepted.index()))));
+    await(request.optionalFields());
+    return proposals.submit(
+        request,
+        new VerificationCommand.Verify(true, true),
+        "the verification",
+        accepted ->
+            Json.response(Json.object().put("status", "ok").put("index", accepted.index())));
   }
 
-  private CompletionStage<HttpResponse> leader(Request request) {
+  private HttpResponse leader(Request request) {
     request.parameters();
-    return answer(Json.object().put("leader", leaderId(consensus.status())));
+    return Json.response(Json.object().put("leader", leaderId(consensus.status())));
   }
 
-  private CompletionStage<HttpResponse> instances(Request request) {
+  private HttpResponse instances(Request request) {
     request.parameters();
     RaftStatus status = consensus.status();
-    return answer(Json.object().putPOJO("nodes", members(status)));
+    return Json.response(Json.object().putPOJO("nodes", members(status)));
   }
 
   /**
    * Returns the members and their progress. With linearizable consistency, a majority has confirmed
    * them.
    */
-  private CompletionStage<HttpResponse> cluster(Request request) {
+  private HttpResponse cluster(Request request) {
     QueryParameters parameters = request.parameters(Consistency.PARAMETER, "others");
     boolean withOthers = parameters.flag("others", false);
-    return consistency
-        .await(request, parameters)
-        .thenCompose(fresh -> withOthers ? reportWithOthers() : report())
-        .thenApply(Json::response);
+    await(consistency.await(request, parameters));
+    return Json.response(withOthers ? reportWithOthers() : report());
   }
 
-  private CompletionStage<ObjectNode> report() {
-    return consensus
-        .cluster()
-        .view(VIEW_TIMEOUT)
-        .thenApply(view -> view.map(this::describe).orElseGet(this::describeSilence));
+  private ObjectNode report() {
+    return await(consensus.cluster().view(VIEW_TIMEOUT))
+        .map(this::describe)
+        .orElseGet(this::describeSilence);
   }
 
   /** For clients that can't reach the other members. */
-  private CompletionStage<ObjectNode> reportWithOthers() {
-    return others
-        .of(consensus.status())
-        .thenCombine(
-            report(),
-            (reports, own) -> {
-              own.putArray("others").addAll(reports);
-              return own;
-            });
+  private ObjectNode reportWithOthers() {
+    var reports = others.of(consensus.status());
+    ObjectNode own = report();
+    own.putArray("others").addAll(await(reports));
+    return own;
   }
 
   /**

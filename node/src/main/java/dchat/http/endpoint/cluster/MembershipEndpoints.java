@@ -11,6 +11,7 @@ import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import dchat.raft.RaftActor;
@@ -25,7 +26,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -42,7 +42,7 @@ public final class MembershipEndpoints extends Endpoint {
 
   public MembershipEndpoints(Context context) {
     super(context);
-    services.peers().serve(CHANGE, this::changeForPeer);
+    services.peers().serve(CHANGE, question -> onVirtualThread(() -> changeForPeer(question)));
     services.peers().serve(PING, question -> CompletableFuture.completedFuture(Json.object()));
   }
 
@@ -58,75 +58,59 @@ public final class MembershipEndpoints extends Endpoint {
                     delete(() -> change(request -> remove(request, memberId("id", id)))))));
   }
 
-  private Route change(Function<Request, CompletionStage<ClusterChange>> read) {
-    return api.administrator(
+  private Route change(Function<Request, ClusterChange> read) {
+    return asAdministrator(
         request -> {
           request.parameters();
-          return read.apply(request).thenCompose(change -> make(request, change));
+          return make(request, read.apply(request));
         });
   }
 
-  private CompletionStage<ClusterChange> add(Request request, NodeId id) {
-    return request
-        .fields("raft", "http", "observer", "withoutData")
-        .thenApply(
-            fields ->
-                new ClusterChange.Add(
-                    id,
-                    raftAddress(fields.required("raft")),
-                    fields.optional("http").map(MembershipEndpoints::url),
-                    fields.flag("observer"),
-                    fields.flag("withoutData")));
+  private ClusterChange add(Request request, NodeId id) {
+    JsonFields fields = await(request.fields("raft", "http", "observer", "withoutData"));
+    return new ClusterChange.Add(
+        id,
+        raftAddress(fields.required("raft")),
+        fields.optional("http").map(MembershipEndpoints::url),
+        fields.flag("observer"),
+        fields.flag("withoutData"));
   }
 
-  private CompletionStage<ClusterChange> remove(Request request, NodeId id) {
-    return request.optionalFields().thenApply(none -> new ClusterChange.Remove(id));
+  private ClusterChange remove(Request request, NodeId id) {
+    await(request.optionalFields());
+    return new ClusterChange.Remove(id);
   }
 
-  private CompletionStage<ClusterChange> transferLeadership(Request request) {
-    return request
-        .optionalFields("to")
-        .thenApply(fields -> fields.optional("to"))
-        .thenApply(to -> new ClusterChange.Transfer(to.map(id -> memberId("to", id))));
+  private ClusterChange transferLeadership(Request request) {
+    Optional<String> to = await(request.optionalFields("to")).optional("to");
+    return new ClusterChange.Transfer(to.map(id -> memberId("to", id)));
   }
 
-  private CompletionStage<HttpResponse> make(Request request, ClusterChange change) {
-    return change
-        .applyTo(consensus.cluster())
-        .thenCompose(
-            reply ->
-                switch (reply) {
-                  case RaftActor.Done done ->
-                      changed(done, request.addressName()).thenApply(Json::response);
-                  case RaftActor.NotLeader(Optional<Member> leader) ->
-                      leader.isPresent() && proposals.forwardsChange(request)
-                          ? forward(request, change, leader.get())
-                          : CompletableFuture.completedFuture(
-                              proposals.redirectToNode(request, leader));
-                  case RaftActor.Refused(RaftActor.Refusal why, String reason) ->
-                      CompletableFuture.completedFuture(problem(why, reason).response());
-                });
+  private HttpResponse make(Request request, ClusterChange change) {
+    RaftActor.AdminReply reply = await(change.applyTo(consensus.cluster()));
+    return switch (reply) {
+      case RaftActor.Done done -> Json.response(changed(done, request.addressName()));
+      case RaftActor.NotLeader(Optional<Member> leader) ->
+          leader.isPresent() && proposals.forwardsChange(request)
+              ? forward(request, change, leader.get())
+              : proposals.redirectToNode(request, leader);
+      case RaftActor.Refused(RaftActor.Refusal why, String reason) ->
+          problem(why, reason).response();
+    };
   }
 
   /**
    * Redirects if the leader doesn't answer calls, as those before 0.4.0 don't. Without the ping,
    * its silence would leave open whether the change was made.
    */
-  private CompletionStage<HttpResponse> forward(
-      Request request, ClusterChange change, Member leader) {
+  private HttpResponse forward(Request request, ClusterChange change, Member leader) {
     PeerCalls peers = services.peers();
     ObjectNode question = change.json().put("client", request.addressName());
-    return peers
-        .call(leader, PING, Json.object(), PING_TIMEOUT)
-        .thenCompose(
-            pong ->
-                pong.isEmpty()
-                    ? CompletableFuture.completedFuture(
-                        proposals.redirectToNode(request, Optional.of(leader)))
-                    : peers
-                        .call(
-                            leader, CHANGE, question, settings.proposeTimeout().plus(PING_TIMEOUT))
-                        .thenApply(answer -> forwarded(request, answer)));
+    if (await(peers.call(leader, PING, Json.object(), PING_TIMEOUT)).isEmpty()) {
+      return proposals.redirectToNode(request, Optional.of(leader));
+    }
+    Duration timeout = settings.proposeTimeout().plus(PING_TIMEOUT);
+    return forwarded(request, await(peers.call(leader, CHANGE, question, timeout)));
   }
 
   private HttpResponse forwarded(Request request, Optional<JsonNode> reply) {
@@ -144,35 +128,26 @@ public final class MembershipEndpoints extends Endpoint {
   }
 
   /** Makes a change that another member has forwarded. It has checked the admin token. */
-  private CompletionStage<ObjectNode> changeForPeer(JsonNode question) {
+  private ObjectNode changeForPeer(JsonNode question) {
     ObjectNode answer = Json.object();
-    return ClusterChange.of(question)
-        .applyTo(consensus.cluster())
-        .thenCompose(
-            reply ->
-                switch (reply) {
-                  case RaftActor.Done done ->
-                      changed(done, question.path("client").asText())
-                          .thenApply(body -> answer.<ObjectNode>set("done", body));
-                  case RaftActor.NotLeader notLeader -> CompletableFuture.completedFuture(answer);
-                  case RaftActor.Refused(RaftActor.Refusal why, String reason) ->
-                      CompletableFuture.completedFuture(
-                          answer.put("refusal", why.name()).put("reason", reason));
-                });
+    RaftActor.AdminReply reply = await(ClusterChange.of(question).applyTo(consensus.cluster()));
+    return switch (reply) {
+      case RaftActor.Done done ->
+          answer.set("done", changed(done, question.path("client").asText()));
+      case RaftActor.NotLeader notLeader -> answer;
+      case RaftActor.Refused(RaftActor.Refusal why, String reason) ->
+          answer.put("refusal", why.name()).put("reason", reason);
+    };
   }
 
   /** Asks consensus for the members, because the status may not show the change yet. */
-  private CompletionStage<ObjectNode> changed(RaftActor.Done done, String client) {
+  private ObjectNode changed(RaftActor.Done done, String client) {
     proposals.note(client, "members", done.what());
-    return consensus
-        .cluster()
-        .view(ClusterEndpoints.VIEW_TIMEOUT)
-        .thenApply(
-            view ->
-                describe(
-                    done.what(),
-                    done.leader(),
-                    view.map(RaftActor.ClusterView::status).orElseGet(consensus::status)));
+    var view = await(consensus.cluster().view(ClusterEndpoints.VIEW_TIMEOUT));
+    return describe(
+        done.what(),
+        done.leader(),
+        view.map(RaftActor.ClusterView::status).orElseGet(consensus::status));
   }
 
   private static ObjectNode describe(String what, Optional<NodeId> leader, RaftStatus status) {

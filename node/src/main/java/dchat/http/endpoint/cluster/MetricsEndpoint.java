@@ -9,7 +9,7 @@ import dchat.http.endpoint.Endpoint;
 import dchat.raft.RaftActor.ClusterView;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
+import java.util.Optional;
 import java.util.function.IntSupplier;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -42,16 +42,13 @@ public final class MetricsEndpoint extends Endpoint {
 
   @Override
   public Route routes() {
-    return api.resource("/metrics", () -> get(() -> api.anyone(this::metrics)));
+    return api.resource("/metrics", () -> get(() -> asAnyone(this::metrics)));
   }
 
-  private CompletionStage<HttpResponse> metrics(Request request) {
+  private HttpResponse metrics(Request request) {
     request.parameters();
-    return consensus
-        .cluster()
-        .view(ClusterEndpoints.VIEW_TIMEOUT)
-        .thenApply(
-            view -> page(view.orElseGet(() -> new ClusterView(consensus.status(), List.of()))));
+    Optional<ClusterView> view = await(consensus.cluster().view(ClusterEndpoints.VIEW_TIMEOUT));
+    return page(view.orElseGet(() -> new ClusterView(consensus.status(), List.of())));
   }
 
   private HttpResponse page(ClusterView view) {

@@ -22,11 +22,8 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.Valid;
 import dchat.service.CommandCheck;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
-import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Directives;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -47,18 +44,17 @@ public final class RecoveryEndpoint extends Endpoint {
     return concat(
         api.resource(
             "/v1/cluster/messages/{id}",
-            id -> put(() -> api.administrator(request -> recover(request, id)))),
+            id -> put(() -> asAdministrator(request -> recover(request, id)))),
         api.resource(
             "/v1/cluster/message-lookup",
-            () -> Directives.post(() -> api.administrator(this::lookUp))));
+            () -> Directives.post(() -> asAdministrator(this::lookUp))));
   }
 
   /** Tells which of many messages the chat has. The size of a request limits their number. */
-  private CompletionStage<HttpResponse> lookUp(Request request) {
+  private HttpResponse lookUp(Request request) {
     request.parameters();
-    return request
-        .fields("messages")
-        .thenCompose(fields -> answerFromDatabase(() -> known(fields)));
+    JsonFields fields = await(request.fields("messages"));
+    return answerFromDatabase(() -> known(fields));
   }
 
   private ObjectNode known(JsonFields fields) {
@@ -78,50 +74,44 @@ public final class RecoveryEndpoint extends Endpoint {
     return answer;
   }
 
-  private CompletionStage<HttpResponse> recover(Request request, String id) {
+  private HttpResponse recover(Request request, String id) {
     Valid.id("id", id);
-    return request
-        .fields(
-            "user",
-            "member",
-            "room",
-            "private",
-            "to",
-            "text",
-            "at",
-            "replyTo",
-            "readers",
-            "thread",
-            "alsoInRoom",
-            "preview")
-        .thenCompose(
-            fields -> {
-              boolean isPreview = fields.flag("preview");
-              // The chat may have a message that is longer than new ones may be.
-              int maxLength = isPreview ? Integer.MAX_VALUE : settings.maxTextLength();
-              var message =
-                  new MessageCommand.Recover(
-                      Origin.administrator(request.addressName()),
-                      id,
-                      fields.name("user"),
-                      fields.flag("member"),
-                      fields.optionalName("room"),
-                      fields.flag("private"),
-                      fields
-                          .optional("to")
-                          .map(
-                              to ->
-                                  String.join(
-                                      ",", Valid.participants("to", to, fields.name("user")))),
-                      fields.text("text", maxLength),
-                      fields.number("at"),
-                      fields.id("replyTo"),
-                      fields.ids("readers", MAX_READERS));
-              requireConversation(message);
-              Optional<ThreadRef> thread =
-                  Valid.thread(fields.id("thread"), fields.flag("alsoInRoom"));
-              return isPreview ? preview(message) : postWithRoom(request, message, thread);
-            });
+    JsonFields fields =
+        await(
+            request.fields(
+                "user",
+                "member",
+                "room",
+                "private",
+                "to",
+                "text",
+                "at",
+                "replyTo",
+                "readers",
+                "thread",
+                "alsoInRoom",
+                "preview"));
+    boolean isPreview = fields.flag("preview");
+    // The chat may have a message that is longer than new ones may be.
+    int maxLength = isPreview ? Integer.MAX_VALUE : settings.maxTextLength();
+    var message =
+        new MessageCommand.Recover(
+            Origin.administrator(request.addressName()),
+            id,
+            fields.name("user"),
+            fields.flag("member"),
+            fields.optionalName("room"),
+            fields.flag("private"),
+            fields
+                .optional("to")
+                .map(to -> String.join(",", Valid.participants("to", to, fields.name("user")))),
+            fields.text("text", maxLength),
+            fields.number("at"),
+            fields.id("replyTo"),
+            fields.ids("readers", MAX_READERS));
+    requireConversation(message);
+    Optional<ThreadRef> thread = Valid.thread(fields.id("thread"), fields.flag("alsoInRoom"));
+    return isPreview ? preview(message) : postWithRoom(request, message, thread);
   }
 
   private static void requireConversation(MessageCommand.Recover message) {
@@ -131,7 +121,7 @@ public final class RecoveryEndpoint extends Endpoint {
   }
 
   /** Tells whether the chat has the message, without posting it. */
-  private CompletionStage<HttpResponse> preview(MessageCommand.Recover message) {
+  private HttpResponse preview(MessageCommand.Recover message) {
     Optional<String> from = message.recipient().map(to -> message.user());
     return answerFromDatabase(() -> Json.object().put("known", isKnown(message.id(), from)));
   }
@@ -151,26 +141,20 @@ public final class RecoveryEndpoint extends Endpoint {
   }
 
   /** A missing room needs a command of its own, because a log entry has at most one event. */
-  private CompletionStage<HttpResponse> postWithRoom(
+  private HttpResponse postWithRoom(
       Request request, MessageCommand.Recover message, Optional<ThreadRef> thread) {
     Optional<String> missing = message.room().filter(room -> services.room(room).isEmpty());
     if (missing.isEmpty() || message.hidden()) {
       return post(request, message, thread);
     }
-    return proposals
-        .submit(
-            request,
-            new RoomCommand.RecoverRoom(message.origin(), missing.get()),
-            accepted -> Json.response(Json.object()),
-            reason -> rejected(reason, message))
-        .thenCompose(
-            created ->
-                created.status().equals(StatusCodes.OK)
-                    ? post(request, message, thread)
-                    : CompletableFuture.completedFuture(created));
+    return proposals.submit(
+        request,
+        new RoomCommand.RecoverRoom(message.origin(), missing.get()),
+        created -> post(request, message, thread),
+        reason -> rejected(reason, message));
   }
 
-  private CompletionStage<HttpResponse> post(
+  private HttpResponse post(
       Request request, MessageCommand.Recover message, Optional<ThreadRef> thread) {
     return proposals.submit(
         request,

@@ -17,7 +17,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -39,10 +38,10 @@ public final class SettingsEndpoint extends Endpoint {
 
   @Override
   public Route routes() {
-    return api.resource("/v1/cluster/settings", () -> get(() -> api.administrator(this::read)));
+    return api.resource("/v1/cluster/settings", () -> get(() -> asAdministrator(this::read)));
   }
 
-  private CompletionStage<HttpResponse> read(Request request) {
+  private HttpResponse read(Request request) {
     request.parameters();
     return answerFromDatabase(() -> describe(hasJoinCode(request)));
   }

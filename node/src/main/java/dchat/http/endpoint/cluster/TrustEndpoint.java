@@ -2,6 +2,7 @@ package dchat.http.endpoint.cluster;
 
 import static org.apache.pekko.http.javadsl.server.Directives.post;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.http.api.Context;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -35,35 +35,25 @@ public final class TrustEndpoint extends Endpoint {
 
   public TrustEndpoint(Context context) {
     super(context);
-    services
-        .peers()
-        .serve(
-            TRUST,
-            question ->
-                services
-                    .trust()
-                    .apply(new NodeId(question.path("node").asText()))
-                    .thenApply(decision -> Json.object().put("decision", decision.name())));
+    services.peers().serve(TRUST, question -> onVirtualThread(() -> decideForPeer(question)));
   }
 
   @Override
   public Route routes() {
-    return api.resource("/v1/cluster/trust", () -> post(() -> api.administrator(this::trust)));
+    return api.resource("/v1/cluster/trust", () -> post(() -> asAdministrator(this::trust)));
   }
 
-  private CompletionStage<HttpResponse> trust(Request request) {
+  private HttpResponse trust(Request request) {
     request.parameters();
-    return request
-        .fields("node")
-        .thenApply(fields -> MembershipEndpoints.memberId("node", fields.required("node")))
-        .thenCompose(id -> trust(request, id));
+    String id = await(request.fields("node")).required("node");
+    return trust(request, MembershipEndpoints.memberId("node", id));
   }
 
   /**
    * The trusted node is asked first, because it may refuse. It is asked again at the end, because
    * the others may have contradicted it once more in between.
    */
-  private CompletionStage<HttpResponse> trust(Request request, NodeId id) {
+  private HttpResponse trust(Request request, NodeId id) {
     Membership members = consensus.status().membership();
     Member trusted =
         members
@@ -71,47 +61,44 @@ public final class TrustEndpoint extends Endpoint {
             .filter(Member::isVoter)
             .orElseThrow(() -> ProblemType.NOT_A_VOTER.exception("node", id + " isn't a voter."));
     SortedMap<NodeId, CompletableFuture<Optional<Decision>>> others = new TreeMap<>();
-    return tellTrusted(trusted)
-        .thenCompose(
-            accepted -> {
-              members.othersThan(id).forEach(member -> others.put(member.id(), tell(member, id)));
-              return CompletableFuture.allOf(others.values().toArray(CompletableFuture[]::new));
-            })
-        .thenCompose(told -> tellTrusted(trusted))
-        .thenApply(
-            accepted -> {
-              proposals.note(request, "members", "trusted the tables of " + id);
-              return Json.response(describe(id, others));
-            });
-  }
-
-  private CompletionStage<Void> tellTrusted(Member trusted) {
-    NodeId id = trusted.id();
-    return tell(trusted, id)
-        .thenAccept(
-            decision -> {
-              if (decision.isEmpty()) {
-                throw ProblemType.WRONG_TABLES.exception(
-                    "node", id + " doesn't answer. Start or upgrade it, and try again.");
-              }
-              if (decision.get() == Decision.REFUSES) {
-                throw ProblemType.WRONG_TABLES.exception(
-                    "node",
-                    id
-                        + " is still catching up, or its tables are damaged or outvoted. Look at"
-                        + " 'dchat cluster status', and try again.");
-              }
-            });
-  }
-
-  private CompletableFuture<Optional<Decision>> tell(Member member, NodeId trusted) {
-    if (member.id().equals(consensus.status().self())) {
-      return services.trust().apply(trusted).thenApply(Optional::of).toCompletableFuture();
+    tellTrusted(trusted);
+    for (Member member : members.othersThan(id)) {
+      others.put(member.id(), onVirtualThread(() -> tell(member, id)).toCompletableFuture());
     }
-    return services
-        .peers()
-        .call(member, TRUST, Json.object().put("node", trusted.value()), TIMEOUT)
-        .thenApply(answer -> answer.map(json -> Decision.valueOf(json.path("decision").asText())));
+    others.values().forEach(Endpoint::await);
+    tellTrusted(trusted);
+    proposals.note(request, "members", "trusted the tables of " + id);
+    return Json.response(describe(id, others));
+  }
+
+  private void tellTrusted(Member trusted) {
+    NodeId id = trusted.id();
+    Optional<Decision> decision = tell(trusted, id);
+    if (decision.isEmpty()) {
+      throw ProblemType.WRONG_TABLES.exception(
+          "node", id + " doesn't answer. Start or upgrade it, and try again.");
+    }
+    if (decision.get() == Decision.REFUSES) {
+      throw ProblemType.WRONG_TABLES.exception(
+          "node",
+          id
+              + " is still catching up, or its tables are damaged or outvoted. Look at"
+              + " 'dchat cluster status', and try again.");
+    }
+  }
+
+  private Optional<Decision> tell(Member member, NodeId trusted) {
+    if (member.id().equals(consensus.status().self())) {
+      return Optional.of(await(services.trust().apply(trusted)));
+    }
+    ObjectNode question = Json.object().put("node", trusted.value());
+    return await(services.peers().call(member, TRUST, question, TIMEOUT))
+        .map(json -> Decision.valueOf(json.path("decision").asText()));
+  }
+
+  private ObjectNode decideForPeer(JsonNode question) {
+    var trusted = new NodeId(question.path("node").asText());
+    return Json.object().put("decision", await(services.trust().apply(trusted)).name());
   }
 
   private static ObjectNode describe(

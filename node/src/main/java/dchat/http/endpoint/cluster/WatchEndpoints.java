@@ -19,7 +19,6 @@ import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
 import dchat.http.message.Responses;
 import java.util.Locale;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -38,14 +37,13 @@ public final class WatchEndpoints extends Endpoint {
     return concat(
         api.resource("/v1/cluster/health", () -> get(() -> asAuthority(this::health))),
         api.resource(
-            "/v1/cluster/backup/stored", () -> post(() -> api.administrator(this::recordBackup))));
+            "/v1/cluster/backup/stored", () -> post(() -> asAdministrator(this::recordBackup))));
   }
 
-  private CompletionStage<HttpResponse> recordBackup(Request request) {
+  private HttpResponse recordBackup(Request request) {
     request.parameters();
-    return request
-        .optionalFields()
-        .thenCompose(none -> proposals.submit(request, new RecordBackup(), "", Responses::ok));
+    await(request.optionalFields());
+    return proposals.submit(request, new RecordBackup(), "", Responses::ok);
   }
 
   /** Needs no leader, because owners want it most when there is none. */

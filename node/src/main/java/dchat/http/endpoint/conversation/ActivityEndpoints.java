@@ -60,7 +60,7 @@ public final class ActivityEndpoints extends Endpoint {
 
   private HttpResponse markRead(Request request, Caller member, String index) {
     var command = new AttentionCommand.ReadActivity(member.session(), index(index));
-    return await(proposals.submit(request, command, index, Responses::ok));
+    return proposals.submit(request, command, index, Responses::ok);
   }
 
   private HttpResponse saved(Request request, Caller member) {

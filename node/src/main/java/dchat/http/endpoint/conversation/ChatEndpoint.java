@@ -96,7 +96,7 @@ public final class ChatEndpoint {
         .checked(proposed(caller, parsed))
         .thenCompose(
             checked ->
-                proposals.submit(
+                proposals.submitAsync(
                     request,
                     checked,
                     accepted -> Responses.of(StatusCodes.OK, body(command, accepted), accepted),

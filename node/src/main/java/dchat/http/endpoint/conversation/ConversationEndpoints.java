@@ -193,7 +193,7 @@ public final class ConversationEndpoints extends ConversationResource {
     var move =
         new MoveMarker(
             member.session(), conversation.get(), index, id.orElse(MoveMarker.ANYWHERE), seen);
-    return await(proposals.submit(request, await(expected.checked(move)), name, Responses::ok));
+    return proposals.submit(request, await(expected.checked(move)), name, Responses::ok);
   }
 
   /** An id is a log index, so this node may still take the name for an earlier account. */
@@ -245,12 +245,11 @@ public final class ConversationEndpoints extends ConversationResource {
     LogCommand placed =
         CommandCheck.expecting(
             CommandCheck.inThread(command, message.thread()), message.conversationId());
-    return await(
-        proposals.submit(
-            call.request(),
-            await(expected.checked(placed)),
-            Responses::createdOrReplayed,
-            reason -> refusal(reason, where).response()));
+    return proposals.submit(
+        call.request(),
+        await(expected.checked(placed)),
+        Responses::createdOrReplayed,
+        reason -> refusal(reason, where).response());
   }
 
   private static Problem refusal(Reason reason, Conversation where) {
@@ -294,7 +293,6 @@ public final class ConversationEndpoints extends ConversationResource {
 
   private HttpResponse submit(MessageCall call, Function<Conversation, LogCommand> command) {
     Conversation where = call.conversation().get();
-    return await(
-        proposals.submit(call.request(), command.apply(where), where.name(), Responses::ok));
+    return proposals.submit(call.request(), command.apply(where), where.name(), Responses::ok);
   }
 }

@@ -44,10 +44,10 @@ public final class MessagesEndpoint extends Endpoint {
 
   @Override
   public Route routes() {
-    return api.resource("/messages", () -> get(() -> api.reader(this::messages)));
+    return api.resource("/messages", () -> get(() -> asReader(this::messages)));
   }
 
-  private CompletionStage<HttpResponse> messages(Request request, Optional<Caller> reader) {
+  private HttpResponse messages(Request request, Optional<Caller> reader) {
     QueryParameters parameters =
         request.parameters("after", "limit", "room", Consistency.PARAMETER);
     long after = parameters.number("after").orElse(0L);
@@ -58,15 +58,10 @@ public final class MessagesEndpoint extends Endpoint {
           "room", "room must be 1 to 32 characters of A-Z a-z 0-9 _ . -.");
     }
     OptionalLong account = Caller.idOf(reader);
-    return consistency
-        .await(request, parameters)
-        .thenCompose(
-            fresh ->
-                lookups.inMemory(
-                    () -> range(after, room, account),
-                    lookups.unknownRoom(room.orElse(""), account)))
-        .thenApplyAsync(
-            range -> HttpResponse.create().withEntity(entity(new Rest(range, limit))), blocking);
+    await(consistency.await(request, parameters));
+    var unknown = lookups.unknownRoom(room.orElse(""), account);
+    Range range = await(lookups.inMemory(() -> range(after, room, account), unknown));
+    return HttpResponse.create().withEntity(query(() -> entity(new Rest(range, limit))));
   }
 
   /** Sends a single page as a whole. Reads a longer result while sending it. */

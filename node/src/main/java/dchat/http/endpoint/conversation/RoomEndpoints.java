@@ -159,15 +159,14 @@ public final class RoomEndpoints extends Endpoint {
             ? new RoomCommand.AddPrivateRoom(
                 Origin.member(member.session(), request.addressName()), room)
             : new AsMember(member.session(), new ChatCommand.RoomAdd(id, member.name(), room));
-    return await(
-        proposals.submit(
-            request,
-            command,
-            accepted -> Responses.index(StatusCodes.CREATED, accepted),
-            reason ->
-                reason == Reason.ROOM_EXISTS
-                    ? existing(member, room, hidden)
-                    : Rejections.of(reason, room).response()));
+    return proposals.submit(
+        request,
+        command,
+        accepted -> Responses.index(StatusCodes.CREATED, accepted),
+        reason ->
+            reason == Reason.ROOM_EXISTS
+                ? existing(member, room, hidden)
+                : Rejections.of(reason, room).response());
   }
 
   /** Succeeds if the existing room is what the user wanted to create. */
@@ -190,8 +189,7 @@ public final class RoomEndpoints extends Endpoint {
   private HttpResponse remove(Request request, Caller member, String name) {
     String room = Valid.name("room", name);
     var deletion = new ChatCommand.RoomDelete(request.idempotencyKey(), member.name(), room);
-    return await(
-        proposals.submit(request, new AsMember(member.session(), deletion), room, Responses::ok));
+    return proposals.submit(request, new AsMember(member.session(), deletion), room, Responses::ok);
   }
 
   private HttpResponse setTopic(Request request, Caller member, String name) {
@@ -199,12 +197,8 @@ public final class RoomEndpoints extends Endpoint {
     String id = request.idempotencyKey();
     String topic =
         Valid.text("topic", await(request.fields("topic")).required("topic"), MAX_TOPIC_LENGTH);
-    return await(
-        proposals.submit(
-            request,
-            new RoomCommand.SetTopic(id, member.session(), room, topic),
-            room,
-            Responses::ok));
+    return proposals.submit(
+        request, new RoomCommand.SetTopic(id, member.session(), room, topic), room, Responses::ok);
   }
 
   private HttpResponse restrictPins(Request request, Caller member, String name) {
@@ -213,7 +207,7 @@ public final class RoomEndpoints extends Endpoint {
     var command =
         new MessageCommand.RestrictPins(
             member.session(), new Conversation.InRoom(room), restricted);
-    return await(proposals.submit(request, command, room, Responses::ok));
+    return proposals.submit(request, command, room, Responses::ok);
   }
 
   private HttpResponse pinning(Request request, Optional<Caller> reader, String name) {

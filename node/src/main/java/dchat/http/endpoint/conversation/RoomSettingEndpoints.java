@@ -128,9 +128,8 @@ public final class RoomSettingEndpoints extends Endpoint {
             fields.optional("owner").map(owner -> await(lookups.account(owner)).id()),
             fields.optionalName("name"),
             fields.optionalFlag("archived"));
-    return await(
-        proposals.submit(
-            request, command, Responses::ok, reason -> rejection(reason, command).response()));
+    return proposals.submit(
+        request, command, Responses::ok, reason -> rejection(reason, command).response());
   }
 
   /** A list without {@code posting} restricts the room, because nobody sends one to no effect. */
@@ -149,15 +148,13 @@ public final class RoomSettingEndpoints extends Endpoint {
         fields.has("posters")
             ? Optional.of(posters(fields.names("posters", Posters.MAX)))
             : Optional.empty();
-    return await(
-        proposals.submit(
-            request,
-            new RoomCommand.SetPosting(by.origin(), room, restricted, posters),
-            Responses::ok,
-            reason ->
-                Rejections.of(
-                        reason, reason == Reason.UNKNOWN_ROOM ? room : "with one of these names")
-                    .response()));
+    return proposals.submit(
+        request,
+        new RoomCommand.SetPosting(by.origin(), room, restricted, posters),
+        Responses::ok,
+        reason ->
+            Rejections.of(reason, reason == Reason.UNKNOWN_ROOM ? room : "with one of these names")
+                .response());
   }
 
   private Posters posters(List<String> names) {
@@ -196,14 +193,12 @@ public final class RoomSettingEndpoints extends Endpoint {
             ProblemType.ROOM_PROTECTED,
             "default",
             "Everybody is in general, and only its members are in a private room.");
-    return await(
-        proposals.submit(
-            request,
-            new AttentionCommand.SetDefaultRoom(by.origin(), room, fields.requiredFlag("default")),
-            Responses::ok,
-            reason ->
-                (reason == Reason.ROOM_PROTECTED ? fixed : Rejections.of(reason, room))
-                    .response()));
+    return proposals.submit(
+        request,
+        new AttentionCommand.SetDefaultRoom(by.origin(), room, fields.requiredFlag("default")),
+        Responses::ok,
+        reason ->
+            (reason == Reason.ROOM_PROTECTED ? fixed : Rejections.of(reason, room)).response());
   }
 
   private static Problem rejection(Reason reason, RoomCommand.ChangeRoom command) {
@@ -301,12 +296,11 @@ public final class RoomSettingEndpoints extends Endpoint {
             ? new RoomCommand.AddToPublicRoom(by.origin(), room, account)
             : new RoomCommand.AddToRoom(by.origin(), room, account);
     Problem banned = Problem.of(ProblemType.BANNED, name + " is banned. Lift the ban first.");
-    return await(
-        proposals.submit(
-            request,
-            command,
-            Responses::ok,
-            reason -> (reason == Reason.BANNED ? banned : Rejections.of(reason, room)).response()));
+    return proposals.submit(
+        request,
+        command,
+        Responses::ok,
+        reason -> (reason == Reason.BANNED ? banned : Rejections.of(reason, room)).response());
   }
 
   private HttpResponse remove(Request request, Authority by, String room, String name) {
@@ -319,7 +313,7 @@ public final class RoomSettingEndpoints extends Endpoint {
     }
     long account = leaves ? by.id() : await(lookups.account(name)).id();
     var command = new RoomCommand.RemoveFromRoom(by.origin(), room, account);
-    return await(proposals.submit(request, command, room, Responses::ok));
+    return proposals.submit(request, command, room, Responses::ok);
   }
 
   /** An account of an older chat may have the name {@code me}, but not in this path. */
@@ -336,16 +330,15 @@ public final class RoomSettingEndpoints extends Endpoint {
     Problem fixed =
         Problem.ofField(
             ProblemType.ROOM_PROTECTED, "room", "Everybody is in general. You can mute it.");
-    return await(
-        proposals.submit(
-            request,
-            command,
-            Responses::ok,
-            reason ->
-                (reason == Reason.ROOM_PROTECTED && room.equals(Room.GENERAL)
-                        ? fixed
-                        : Rejections.of(reason, room))
-                    .response()));
+    return proposals.submit(
+        request,
+        command,
+        Responses::ok,
+        reason ->
+            (reason == Reason.ROOM_PROTECTED && room.equals(Room.GENERAL)
+                    ? fixed
+                    : Rejections.of(reason, room))
+                .response());
   }
 
   private HttpResponse deleted(Request request, Authority by) {
@@ -371,6 +364,6 @@ public final class RoomSettingEndpoints extends Endpoint {
         fields.has("id")
             ? new RoomCommand.RestoreRoomAs(by.origin(), fields.number("id"), room)
             : new RoomCommand.RestoreRoom(by.origin(), room);
-    return await(proposals.submit(request, command, room, Responses::ok));
+    return proposals.submit(request, command, room, Responses::ok);
   }
 }

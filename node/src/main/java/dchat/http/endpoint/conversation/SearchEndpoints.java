@@ -32,8 +32,6 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -66,13 +64,13 @@ public final class SearchEndpoints extends Endpoint {
   public Route routes() {
     return concat(
         api.resource(
-            "/v1/users/active", () -> get(() -> api.reader((request, reader) -> active(request)))),
-        api.resource("/v1/search", () -> get(() -> api.reader(this::search))));
+            "/v1/users/active", () -> get(() -> asReader((request, reader) -> active(request)))),
+        api.resource("/v1/search", () -> get(() -> asReader(this::search))));
   }
 
-  private CompletionStage<HttpResponse> active(Request request) {
+  private HttpResponse active(Request request) {
     request.parameters();
-    return isCrowded ? activeCrowd.get() : CompletableFuture.completedFuture(activeUsers());
+    return isCrowded ? await(activeCrowd.get()) : activeUsers();
   }
 
   private HttpResponse activeUsers() {
@@ -96,7 +94,7 @@ public final class SearchEndpoints extends Endpoint {
     return Json.response(body);
   }
 
-  private CompletionStage<HttpResponse> search(Request request, Optional<Caller> reader) {
+  private HttpResponse search(Request request, Optional<Caller> reader) {
     QueryParameters parameters =
         request.parameters("q", "room", "timeZone", "before", "limit", Consistency.PARAMETER);
     var question =
@@ -106,9 +104,8 @@ public final class SearchEndpoints extends Endpoint {
             parameters.text("room").map(name -> Valid.name("room", name)),
             Pages.index(parameters, "before").orElse(Long.MAX_VALUE));
     int limit = parameters.number("limit", 1, MAX_RESULTS, DEFAULT_RESULTS);
-    return consistency
-        .await(request, parameters)
-        .thenApplyAsync(fresh -> found(question, limit), blocking);
+    await(consistency.await(request, parameters));
+    return query(() -> found(question, limit));
   }
 
   private SearchQuery searchQuery(QueryParameters parameters) {

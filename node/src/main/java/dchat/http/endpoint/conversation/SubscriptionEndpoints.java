@@ -110,12 +110,8 @@ public final class SubscriptionEndpoints extends ConversationResource {
           Supplier<Conversation> conversation = named(kind, name, Optional.of(member));
           AttentionCommand command =
               read.apply(request).apply(member.session(), conversation.get());
-          return await(
-              proposals.submit(
-                  request,
-                  command,
-                  Responses::ok,
-                  reason -> refusal(reason, command, name).response()));
+          return proposals.submit(
+              request, command, Responses::ok, reason -> refusal(reason, command, name).response());
         });
   }
 

@@ -118,12 +118,11 @@ public final class ThreadEndpoints extends ConversationResource {
           String message = Valid.id("id", id);
           Change change = read.apply(request);
           Conversation where = conversation.get();
-          return await(
-              proposals.submit(
-                  request,
-                  change.of(member.session(), where, message),
-                  Responses::ok,
-                  reason -> refusal(reason, where).response()));
+          return proposals.submit(
+              request,
+              change.of(member.session(), where, message),
+              Responses::ok,
+              reason -> refusal(reason, where).response());
         });
   }
 

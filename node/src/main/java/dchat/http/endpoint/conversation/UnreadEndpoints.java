@@ -19,8 +19,6 @@ import dchat.service.Caller;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -93,8 +91,9 @@ public final class UnreadEndpoints extends Endpoint {
     if (!unread.threads().newest().isEmpty() || unread.reminders() > 0) {
       moves.add(new AttentionCommand.ReadThreads(member.session(), index));
     }
-    Supplier<CompletionStage<HttpResponse>> done =
-        () -> answer(Json.object().put("index", services.chat().get().appliedIndex()));
-    return await(moves.isEmpty() ? done.get() : proposals.submitAsOne(request, moves, done));
+    return proposals.submitAsOne(
+        request,
+        moves,
+        () -> Json.response(Json.object().put("index", services.chat().get().appliedIndex())));
   }
 }

@@ -1,5 +1,7 @@
 package dchat.http.endpoint.file;
 
+import static dchat.http.api.Futures.await;
+
 import dchat.chat.command.SharedFile;
 import dchat.chat.file.CheckedFiles;
 import dchat.chat.file.FileHistory;
@@ -12,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -40,22 +42,25 @@ final class FileDownloads {
     digests = new FileDigests(files);
   }
 
-  CompletionStage<HttpResponse> answer(Request request, Found found) {
+  HttpResponse answer(Request request, Found found) {
     if (!found.isComplete()) {
-      return CompletableFuture.supplyAsync(() -> progress(found), blocking);
+      return read(() -> progress(found));
     }
     String tag = "\"" + found.index() + "\"";
     HttpResponse response =
         described(FileName.disposition(found.file().name(), isPicture(found.file())), tag)
             .addHeader(RawHeader.create("Accept-Ranges", "bytes"));
     if (isCached(request, tag)) {
-      return CompletableFuture.completedFuture(response.withStatus(StatusCodes.NOT_MODIFIED));
+      return response.withStatus(StatusCodes.NOT_MODIFIED);
     }
     Optional<List<ByteSpan>> ranges = ranges(request, tag, found.file().size());
-    return withDigest(request, found, response)
-        .thenApplyAsync(
-            headers -> FileEndpoints.unlessDamaged(() -> withContent(headers, found, ranges)),
-            blocking);
+    HttpResponse headers = withDigest(request, found, response);
+    return read(() -> withContent(headers, found, ranges));
+  }
+
+  private HttpResponse read(Supplier<HttpResponse> fromDisk) {
+    return await(
+        CompletableFuture.supplyAsync(() -> FileEndpoints.unlessDamaged(fromDisk), blocking));
   }
 
   /** Returns empty if the file has no preview. Blocks on the disk. */
@@ -117,16 +122,12 @@ final class FileDownloads {
     return ranges;
   }
 
-  private CompletionStage<HttpResponse> withDigest(
-      Request request, Found found, HttpResponse response) {
+  private HttpResponse withDigest(Request request, Found found, HttpResponse response) {
     if (!request.header("Want-Repr-Digest").orElse("").contains("sha-256")) {
-      return CompletableFuture.completedFuture(response);
+      return response;
     }
-    return digests
-        .of(found)
-        .thenApply(
-            digest ->
-                response.addHeader(RawHeader.create("Repr-Digest", "sha-256=:" + digest + ":")));
+    String digest = await(digests.of(found));
+    return response.addHeader(RawHeader.create("Repr-Digest", "sha-256=:" + digest + ":"));
   }
 
   /**

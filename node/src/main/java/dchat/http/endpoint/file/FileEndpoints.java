@@ -67,7 +67,7 @@ public final class FileEndpoints extends Endpoint {
         "/v1/files/{id}/preview",
         id ->
             concat(
-                get(() -> api.readerOrAuthority((request, by) -> readPreview(request, by, id))),
+                get(() -> asReaderOrAuthority((request, by) -> readPreview(request, by, id))),
                 put(() -> asMember((request, member) -> addPreview(request, member, id)))));
   }
 
@@ -76,7 +76,7 @@ public final class FileEndpoints extends Endpoint {
         "/v1/files/{id}",
         id ->
             concat(
-                get(() -> api.readerOrAuthority((request, reader) -> read(request, reader, id))),
+                get(() -> asReaderOrAuthority((request, reader) -> read(request, reader, id))),
                 // Large files take long, and the connection's idle timeout ends those that stall.
                 put(
                     () ->
@@ -261,23 +261,21 @@ public final class FileEndpoints extends Endpoint {
     return Rejections.of(Reason.UNKNOWN_FILE, "").asException();
   }
 
-  private CompletionStage<HttpResponse> read(
-      Request request, Optional<Authority> reader, String given) {
+  private HttpResponse read(Request request, Optional<Authority> reader, String given) {
     request.parameters();
     String id = Valid.id("id", given);
-    return lookups
-        .inDatabase(() -> find(id, reader), Reason.UNKNOWN_FILE, id)
-        .thenCompose(found -> downloads.answer(request, found));
+    Found found = await(lookups.inDatabase(() -> find(id, reader), Reason.UNKNOWN_FILE, id));
+    return downloads.answer(request, found);
   }
 
-  private CompletionStage<HttpResponse> readPreview(
-      Request request, Optional<Authority> reader, String given) {
+  private HttpResponse readPreview(Request request, Optional<Authority> reader, String given) {
     request.parameters();
     String id = Valid.id("id", given);
-    return lookups.inDatabase(
-        () -> find(id, reader).flatMap(found -> downloads.preview(request, found)),
-        Reason.UNKNOWN_FILE,
-        id);
+    return await(
+        lookups.inDatabase(
+            () -> find(id, reader).flatMap(found -> downloads.preview(request, found)),
+            Reason.UNKNOWN_FILE,
+            id));
   }
 
   /** An administrator can read every file, because exports of personal data name them. */

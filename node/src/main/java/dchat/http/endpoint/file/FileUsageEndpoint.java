@@ -14,7 +14,6 @@ import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -32,10 +31,10 @@ public final class FileUsageEndpoint extends Endpoint {
 
   @Override
   public Route routes() {
-    return api.resource("/v1/files", () -> get(() -> api.authority(this::report)));
+    return api.resource("/v1/files", () -> get(() -> asAuthority(this::report)));
   }
 
-  private CompletionStage<HttpResponse> report(Request request, Authority by) {
+  private HttpResponse report(Request request, Authority by) {
     request.parameters();
     require(Role.MODERATOR, by);
     return answerFromDatabase(() -> json(usage.report(by.id())));

@@ -35,8 +35,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,37 +62,29 @@ public final class ImportEndpoints extends ImportingEndpoint {
             "/v1/imports/{id}",
             id ->
                 concat(
-                    put(() -> api.authority((request, by) -> begin(request, by, id))),
+                    put(() -> asAuthority((request, by) -> begin(request, by, id))),
                     patch(() -> asAuthority((request, by) -> change(request, by, id))))),
         api.resource(
             "/v1/imports/{id}/end",
             id -> post(() -> asAuthority((request, by) -> end(request, by, id)))));
   }
 
-  private CompletionStage<HttpResponse> begin(Request request, Authority by, String given) {
+  private HttpResponse begin(Request request, Authority by, String given) {
     String id = Valid.id("id", given);
-    return request
-        .fields("room", "topic", "retention", "members", "preview")
-        .thenCompose(
-            fields -> {
-              require(Role.OWNER, by);
-              var wanted =
-                  new ImportRoom(
-                      by.origin(),
-                      id,
-                      fields.name("room"),
-                      fields.optionalText("topic", MAX_TEXT),
-                      fields.optional("retention").map(RoomSettingEndpoints::retention));
-              boolean isPreview = fields.flag("preview");
-              return consensus
-                  .awaitLatest()
-                  .thenComposeAsync(
-                      latest ->
-                          isPreview
-                              ? preview(by, wanted, members(fields))
-                              : begin(request, wanted, members(fields)),
-                      blocking);
-            });
+    JsonFields fields = await(request.fields("room", "topic", "retention", "members", "preview"));
+    require(Role.OWNER, by);
+    var wanted =
+        new ImportRoom(
+            by.origin(),
+            id,
+            fields.name("room"),
+            fields.optionalText("topic", MAX_TEXT),
+            fields.optional("retention").map(RoomSettingEndpoints::retention));
+    boolean isPreview = fields.flag("preview");
+    await(consensus.awaitLatest());
+    return isPreview
+        ? preview(by, wanted, members(fields))
+        : begin(request, wanted, members(fields));
   }
 
   /** Returns the accounts that may read the room, or empty if it is public. */
@@ -104,55 +94,43 @@ public final class ImportEndpoints extends ImportingEndpoint {
         : Optional.empty();
   }
 
-  private CompletionStage<HttpResponse> preview(
-      Authority by, ImportRoom wanted, Optional<List<Long>> members) {
+  private HttpResponse preview(Authority by, ImportRoom wanted, Optional<List<Long>> members) {
     requireSpace();
     ObjectNode allowance = Json.object();
     if (by.member().isPresent()) {
-      long sent = files.sent(by.id(), services.clock().millis() - DAY_MILLIS, "");
+      long sent = query(() -> files.sent(by.id(), services.clock().millis() - DAY_MILLIS, ""));
       allowance.put("fileAllowance", Math.max(0, services.policy().fileBytesPerDay() - sent));
     }
-    CompletionStage<ObjectNode> state =
-        history.knows(wanted.id())
-            ? room(wanted.id()).thenApply(room -> state(room, true, members))
-            : CompletableFuture.completedFuture(
-                state(freeName(wanted.room(), members.isPresent()), false, false));
-    return state.thenApply(body -> Json.response(body.setAll(allowance)));
+    ObjectNode state =
+        query(() -> history.knows(wanted.id()))
+            ? state(room(wanted.id()), true, members)
+            : state(freeName(wanted.room(), members.isPresent()), false, false);
+    return Json.response(state.setAll(allowance));
   }
 
-  private CompletionStage<HttpResponse> begin(
-      Request request, ImportRoom wanted, Optional<List<Long>> members) {
-    if (!history.knows(wanted.id())) {
+  private HttpResponse begin(Request request, ImportRoom wanted, Optional<List<Long>> members) {
+    if (!query(() -> history.knows(wanted.id()))) {
       return propose(request, wanted, false, members);
     }
-    return room(wanted.id())
-        .thenComposeAsync(
-            room -> {
-              if (hasOtherReaders(room, members)) {
-                throw ProblemType.ROOM_EXISTS.exception(
-                    "members",
-                    "This import uses the room %s, whose readers differ from these members."
-                        .formatted(room.name()));
-              }
-              return wanted.retention().equals(Optional.of(Policy.FOREVER))
-                  ? propose(request, wanted, true, members)
-                  : answer(state(room, true, members));
-            },
-            blocking);
+    Room room = room(wanted.id());
+    if (hasOtherReaders(room, members)) {
+      throw ProblemType.ROOM_EXISTS.exception(
+          "members",
+          "This import uses the room %s, whose readers differ from these members."
+              .formatted(room.name()));
+    }
+    return wanted.retention().equals(Optional.of(Policy.FOREVER))
+        ? propose(request, wanted, true, members)
+        : Json.response(state(room, true, members));
   }
 
-  private CompletionStage<HttpResponse> propose(
+  private HttpResponse propose(
       Request request, ImportRoom wanted, boolean known, Optional<List<Long>> members) {
     String name = freeName(wanted.room(), members.isPresent());
     var command =
         new ImportRoom(wanted.origin(), wanted.id(), name, wanted.topic(), wanted.retention());
-    return proposals
-        .submit(request, command, name, Responses::ok)
-        .thenCompose(
-            done ->
-                done.status().isSuccess()
-                    ? room(wanted.id()).thenCompose(room -> answer(state(room, known, members)))
-                    : CompletableFuture.completedFuture(done));
+    return proposals.submit(
+        request, command, name, done -> Json.response(state(room(wanted.id()), known, members)));
   }
 
   private static boolean hasOtherReaders(Room room, Optional<List<Long>> members) {
@@ -169,7 +147,7 @@ public final class ImportEndpoints extends ImportingEndpoint {
                 && services.room(name).isEmpty()
                 && !ChatSyntax.isDotSegment(name);
     if (isFree.test(wanted)
-        || !isPrivate && wanted.equals(Room.GENERAL) && !history.generalHasMessages()) {
+        || !isPrivate && wanted.equals(Room.GENERAL) && !query(history::generalHasMessages)) {
       return wanted;
     }
     return Stream.concat(
@@ -208,7 +186,7 @@ public final class ImportEndpoints extends ImportingEndpoint {
     boolean isPreview = fields.flag("preview");
     boolean wasArchived = fields.flag("archived");
     await(consensus.awaitLatest());
-    Room room = await(room(id));
+    Room room = room(id);
     List<Long> admitted = query(() -> history.newMembers(room, wanted));
     boolean archives =
         wasArchived && !room.isArchived() && query(() -> history.mayArchive(id, room));
@@ -225,7 +203,8 @@ public final class ImportEndpoints extends ImportingEndpoint {
         .flatMap(account -> services.accounts().withId(account).stream())
         .map(Account::name)
         .forEach(body.putArray("admitted")::add);
-    return after(request, isPreview ? List.of() : commands, () -> Json.response(body));
+    return proposals.submitAsOne(
+        request, isPreview ? List.of() : commands, () -> Json.response(body));
   }
 
   private HttpResponse end(Request request, Authority by, String given) {
@@ -233,11 +212,11 @@ public final class ImportEndpoints extends ImportingEndpoint {
     JsonFields fields = await(request.optionalFields("members"));
     require(Role.OWNER, by);
     var command = new EndImport(by.origin(), id, members(fields));
-    Room room = await(room(id));
-    return afterRecount(request, by, () -> await(end(request, room, command)));
+    Room room = room(id);
+    return afterRecount(request, by, () -> end(request, room, command));
   }
 
-  private CompletionStage<HttpResponse> end(Request request, Room room, EndImport command) {
+  private HttpResponse end(Request request, Room room, EndImport command) {
     if (command.members().isPresent() && !room.isPrivate()) {
       // Clients of 0.3.0 name the members only now. They must not believe that the room is private.
       throw ProblemType.ROOM_PUBLIC.exception(

@@ -64,7 +64,7 @@ public final class ImportMessageEndpoints extends ImportingEndpoint {
     requireSpace();
     boolean isPreview = fields.flag("preview");
     List<JsonFields> messages = messages(fields);
-    Room room = await(room(id));
+    Room room = room(id);
     List<Post> posts = messages.stream().map(each -> parse(each, accountOf(each))).toList();
     MissingPosts missing =
         query(() -> MissingPosts.of(posts, history, UnaryOperator.identity(), Set.of()));
@@ -98,7 +98,7 @@ public final class ImportMessageEndpoints extends ImportingEndpoint {
     if (isPreview) {
       return preview(by, missing);
     }
-    return after(
+    return proposals.submitAsOne(
         request,
         missing.posts().isEmpty() ? List.of() : known.missingPlaceholders(by.origin()),
         () -> {
@@ -117,7 +117,9 @@ public final class ImportMessageEndpoints extends ImportingEndpoint {
         by,
         missing,
         post -> new ImportDirect(by.origin(), all.resolved(), all.history(), post),
-        ends ? () -> afterRecount(request, by, () -> after(request, end, answer)) : answer);
+        ends
+            ? () -> afterRecount(request, by, () -> proposals.submitAsOne(request, end, answer))
+            : answer);
   }
 
   private MissingPosts missing(JsonFields fields, Participants participants) {
@@ -145,7 +147,7 @@ public final class ImportMessageEndpoints extends ImportingEndpoint {
     if (!absent.isEmpty()) {
       throw Rejections.of(Reason.UNKNOWN_FILE, absent.getFirst()).asException();
     }
-    return after(request, missing.posts().stream().map(command).toList(), next);
+    return proposals.submitAsOne(request, missing.posts().stream().map(command).toList(), next);
   }
 
   private List<String> missingFiles(Authority by, MissingPosts missing) {

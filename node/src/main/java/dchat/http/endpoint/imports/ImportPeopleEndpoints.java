@@ -73,6 +73,6 @@ public final class ImportPeopleEndpoints extends ImportingEndpoint {
                         person.requiredId("id"),
                         person.optionalName("account").map(this::account).map(Account::id)))
             .toList();
-    return after(request, choices, () -> Json.response(query(() -> known(chat))));
+    return proposals.submitAsOne(request, choices, () -> Json.response(query(() -> known(chat))));
   }
 }

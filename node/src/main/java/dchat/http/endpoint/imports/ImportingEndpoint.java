@@ -2,7 +2,6 @@ package dchat.http.endpoint.imports;
 
 import dchat.chat.account.Account;
 import dchat.chat.command.ImportCommand.RecountThreads;
-import dchat.chat.command.LogCommand;
 import dchat.chat.command.Role;
 import dchat.chat.conversation.Room;
 import dchat.chat.imports.ImportHistory;
@@ -15,8 +14,6 @@ import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 
@@ -45,14 +42,15 @@ abstract class ImportingEndpoint extends Endpoint {
     return fields;
   }
 
-  final CompletionStage<Room> room(String id) {
-    return lookups.inDatabase(
-        () -> history.room(id, services.chat().get()),
-        () ->
-            Problem.ofField(
-                ProblemType.UNKNOWN_ROOM,
-                "id",
-                "This import hasn't started, or its room has been deleted."));
+  final Room room(String id) {
+    return await(
+        lookups.inDatabase(
+            () -> history.room(id, services.chat().get()),
+            () ->
+                Problem.ofField(
+                    ProblemType.UNKNOWN_ROOM,
+                    "id",
+                    "This import hasn't started, or its room has been deleted.")));
   }
 
   final void requireSpace() {
@@ -81,29 +79,13 @@ abstract class ImportingEndpoint extends Endpoint {
                     "account", "There is no account " + name + "."));
   }
 
-  /** Commits the commands, if there are any, and goes on unless one of them has failed. */
-  final HttpResponse after(
-      Request request, List<? extends LogCommand> commands, Supplier<HttpResponse> next) {
-    HttpResponse done = commit(request, commands);
-    return done.status().isSuccess() ? next.get() : done;
-  }
-
-  private HttpResponse commit(Request request, List<? extends LogCommand> commands) {
-    HttpResponse ok = HttpResponse.create();
-    return commands.isEmpty()
-        ? ok
-        : await(
-            proposals.submitAsOne(request, commands, () -> CompletableFuture.completedFuture(ok)));
-  }
-
   /** Counts the threads again whose earlier replies have changed, and goes on. */
   final HttpResponse afterRecount(Request request, Authority by, Supplier<HttpResponse> next) {
     long left = Math.ceilDiv(query(history::staleThreads), RecountThreads.THREADS);
     for (; left > 0; left -= RECOUNTS) {
-      HttpResponse done =
-          commit(
-              request,
-              Collections.nCopies((int) Math.min(left, RECOUNTS), new RecountThreads(by.origin())));
+      var recounts =
+          Collections.nCopies((int) Math.min(left, RECOUNTS), new RecountThreads(by.origin()));
+      HttpResponse done = proposals.submitAsOne(request, recounts, HttpResponse::create);
       if (!done.status().isSuccess()) {
         return done;
       }

@@ -14,7 +14,6 @@ import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
 import dchat.http.message.QueryParameters;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -31,10 +30,10 @@ public final class AuditEndpoint extends Endpoint {
 
   @Override
   public Route routes() {
-    return api.resource("/v1/audit", () -> get(() -> api.authority(this::audit)));
+    return api.resource("/v1/audit", () -> get(() -> asAuthority(this::audit)));
   }
 
-  private CompletionStage<HttpResponse> audit(Request request, Authority by) {
+  private HttpResponse audit(Request request, Authority by) {
     QueryParameters parameters = request.parameters("before", "limit");
     long before = parameters.number("before").orElse(Long.MAX_VALUE);
     int limit = parameters.number("limit", 1, MAX_ENTRIES, 100);

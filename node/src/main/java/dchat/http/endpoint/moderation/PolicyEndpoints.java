@@ -20,7 +20,6 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -38,16 +37,16 @@ public final class PolicyEndpoints extends Endpoint {
             "/v1/policy",
             () ->
                 concat(
-                    get(() -> api.readerOrAdministrator(this::policy)),
-                    patch(() -> api.authority(this::change)))),
+                    get(() -> asReaderOrAdministrator(this::policy)),
+                    patch(() -> asAuthority(this::change)))),
         api.resource(
             "/v1/accounts/{name}/role",
-            name -> put(() -> api.authority((request, by) -> setRole(request, by, name)))));
+            name -> put(() -> asAuthority((request, by) -> setRole(request, by, name)))));
   }
 
-  private CompletionStage<HttpResponse> policy(Request request) {
+  private HttpResponse policy(Request request) {
     request.parameters();
-    return answer(json(services.policy()));
+    return Json.response(json(services.policy()));
   }
 
   private static ObjectNode json(Policy policy) {
@@ -65,19 +64,15 @@ public final class PolicyEndpoints extends Endpoint {
     return json;
   }
 
-  private CompletionStage<HttpResponse> change(Request request, Authority by) {
-    return request
-        .body()
-        .thenCompose(
-            body -> {
-              Map<String, String> changes = changes(body);
-              requireAnotherWayIn(changes);
-              return proposals.submit(
-                  request,
-                  new ModerationCommand.ChangePolicy(by.origin(), changes),
-                  "",
-                  accepted -> Json.response(json(services.policy().with(changes))));
-            });
+  private HttpResponse change(Request request, Authority by) {
+    byte[] body = await(request.body());
+    Map<String, String> changes = changes(body);
+    requireAnotherWayIn(changes);
+    return proposals.submit(
+        request,
+        new ModerationCommand.ChangePolicy(by.origin(), changes),
+        "",
+        accepted -> Json.response(json(services.policy().with(changes))));
   }
 
   private void requireAnotherWayIn(Map<String, String> changes) {
@@ -107,21 +102,11 @@ public final class PolicyEndpoints extends Endpoint {
     }
   }
 
-  private CompletionStage<HttpResponse> setRole(Request request, Authority by, String name) {
-    return request
-        .fields("role")
-        .thenApply(PolicyEndpoints::role)
-        .thenCompose(
-            role ->
-                lookups
-                    .account(name)
-                    .thenCompose(
-                        account ->
-                            proposals.submit(
-                                request,
-                                new ModerationCommand.SetRole(by.origin(), account.id(), role),
-                                name,
-                                Responses::ok)));
+  private HttpResponse setRole(Request request, Authority by, String name) {
+    Role role = role(await(request.fields("role")));
+    long account = await(lookups.account(name)).id();
+    var command = new ModerationCommand.SetRole(by.origin(), account, role);
+    return proposals.submit(request, command, name, Responses::ok);
   }
 
   private static Role role(JsonFields fields) {

@@ -16,11 +16,11 @@ import dchat.http.api.Context;
 import dchat.http.api.Request;
 import dchat.http.endpoint.Endpoint;
 import dchat.http.message.Json;
+import dchat.http.message.JsonFields;
 import dchat.http.message.Responses;
 import dchat.http.message.Valid;
 import dchat.service.Caller;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -38,16 +38,16 @@ public final class ReportEndpoints extends Endpoint {
   @Override
   public Route routes() {
     return concat(
-        api.resource("/v1/reports", () -> get(() -> api.authority(this::list))),
+        api.resource("/v1/reports", () -> get(() -> asAuthority(this::list))),
         api.resource(
             "/v1/reports/{id}",
             id ->
                 concat(
-                    put(() -> api.member((request, member) -> report(request, member, id))),
-                    delete(() -> api.authority((request, by) -> close(request, by, id))))));
+                    put(() -> asMember((request, member) -> report(request, member, id))),
+                    delete(() -> asAuthority((request, by) -> close(request, by, id))))));
   }
 
-  private CompletionStage<HttpResponse> list(Request request, Authority by) {
+  private HttpResponse list(Request request, Authority by) {
     request.parameters();
     return answerFromDatabase(() -> Json.object().putPOJO("reports", shownTo(by)));
   }
@@ -80,27 +80,23 @@ public final class ReportEndpoints extends Endpoint {
         .put("reason", report.reason());
   }
 
-  private CompletionStage<HttpResponse> report(Request request, Caller member, String id) {
+  private HttpResponse report(Request request, Caller member, String id) {
     Valid.id("id", id);
-    return request
-        .fields("room", "message", "reason")
-        .thenCompose(
-            fields -> {
-              String room = fields.name("room");
-              return proposals.submit(
-                  request,
-                  new ModerationCommand.Report(
-                      Origin.member(member.session(), request.addressName()),
-                      id,
-                      room,
-                      fields.requiredId("message"),
-                      fields.optionalText("reason", MAX_REASON_LENGTH)),
-                  room,
-                  Responses::createdOrReplayed);
-            });
+    JsonFields fields = await(request.fields("room", "message", "reason"));
+    String room = fields.name("room");
+    return proposals.submit(
+        request,
+        new ModerationCommand.Report(
+            Origin.member(member.session(), request.addressName()),
+            id,
+            room,
+            fields.requiredId("message"),
+            fields.optionalText("reason", MAX_REASON_LENGTH)),
+        room,
+        Responses::createdOrReplayed);
   }
 
-  private CompletionStage<HttpResponse> close(Request request, Authority by, String id) {
+  private HttpResponse close(Request request, Authority by, String id) {
     return proposals.submit(
         request,
         new ModerationCommand.CloseReport(by.origin(), Valid.id("id", id)),

@@ -29,8 +29,6 @@ import dchat.service.Services;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
@@ -49,21 +47,21 @@ public final class RestrictionEndpoints extends Endpoint {
   @Override
   public Route routes() {
     return concat(
-        api.resource("/v1/restrictions", () -> get(() -> api.authority(this::list))),
+        api.resource("/v1/restrictions", () -> get(() -> asAuthority(this::list))),
         api.resource(
             "/v1/restrictions/{id}",
             id ->
                 concat(
-                    put(() -> api.authority((request, by) -> restrict(request, by, id))),
-                    delete(() -> api.authority((request, by) -> lift(request, by, id))))));
+                    put(() -> asAuthority((request, by) -> restrict(request, by, id))),
+                    delete(() -> asAuthority((request, by) -> lift(request, by, id))))));
   }
 
-  private CompletionStage<HttpResponse> list(Request request, Authority by) {
+  private HttpResponse list(Request request, Authority by) {
     request.parameters();
     ObjectNode body = Json.object();
     ArrayNode list = body.putArray("restrictions");
     shownTo(by, services).forEach(restriction -> write(list.addObject(), restriction));
-    return answer(body);
+    return Json.response(body);
   }
 
   /** Returns the restrictions that are in force now and that this person may see. */
@@ -92,36 +90,31 @@ public final class RestrictionEndpoints extends Endpoint {
     restriction.untilMillis().ifPresent(until -> json.put("until", Json.time(until)));
   }
 
-  private CompletionStage<HttpResponse> restrict(Request request, Authority by, String id) {
+  private HttpResponse restrict(Request request, Authority by, String id) {
     Valid.id("id", id);
-    return request
-        .fields("kind", "account", "guest", "address", "room", "reason", "duration")
-        .thenCompose(
-            fields -> {
-              String kind = kind(fields);
-              Duration duration =
-                  fields
-                      .optional("duration")
-                      .map(text -> Periods.parse("duration", text))
-                      .orElse(kind.equals("kick") ? KICKED_FOR : Duration.ZERO);
-              Optional<String> room = fields.optionalName("room");
-              String reason = fields.optionalText("reason", MAX_REASON_LENGTH);
-              return subject(request, fields)
-                  .thenCompose(
-                      subject ->
-                          proposals.submit(
-                              request,
-                              new ModerationCommand.Restrict(
-                                  by.origin(),
-                                  id,
-                                  Restriction.Kind.ofCode(kind),
-                                  subject,
-                                  room,
-                                  reason,
-                                  duration.toMillis()),
-                              Responses::ok,
-                              why -> rejection(why, subject, room).response()));
-            });
+    JsonFields fields =
+        await(request.fields("kind", "account", "guest", "address", "room", "reason", "duration"));
+    String kind = kind(fields);
+    Duration duration =
+        fields
+            .optional("duration")
+            .map(text -> Periods.parse("duration", text))
+            .orElse(kind.equals("kick") ? KICKED_FOR : Duration.ZERO);
+    Optional<String> room = fields.optionalName("room");
+    String reason = fields.optionalText("reason", MAX_REASON_LENGTH);
+    Subject subject = subject(request, fields);
+    return proposals.submit(
+        request,
+        new ModerationCommand.Restrict(
+            by.origin(),
+            id,
+            Restriction.Kind.ofCode(kind),
+            subject,
+            room,
+            reason,
+            duration.toMillis()),
+        Responses::ok,
+        why -> rejection(why, subject, room).response());
   }
 
   private static Problem rejection(
@@ -138,7 +131,7 @@ public final class RestrictionEndpoints extends Endpoint {
     return kind;
   }
 
-  private CompletionStage<Subject> subject(Request request, JsonFields fields) {
+  private Subject subject(Request request, JsonFields fields) {
     Optional<String> account = fields.optional("account");
     Optional<String> guest = fields.optional("guest");
     Optional<String> address = fields.optional("address");
@@ -156,18 +149,15 @@ public final class RestrictionEndpoints extends Endpoint {
           .asException();
     }
     if (account.isPresent()) {
-      return lookups
-          .account(account.get())
-          .thenApply(found -> Subject.account(found.id(), account.get()));
+      return Subject.account(await(lookups.account(account.get())).id(), account.get());
     }
     if (guest.isPresent()) {
-      return CompletableFuture.completedFuture(Subject.guest(Valid.name("guest", guest.get())));
+      return Subject.guest(Valid.name("guest", guest.get()));
     }
-    return CompletableFuture.completedFuture(
-        Subject.address(Valid.addressesToBan("address", address.get(), request.address())));
+    return Subject.address(Valid.addressesToBan("address", address.get(), request.address()));
   }
 
-  private CompletionStage<HttpResponse> lift(Request request, Authority by, String id) {
+  private HttpResponse lift(Request request, Authority by, String id) {
     return proposals.submit(
         request,
         new ModerationCommand.Lift(by.origin(), Valid.id("id", id)),

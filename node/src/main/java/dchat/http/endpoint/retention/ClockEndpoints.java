@@ -18,7 +18,6 @@ import dchat.http.message.ProblemType;
 import dchat.http.message.Responses;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
-import java.util.concurrent.CompletionStage;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.server.Route;
 
@@ -32,14 +31,15 @@ public final class ClockEndpoints extends Endpoint {
   @Override
   public Route routes() {
     return concat(
-        api.resource("/v1/clock", () -> get(() -> api.authority(this::clock))),
-        api.resource("/v1/clock/confirm", () -> post(() -> api.authority(this::confirm))));
+        api.resource("/v1/clock", () -> get(() -> asAuthority(this::clock))),
+        api.resource("/v1/clock/confirm", () -> post(() -> asAuthority(this::confirm))));
   }
 
-  private CompletionStage<HttpResponse> clock(Request request, Authority by) {
+  private HttpResponse clock(Request request, Authority by) {
     request.parameters();
     require(Role.MODERATOR, by);
-    return services.consensus().awaitLatest().thenApply(latest -> Json.response(json()));
+    await(services.consensus().awaitLatest());
+    return Json.response(json());
   }
 
   private ObjectNode json() {
@@ -49,11 +49,9 @@ public final class ClockEndpoints extends Endpoint {
     return json.put("needsConfirmation", chat.unconfirmedGap().isPresent());
   }
 
-  private CompletionStage<HttpResponse> confirm(Request request, Authority by) {
-    return request
-        .fields("time")
-        .thenApply(fields -> new ConfirmTime(by.origin(), millis(fields)))
-        .thenCompose(command -> proposals.submit(request, command, "", Responses::ok));
+  private HttpResponse confirm(Request request, Authority by) {
+    var command = new ConfirmTime(by.origin(), millis(await(request.fields("time"))));
+    return proposals.submit(request, command, "", Responses::ok);
   }
 
   private static long millis(JsonFields fields) {

@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -45,13 +44,13 @@ public final class PreviewEndpoints extends Endpoint {
   @Override
   public Route routes() {
     return concat(
-        api.resource("/v1/policy/preview", () -> get(() -> api.authority(this::policy))),
+        api.resource("/v1/policy/preview", () -> get(() -> asAuthority(this::policy))),
         api.resource(
             "/v1/rooms/{room}/preview",
-            room -> get(() -> api.authority((request, by) -> room(request, by, room)))));
+            room -> get(() -> asAuthority((request, by) -> room(request, by, room)))));
   }
 
-  private CompletionStage<HttpResponse> policy(Request request, Authority by) {
+  private HttpResponse policy(Request request, Authority by) {
     String[] settings = {
       Retention.MESSAGES, Retention.DELETED_ROOMS, Retention.FILES, Policy.PASSWORDS
     };
@@ -107,12 +106,11 @@ public final class PreviewEndpoints extends Endpoint {
     };
   }
 
-  private CompletionStage<HttpResponse> room(Request request, Authority by, String name) {
+  private HttpResponse room(Request request, Authority by, String name) {
     Optional<String> retention =
         request.parameters("retention").text("retention").map(RoomSettingEndpoints::retention);
-    return lookups
-        .room(name, by.account())
-        .thenApplyAsync(room -> preview(room, by, retention), blocking);
+    Room room = await(lookups.room(name, by.account()));
+    return query(() -> preview(room, by, retention));
   }
 
   private HttpResponse preview(Room room, Authority by, Optional<String> retention) {
