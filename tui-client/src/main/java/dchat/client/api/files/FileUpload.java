@@ -67,6 +67,7 @@ public final class FileUpload {
         at = done.body().path("received").asLong();
         sent.accept(at);
         if (at >= file.size()) {
+          sendPreview(patience, progress);
           return outcome;
         }
       } else if (outcome.isRejected(UNKNOWN_FILE) && at > 0 && restarts < MOST_RESTARTS) {
@@ -79,6 +80,30 @@ public final class FileUpload {
             ? new Outcome.Unavailable<>(detail)
             : outcome;
       }
+    }
+  }
+
+  /** The file is posted even if this fails. An upgrade may last hours, so it isn't waited for. */
+  private void sendPreview(Duration patience, Consumer<Progress> progress)
+      throws InterruptedException {
+    Request request =
+        new Request("PUT", "/v1/files/" + Request.encoded(file.id()) + "/preview")
+            .as(Optional.of(session))
+            .waiting(LONGEST_SLICE)
+            .with(Request.Trait.ONCE);
+    preview()
+        .ifPresent(jpeg -> cluster.deliver(request.body("image/jpeg", jpeg), patience, progress));
+    if (Thread.interrupted()) {
+      throw new InterruptedException();
+    }
+  }
+
+  private Optional<byte[]> preview() {
+    try {
+      return file.size() > PicturePreview.MAX_BYTES ? PicturePreview.of(content) : Optional.empty();
+    } catch (IOException | RuntimeException | OutOfMemoryError | LinkageError e) {
+      // The picture is damaged, or this Java runtime has no image libraries.
+      return Optional.empty();
     }
   }
 

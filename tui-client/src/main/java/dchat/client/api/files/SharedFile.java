@@ -49,7 +49,9 @@ public record SharedFile(String id, String name, String type, long size, long wi
 
   /** Returns the name and size for people. */
   public String label() {
-    String pixels = width > 0 && height > 0 ? ", " + width + "x" + height : "";
+    // Other files have the dimensions of their preview.
+    boolean isPicture = type.matches("image/(png|jpeg|gif|webp|avif)");
+    String pixels = isPicture && width > 0 && height > 0 ? ", " + width + "x" + height : "";
     return shownName() + pixels + ", " + words(size);
   }
 

@@ -9,6 +9,7 @@ import dchat.client.api.Session;
 import dchat.client.fake.FakeCluster;
 import dchat.client.fake.FakeNode;
 import dchat.client.fake.PatientClient;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -158,5 +159,34 @@ class FileTransferTest {
     Files.delete(saved);
     assertThat(download(saved)).isInstanceOf(Outcome.Unknown.class);
     assertThat(saved).isEmptyFile();
+  }
+
+  @Test
+  void a_picture_is_stored_without_its_preview_during_an_upgrade() throws Exception {
+    byte[] png =
+        PicturePreviewTest.encoded(new BufferedImage(4, 3, BufferedImage.TYPE_INT_RGB), "png");
+    System.arraycopy(png, 0, content, 0, png.length);
+    LongConsumer refuseAfterFile =
+        sent -> {
+          if (sent == content.length) {
+            cluster
+                .node(0)
+                .setBehavior(new FakeNode.Behavior.Refuses(503, "upgrade-under-way", "Later."));
+          }
+        };
+
+    assertThat(upload(Duration.ofHours(1), refuseAfterFile)).isInstanceOf(Outcome.Done.class);
+    assertThat(cluster.node(0).requests())
+        .extracting(FakeNode.Request::path)
+        .containsOnlyOnce("/v1/files/f1/preview");
+  }
+
+  @Test
+  void a_damaged_picture_is_stored_as_it_is() throws Exception {
+    content[0] = (byte) 0xff;
+    content[1] = (byte) 0xd8;
+
+    assertThat(upload(Duration.ofSeconds(20), sent -> {})).isInstanceOf(Outcome.Done.class);
+    assertThat(cluster.files().get("f1")).isEqualTo(content);
   }
 }
