@@ -21,7 +21,8 @@ public record Chat(
     Panes panes,
     Presence presence,
     Attention attention,
-    RecentEvents recent) {
+    RecentEvents recent,
+    Quotes quotes) {
 
   public static final Chat EMPTY =
       new Chat(
@@ -29,7 +30,8 @@ public record Chat(
           Panes.of(Pane.of(Place.of(ConversationId.GENERAL))),
           Presence.NOBODY,
           Attention.NONE,
-          RecentEvents.at(Line.LOCAL));
+          RecentEvents.at(Line.LOCAL),
+          Quotes.NONE);
 
   /** Returns the last log index that was read. */
   public long lastIndex() {
@@ -38,7 +40,7 @@ public record Chat(
 
   /** Notes that the stream has reached an entry that changes no conversation. */
   public Chat passed(long index) {
-    return new Chat(conversations, panes, presence, attention, recent.passed(index));
+    return new Chat(conversations, panes, presence, attention, recent.passed(index), quotes);
   }
 
   /** Returns the numbers of all conversations. */
@@ -105,7 +107,7 @@ public record Chat(
   }
 
   Chat panes(Panes next) {
-    return new Chat(conversations, next, presence, attention, recent);
+    return new Chat(conversations, next, presence, attention, recent, quotes);
   }
 
   /** Returns the open conversation. */
@@ -151,7 +153,13 @@ public record Chat(
   }
 
   public Chat attention(Attention next) {
-    return next.equals(attention) ? this : new Chat(conversations, panes, presence, next, recent);
+    return next.equals(attention)
+        ? this
+        : new Chat(conversations, panes, presence, next, recent, quotes);
+  }
+
+  public Chat quotes(Quotes next) {
+    return new Chat(conversations, panes, presence, attention, recent, next);
   }
 
   public int longestLabel() {
@@ -159,7 +167,9 @@ public record Chat(
   }
 
   public Chat presence(Presence next) {
-    return next == presence ? this : new Chat(conversations, panes, next, attention, recent);
+    return next == presence
+        ? this
+        : new Chat(conversations, panes, next, attention, recent, quotes);
   }
 
   /** Removes a conversation that isn't open. */
@@ -196,7 +206,9 @@ public record Chat(
   }
 
   Chat conversations(Conversations next) {
-    return next == conversations ? this : new Chat(next, panes, presence, attention, recent);
+    return next == conversations
+        ? this
+        : new Chat(next, panes, presence, attention, recent, quotes);
   }
 
   /** Returns all known people. */

@@ -28,7 +28,8 @@ public final class EventChanges {
             before.panes(),
             isNew ? before.presence().at(event.at(), now) : before.presence(),
             before.attention(),
-            before.recent().with(event));
+            before.recent().with(event),
+            event.type() == ChatEvent.Type.CHAT ? before.quotes() : before.quotes().after(event));
     ConversationId id = event.conversation();
     Chat changed =
         switch (event.type()) {

@@ -25,6 +25,7 @@ final class Offers {
               .flatMap(some -> some)
               .sorted(Comparator.comparing(entry -> !entry.isUnread()))
               .toList();
+      case Source.Forward any -> Stream.concat(conversations(model), people(model, sent)).toList();
       case Source.Threads(boolean onlyUnread) -> threads(model, sent, onlyUnread).toList();
       default -> sent;
     };

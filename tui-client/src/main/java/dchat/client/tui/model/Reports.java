@@ -66,7 +66,8 @@ public final class Reports {
             chat.panes(),
             presence,
             attention,
-            RecentEvents.at(upTo))
+            RecentEvents.at(upTo),
+            Quotes.NONE)
         .change(
             Place.of(chat.current()),
             open -> open.reading().phase() == Reading.Phase.HELD ? open : open.entered());

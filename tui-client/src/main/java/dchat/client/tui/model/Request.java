@@ -133,6 +133,22 @@ public sealed interface Request<T> {
     }
   }
 
+  /** Does the same, but never from a lagging node, which may not know of the reader's removal. */
+  record Quoted(MessageLink link) implements Request<ChatEvent> {
+    @Override
+    public Outcome<ChatEvent> send(ClusterClient client) {
+      return client.library().current().message(link);
+    }
+  }
+
+  /** Makes the link to a message, also offline. */
+  record LinkTo(long index) implements Request<MessageLink> {
+    @Override
+    public Outcome<MessageLink> send(ClusterClient client) {
+      return new Outcome.Done<>(MessageLink.of(client, index));
+    }
+  }
+
   /** Reads the messages that are saved for later. */
   record Saved() implements Request<List<SavedMessage>> {
     @Override

@@ -9,6 +9,9 @@ public sealed interface Source {
    */
   record Switcher(boolean joins) implements Source {}
 
+  /** The rooms and people to which a message of the open conversation can be forwarded. */
+  record Forward(Line line, String comment) implements Source {}
+
   /** Mentions and replies, newest first. */
   record Activity(boolean onlyUnread) implements Source {}
 

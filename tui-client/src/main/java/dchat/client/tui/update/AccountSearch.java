@@ -26,7 +26,7 @@ final class AccountSearch {
   /** Asks for names, if the switcher needs others than before. */
   static Step find(Model model, Mode.Choosing before) {
     if (!(model.pane().mode() instanceof Mode.Choosing list)
-        || !list.source().equals(SWITCHER)
+        || !(list.source().equals(SWITCHER) || list.source() instanceof Source.Forward)
         || !(model.identity() instanceof Identity.Member)) {
       return Step.of(model);
     }
@@ -40,7 +40,7 @@ final class AccountSearch {
                 new Request.Names(prefix.get()),
                 (m, names) ->
                     Lists.arrived(
-                        m, SWITCHER, Optional.empty(), names.map(AccountSearch::entries))));
+                        m, list.source(), Optional.empty(), names.map(AccountSearch::entries))));
   }
 
   /** Nodes limit these requests, so the prefix grows only while its answer is cut off. */

@@ -51,7 +51,7 @@ public final class Keys {
       Picker picker,
       Supplier<String> newId) {
     this.picker = picker;
-    this.lists = new ListKeys(timeline, picker);
+    this.lists = new ListKeys(timeline, picker, newId);
     this.scrolling = new Scrolling(timeline, picker);
     this.commands = commands;
     this.prompts = new Prompts(new RoomCommands(newId), signingIn, picker, newId);

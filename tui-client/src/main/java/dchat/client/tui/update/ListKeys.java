@@ -19,12 +19,13 @@ import dchat.client.tui.model.Step;
 import dchat.client.tui.view.Layout;
 import dchat.client.tui.view.ListPage;
 import dchat.client.tui.view.Timeline;
+import java.util.function.Supplier;
 
 /**
  * Handles the keys in the list. A key without a meaning doesn't close it, because the rest of a
  * filter would then be posted.
  */
-record ListKeys(Timeline timeline, Picker picker) {
+record ListKeys(Timeline timeline, Picker picker, Supplier<String> newId) {
   Step press(Model model, Mode.Choosing list, Key key) {
     if (Prompts.isLeaving(key) || key.name() == Key.Name.F2 || key.name() == Key.Name.F3) {
       return Step.of(Prompts.back(model));
@@ -65,6 +66,10 @@ record ListKeys(Timeline timeline, Picker picker) {
   private Step enter(Model model, Mode.Choosing list, Choices choices) {
     if (choices.chosen().isEmpty()) {
       return Step.of(list.filter().isEmpty() ? Prompts.back(model) : model);
+    }
+    if (list.source() instanceof Source.Forward what
+        && choices.chosen().get() instanceof Entry.Chatting to) {
+      return MessageLinks.forward(Prompts.back(model), what, to.id(), newId.get());
     }
     Step there = go(Prompts.back(model), choices.chosen().get(), picker);
     return list.source().equals(new Source.Switcher(true))

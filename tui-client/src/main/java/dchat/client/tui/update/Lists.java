@@ -156,7 +156,7 @@ final class Lists {
   private static Model with(
       Model model, Mode.Choosing list, Optional<String> cursor, Outcome<Loaded> page) {
     Loaded known = list.loaded();
-    if (list.source() instanceof Source.Switcher) {
+    if (list.source() instanceof Source.Switcher || list.source() instanceof Source.Forward) {
       Loaded all = known.and(page.answer().orElse(Loaded.NONE));
       return show(model, list.outcome(new Outcome.Done<>(all)));
     }
@@ -182,6 +182,7 @@ final class Lists {
     Reading reading = new Reading(model, then);
     return switch (source) {
       case Source.Switcher any -> read(model, new Source.Threads(false), cursor, then);
+      case Source.Forward any -> Step.of(model);
       case Source.Activity(boolean onlyUnread) ->
           reading.of(
               new Request.Api<>(AttentionCalls.activity(onlyUnread, index(cursor))),

@@ -174,6 +174,7 @@ final class Picker {
               : Attachments.save(Prompts.back(model), line, true);
       case "g" -> MessageLinks.openIn(Prompts.back(model), line, this);
       case "l" -> Step.of(Prompts.back(model), new Cmd.CopyLink(line.index()));
+      case "f" -> Step.of(MessageLinks.offer(Prompts.back(model), line, ""));
       case "u" -> ReadCommands.markUnread(Prompts.back(model), line);
       case "b" -> SavedMessages.save(Prompts.back(model), line);
       case "m" -> Step.of(write(model, Mode.Act.REMINDER, line));

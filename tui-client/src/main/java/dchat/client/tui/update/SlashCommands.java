@@ -156,6 +156,10 @@ final class SlashCommands {
         "copy the link of the highlighted or last message",
         (m, a) -> MessageLinks.copy(m, a, picker));
     add(
+        "/forward [COMMENT]",
+        "post that link in another conversation",
+        local((m, a) -> MessageLinks.offer(m, a, picker)));
+    add(
         "/saved [add or remove]",
         "list the messages saved for later",
         member((m, a) -> SavedMessages.command(m, a, picker)));
@@ -275,7 +279,7 @@ final class SlashCommands {
   }
 
   static boolean actsOnMessage(String command) {
-    return command.matches("(?s)/(thread|link|remind|saved|save|view|del|report)(\\s.*)?");
+    return command.matches("(?s)/(thread|link|forward|remind|saved|save|view|del|report)(\\s.*)?");
   }
 
   /** Returns all commands, those of the surrounding program first. */

@@ -12,6 +12,7 @@ import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Identity;
+import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Lines;
 import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Marks;
@@ -20,6 +21,7 @@ import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Presence;
+import dchat.client.tui.model.Quotes;
 import dchat.client.tui.model.Renames;
 import dchat.client.tui.model.Reports;
 import dchat.client.tui.model.Request;
@@ -45,6 +47,7 @@ import java.util.stream.Stream;
  */
 public final class Update {
   private final Keys keys;
+  private final Timeline timeline;
   private final ReadingPosition position;
   private final Scrolling scrolling;
   private final boolean asksForPasswords;
@@ -62,7 +65,7 @@ public final class Update {
    * @param isWatched whether anybody sees the screen; otherwise nothing on it counts as read
    */
   public Update(View view, Supplier<String> newId, boolean asksForPasswords, boolean isWatched) {
-    Timeline timeline = view.timeline();
+    this.timeline = view.timeline();
     this.asksForPasswords = asksForPasswords;
     Picker picker = new Picker(timeline, newId);
     this.scrolling = new Scrolling(timeline, picker);
@@ -85,7 +88,11 @@ public final class Update {
     for (Pane pane : step.model().chat().panes().all()) {
       step = step.then(m -> scrolling.load(m, pane.place()));
     }
-    return step;
+    // A busy room shouldn't cost another layout for each message.
+    return msg instanceof Msg.Streamed(StreamEvent.Happened(ChatEvent event))
+            && Quotes.linksIn(Line.of(event)).isEmpty()
+        ? step
+        : step.then(m -> QuoteLookup.update(m, timeline));
   }
 
   private Step react(Model model, Msg msg) {

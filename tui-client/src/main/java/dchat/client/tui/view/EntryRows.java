@@ -40,7 +40,8 @@ final class EntryRows {
     this.model = model;
     this.width = width;
     names = model.chat().displayNames();
-    showsNumbers = !(list.source() instanceof Source.Switcher);
+    showsNumbers =
+        !(list.source() instanceof Source.Switcher || list.source() instanceof Source.Forward);
     longestRoom =
         list.loaded().entries().stream()
             .mapToInt(entry -> entry instanceof Entry.Listed(var room) ? room.name().length() : 1)

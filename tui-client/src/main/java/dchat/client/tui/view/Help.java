@@ -29,7 +29,7 @@ public final class Help {
       List.of(
           new Entry("^X, then t", "open the thread of a message, or start one"),
           new Entry("  r e d p, 1-6 +", "reply, edit, delete, pin; react"),
-          new Entry("  l b u", "copy its link; save it for later; mark it unread"),
+          new Entry("  l f b u", "copy its link; forward; save for later; mark unread"),
           new Entry(
               "  o g s v",
               "open its file or link; go to its link or #room; save its files; view all"),

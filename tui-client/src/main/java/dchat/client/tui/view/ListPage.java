@@ -8,6 +8,7 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Source;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
+import dchat.client.unicode.Grapheme;
 import dchat.client.unicode.Sanitizer;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,18 @@ public final class ListPage {
     this.list = list;
     choices = Choices.of(model, list);
     entries = new EntryRows(timeline, model, list, width);
+    if (list.source() instanceof Source.Forward(var line, var comment)) {
+      String excerpt = ThreadRows.excerpt(model, line.user(), line.text());
+      notices.add(Row.of(Grapheme.fit("| " + excerpt, width), Tone.QUIET));
+      comment
+          .lines()
+          .limit(1)
+          .forEach(first -> notices.add(Row.of(Grapheme.fit(first, width), Tone.OWN)));
+      if (model.chat().current().isDirect() || model.chat().currentRoom().isPrivate()) {
+        String warning = "only members of this conversation will see the text; others see a link";
+        notices.addAll(Row.wrap(List.of(), warning, Tone.WARNING, width));
+      }
+    }
     notices.addAll(status(width));
     list.loaded()
         .missingSince()
@@ -91,6 +104,7 @@ public final class ListPage {
               : "ACTIVITY" + range + filter + ", " + model.listing().mentions() + " unread";
       case Source.Threads(boolean onlyUnread) ->
           (onlyUnread ? "UNREAD THREADS" : "THREADS") + range + filter;
+      case Source.Forward any -> "FORWARD TO" + range + filter;
       case Source.Saved() -> "SAVED" + range + filter;
       case Source.Directory() -> "ROOMS" + range + filter;
       case Source.Search(String words) ->
@@ -150,6 +164,7 @@ public final class ListPage {
     Stream<String> own =
         switch (source) {
           case Source.Switcher(boolean joins) when joins -> Stream.of("Enter joins");
+          case Source.Forward any -> Stream.of("# rooms", "@ people", "Enter forwards");
           case Source.Switcher all -> Stream.of("# rooms", "@ people", "Enter opens");
           case Source.Activity(boolean onlyUnread) -> Stream.of("Enter opens", tab(onlyUnread));
           case Source.Threads(boolean onlyUnread) ->

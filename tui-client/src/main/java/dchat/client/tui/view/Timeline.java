@@ -91,6 +91,9 @@ public final class Timeline {
   List<Row> body(Model model, Line line, int width) {
     List<Row> rows = new ArrayList<>(rows(model, line, width));
     if (line.isSaid()) {
+      int aboveReactions =
+          rows.size() - (line.details().reactions().isEmpty() || isAction(line) ? 0 : 1);
+      rows.addAll(aboveReactions, QuoteRows.of(this, model, line, width));
       rows.addAll(ThreadRows.below(this, model, line, indent(model), width));
     }
     return rows;

@@ -32,6 +32,8 @@ class CommandTargetsTest {
     long question = jumpToQuestion(1);
 
     c.enter("/link").enter("/remind 1h").enter("/saved add").enter("/report bob");
+    assertThat(c.enter("/forward").enter("random").requests())
+        .contains(new Request.LinkTo(question));
     c.press(Key.control('o')).press(Key.control('t'));
 
     assertThat(c.commands)

@@ -1,0 +1,47 @@
+package dchat.client.tui.view;
+
+import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Quotes;
+import dchat.client.tui.text.Row;
+import dchat.client.tui.text.Tone;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Shows the messages behind a message's links. Their own links don't expand. */
+final class QuoteRows {
+  private static final int MAX_ROWS = 3;
+
+  private QuoteRows() {}
+
+  static List<Row> of(Timeline timeline, Model model, Line line, int width) {
+    var bar = new Row.Span(" ".repeat(Timeline.indent(model)) + "| ", Tone.NOTICE);
+    return Quotes.linksIn(line).stream()
+        .filter(link -> model.identity().locked().isEmpty())
+        .flatMap(link -> model.chat().quotes().get(link).original().stream())
+        .flatMap(one -> rows(timeline, model, one, Math.max(4, width - bar.text().length())))
+        .map(row -> new Row(Stream.concat(Stream.of(bar), row.spans().stream()).toList()))
+        .toList();
+  }
+
+  private static Stream<Row> rows(Timeline timeline, Model model, Quotes.Original one, int width) {
+    Line line = one.line();
+    var names = model.chat().displayNames();
+    String author =
+        switch (line.kind()) {
+          case CHAT_OF_GUEST -> Line.guest(line.user());
+          case CHAT_OF_GONE -> line.user() + " (deleted)";
+          default -> names.of(line.user());
+        };
+    String when = timeline.recent(line.at(), model.now());
+    String edited = line.details().is("edited") ? " (edited)" : "";
+    String head = author + " in " + one.conversation().label() + ", " + when + edited;
+    var layout = new TextRows(Timeline.known(model, line), Tone.QUIET, false, 0, width);
+    List<Row> body = layout.of(List.of(), line.isTakenBack() ? "(deleted)" : line.text());
+    return Stream.of(
+            Row.wrap(List.of(), head, Tone.of(line.user()), width).stream(),
+            body.stream().limit(MAX_ROWS),
+            Stream.of(Row.of("...", Tone.QUIET)).filter(more -> body.size() > MAX_ROWS))
+        .flatMap(rows -> rows);
+  }
+}

@@ -1,0 +1,137 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
+import dchat.client.api.Session;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessageLink;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Request;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class QuotesTest {
+  private static final String URL = "https://chat.test/#/message/";
+  private static final Session ANN = new Session("ann", "token");
+  private static final Outcome<ChatEvent> UNREADABLE =
+      new Outcome.Rejected<>("unknown-message", "No.");
+
+  private final TestClient c =
+      TestClient.live(100, 60).signedIn(ANN).connect("pay").said("carl", "general", URL + 1);
+
+  private static Outcome<ChatEvent> original(String text) {
+    return new Outcome.Done<>(
+        new ChatEvent(
+            1,
+            ChatEvent.Type.CHAT,
+            "bob",
+            text,
+            ConversationId.room("pay"),
+            "m",
+            TestClient.START));
+  }
+
+  private TestClient answer(Outcome<ChatEvent> outcome) {
+    return c.answerLast(Request.Quoted.class, outcome);
+  }
+
+  @Test
+  void a_quote_has_the_first_lines_and_does_not_expand_their_links() {
+    assertThat(answer(original("**first**\n" + URL + "7\nthird\nfourth")).screen())
+        .contains("| ~bob in #pay, 14:00", "| first", "| third", "| ...")
+        .doesNotContain("fourth");
+    assertThat(c.requests(Request.Quoted.class)).hasSize(1);
+  }
+
+  @Test
+  void any_text_can_be_quoted_in_a_narrow_window() {
+    answer(original("```\ncode\n```\n> 日本語\n- a\n  - b"));
+    for (int columns = 40; columns > 0; columns--) {
+      assertThat(c.send(new Msg.Resized(columns, 30)).screen()).hasLineCount(30);
+    }
+  }
+
+  @Test
+  void an_outsider_sees_only_the_link() {
+    String before = c.screen();
+    assertThat(answer(UNREADABLE).screen()).contains(URL + 1).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"MESSAGE_EDIT, | corrected", "MESSAGE_DELETE, | (deleted)", "ROOM_DELETE, message/1"})
+  void an_event_changes_the_screen_and_a_response_that_it_overtakes(
+      ChatEvent.Type type, String shown) {
+    assertThat(answer(original("secret")).pass(Duration.ofMinutes(1)).screen()).contains("secret");
+    assertThat(c.requests(Request.Quoted.class)).hasSize(2);
+    c.happened(type, "bob", "pay", "corrected", type.changesMessage() ? "m" : "room 4");
+    assertThat(c.screen()).contains(shown).doesNotContain("secret");
+    assertThat(answer(original("secret")).screen()).contains(shown).doesNotContain("secret");
+  }
+
+  @Test
+  void a_removal_counts_after_a_rename() {
+    answer(original("secret")).roomChanged("hr", "pay", Map.of());
+    c.happened(ChatEvent.Type.ROOM_DELETE, "bob", "hr", "", "room 6");
+    assertThat(c.screen()).doesNotContain("secret");
+  }
+
+  @Test
+  void a_quote_outlasts_an_outage_but_not_a_refusal() {
+    answer(original("secret")).pass(Duration.ofMinutes(1));
+    assertThat(answer(new Outcome.Unavailable<>("no node")).screen()).contains("secret");
+    c.pass(Duration.ofSeconds(5));
+    assertThat(answer(UNREADABLE).screen()).doesNotContain("secret");
+  }
+
+  @Test
+  void quotes_end_with_the_session_and_do_not_reach_the_next_person() {
+    var late = c.query(c.requests(Request.Quoted.class).getLast()).replied(original("secret"));
+    c.send(late).stream(new StreamEvent.SessionOver(Optional.of(ANN), "session-ended", ""));
+    assertThat(c.screen()).contains(URL + 1).doesNotContain("secret");
+    c.signedIn(new Session("eve", "other")).connect().said("carl", "general", URL + 1).send(late);
+    assertThat(c.screen()).contains(URL + 1).doesNotContain("secret");
+  }
+
+  @Test
+  void a_screen_full_of_links_causes_twenty_more_lookups() {
+    for (int index = 10; index < 50; index++) {
+      c.said("carl", "general", URL + index);
+    }
+    for (int answers = 0; answers < 30; answers++) {
+      assertThat(c.requests(Request.Quoted.class)).hasSize(1 + Math.min(answers, 20));
+      answer(UNREADABLE);
+    }
+  }
+
+  @Test
+  void forwarding_warns_of_a_private_source_and_posts_only_the_link() {
+    c.sentDirect("bob", "secret").enter("/dm bob").enter("/forward have a look");
+    assertThat(c.screen()).contains("FORWARD TO", "bob: secret", "only members");
+    c.type("dana").answerLast(Request.Names.class, new Outcome.Done<>(List.of("dana")));
+    c.press(Key.Name.ENTER)
+        .answer(
+            new Request.LinkTo(4), new Outcome.Done<>(MessageLink.parse(URL + 4).orElseThrow()));
+    var sent = (Command.Say) c.requested(Cmd.Send.class).getLast().command();
+    assertThat(sent.conversation()).isEqualTo(ConversationId.direct("dana"));
+    assertThat(sent.text()).isEqualTo("have a look\n" + URL + 4);
+  }
+
+  @Test
+  void the_chosen_message_is_forwarded_and_the_draft_stays() {
+    c.said("bob", "general", "later").type("draft").press(Key.control('x')).type("k").type("f");
+    assertThat(c.screen()).contains("FORWARD TO").doesNotContain("only members");
+    assertThat(c.enter("pay").requests()).contains(new Request.LinkTo(2));
+    assertThat(c.model.pane().editor().text()).isEqualTo("draft");
+  }
+}
