@@ -1,23 +1,28 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { playableType } from './files/formats.js';
 
 // Without IndexedDB, nothing is stored.
 globalThis.IDBKeyRange = { bound: () => null };
 // A real one would keep the process alive.
 globalThis.BroadcastChannel = class {};
-const { download } = await import('./files/files.js');
+const { download } = await import('./files/downloads.js');
 
 const turn = () => new Promise((resolve) => setImmediate(resolve));
 
 /** One address that answers all probes, as a load balancer does. Returns the senders of its responses. */
-function balancer() {
+function balancer({ ranges = false, type = 'image/png' } = {}) {
   const senders = [];
-  globalThis.fetch = async (url, { signal }) => {
+  globalThis.fetch = async (url, { signal, headers }) => {
+    const range = headers.get('Range');
     const start = (sender) => {
-      senders.push(sender);
+      senders.push(Object.assign(sender, { file: url.split('/files/')[1], range, signal }));
       signal.addEventListener('abort', () => sender.error(signal.reason));
     };
-    return new Response(new ReadableStream({ start }), { headers: { 'Content-Type': 'image/png' } });
+    return new Response(new ReadableStream({ start }), {
+      status: ranges && range ? 206 : 200,
+      headers: { 'Content-Type': type },
+    });
   };
   const watch = () => {
     const controller = new AbortController();
@@ -61,4 +66,81 @@ test('a slow download may take any time', async ({ mock: { timers } }) => {
   senders[0].close();
 
   assert.deepEqual([await (await content).text(), senders.length], ['picture', 1]);
+});
+
+test('a download continues after any number of failures while it makes progress', async ({ mock: { timers } }) => {
+  timers.enable({ apis: ['setTimeout'] });
+  const { senders, nodes } = balancer({ ranges: true });
+  const content = download(nodes, { id: 'interrupted' });
+  await pass(timers, 2);
+  for (const letter of 'video') {
+    senders.at(-1).enqueue(bytes(letter));
+    await turn();
+    senders.at(-1).error(new TypeError('network error'));
+    await pass(timers, 2);
+  }
+  senders.at(-1).close();
+
+  assert.deepEqual([await (await content).text(), senders.at(-1).range], ['video', 'bytes=5-']);
+});
+
+test('the nearest previews go first, and leaving cancels running and waiting ones', async ({ mock: { timers } }) => {
+  timers.enable({ apis: ['setTimeout'] });
+  const { senders, nodes } = balancer();
+  const room = new AbortController();
+  const all = [500, 400, 0, 20, 10].map((away) =>
+    download(nodes, { id: `at${away}` }, '', { preview: true, signal: room.signal, distance: () => away }),
+  );
+  await pass(timers, 2);
+  room.abort();
+  await pass(timers, 5);
+
+  assert.deepEqual(
+    senders.map(({ file }) => file),
+    ['at0/preview', 'at10/preview', 'at20/preview'],
+  );
+  assert.ok(senders.every(({ signal }) => signal.aborted));
+  assert.deepEqual(await Promise.all(all), Array(5).fill(null));
+});
+
+test('a small picture does not wait for large files', async ({ mock: { timers } }) => {
+  timers.enable({ apis: ['setTimeout'] });
+  const { senders, nodes } = balancer();
+  const room = new AbortController();
+  for (const size of [9e6, 8e6, 7e6, 100]) download(nodes, { id: `${size}`, size }, '', { signal: room.signal });
+  await pass(timers, 2);
+  room.abort();
+
+  assert.deepEqual(
+    senders.map(({ file }) => Number(file)),
+    [9e6, 8e6, 100],
+  );
+});
+
+test('saving shares the download of the viewer, and outlasts it', async ({ mock: { timers } }) => {
+  timers.enable({ apis: ['setTimeout'] });
+  const { senders, nodes } = balancer();
+  const viewer = new AbortController();
+  download(nodes, { id: 'shared' }, '', { signal: viewer.signal });
+  await pass(timers, 2);
+  const saved = download(nodes, { id: 'shared' });
+  viewer.abort();
+  senders[0].enqueue(bytes('video'));
+  senders[0].close();
+
+  assert.deepEqual([await (await saved).text(), senders.length], ['video', 1]);
+});
+
+test('no file gets a type that runs as a page or script', async ({ mock: { timers } }) => {
+  timers.enable({ apis: ['setTimeout'] });
+  for (const type of ['text/html', 'image/svg+xml', 'text/javascript', 'video/mp4,text/html', 'video/x+xml', '']) {
+    const { senders, nodes } = balancer({ type });
+    const content = download(nodes, { id: `as ${type}` });
+    await pass(timers, 2);
+    senders[0].close();
+
+    assert.equal((await content).type, 'application/octet-stream');
+    assert.equal(playableType({ name: 'page.html', type }), '');
+    assert.equal(playableType({ name: 'page.MOV', type }), 'video/mp4');
+  }
 });

@@ -5,7 +5,8 @@ import { h, render } from './preact.js';
 import { accounts } from './accounts/accounts.js';
 import { Connection } from './api/connection.js';
 import { effects } from './state/effects.js';
-import { download, forget, forgetUnused, prepared, upload } from './files/files.js';
+import { download } from './files/downloads.js';
+import { forget, forgetUnused, prepared, upload } from './files/files.js';
 import { returnFocus, settleFocus, watchFocus } from './page/focus.js';
 import { isComposing, shortcutOf } from './page/input.js';
 import { Keeper, UNSAVED } from './storage/keeper.js';
@@ -228,11 +229,11 @@ const shared = {
     await change(api.setPicture(ready.id), api.people());
     return forget([ready]);
   },
-  /** @param {import('./files/files.js').SharedFile} file */
-  content: (file) => download(nodes, file, model.me?.token),
-  /** @param {import('./files/files.js').SharedFile} file */
-  async save(file) {
-    const content = await actions.content(file);
+  /** @param {import('./files/files.js').SharedFile} file @param {import('./files/downloads.js').Options} [options] */
+  content: (file, options) => download(nodes, file, model.me?.token, options),
+  /** Continues after the reader has left the conversation. @param {import('./files/files.js').SharedFile} file @param {(bytes: number) => void} [onProgress] */
+  async save(file, onProgress) {
+    const content = await actions.content(file, { onProgress });
     if (!content) return actions.set({ problem: `${file.name} can’t be read at the moment, or its message was deleted.` });
     const link = document.createElement('a');
     link.href = URL.createObjectURL(content);

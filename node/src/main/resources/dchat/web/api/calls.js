@@ -56,6 +56,8 @@ export const api = {
   saved: () => get('/v1/saved'),
   cluster: () => get('/v1/cluster'),
   file: (id) => get(path`/v1/files/${id}`),
+  preview: (id) => get(path`/v1/files/${id}/preview`),
+  putPreview: (id) => put(path`/v1/files/${id}/preview`),
   beginFile: (id, name, size) => put(path`/v1/files/${id}` + query({ name, size })),
   continueFile: (id, offset) => patch(path`/v1/files/${id}` + query({ offset })),
 

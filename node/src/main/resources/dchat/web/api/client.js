@@ -49,25 +49,10 @@ export function sessionClient({ nodes, model }) {
  * Sends a call to one server, whose failure doesn't make the page switch nodes.
  *
  * @param {string} server @param {Call} call @param {string | undefined} token @param {AbortSignal} signal
- * @param {() => void} [onBytes] called for each chunk. If set, the data is a Blob, and browsers may cache it
  */
-export async function sendTo(server, { method, path }, token, signal, onBytes) {
+export async function sendTo(server, { method, path }, token, signal) {
   /** @type {HeadersInit} */ const headers = token ? { Authorization: `Bearer ${token}` } : {};
-  const cache = onBytes ? 'default' : 'no-store';
-  return fetch(server + path, { method, headers, signal, cache, credentials: 'omit' })
-    .then(async (response) =>
-      localOutcome(response.status, response.ok ? await (onBytes ? blobOf(response, onBytes) : response.json()) : null),
-    )
+  return fetch(server + path, { method, headers, signal, cache: 'no-store', credentials: 'omit' })
+    .then(async (response) => localOutcome(response.status, response.ok ? await response.json() : null))
     .catch(() => localOutcome(0));
-}
-
-/** @param {Response} response @param {() => void} onBytes */
-function blobOf({ body, headers }, onBytes) {
-  const reporting = new TransformStream({
-    transform(bytes, rest) {
-      onBytes();
-      rest.enqueue(bytes);
-    },
-  });
-  return new Response(body?.pipeThrough(reporting), { headers }).blob();
 }

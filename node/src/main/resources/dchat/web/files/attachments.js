@@ -4,6 +4,10 @@
 import { Component, h } from '../preact.js';
 import { clean } from '../messages/text.js';
 import { Excerpt, hasExcerpt } from './excerpt.js';
+import { PICTURE_TYPE, isVideo, playableType } from './formats.js';
+import { MAX_AUTOMATIC_BYTES } from './previews.js';
+import { Source } from './source.js';
+import { icon } from '../page/icons.js';
 
 /** @typedef {import('./files.js').SharedFile} SharedFile */
 
@@ -22,8 +26,14 @@ const MAX_WIDENESS = 16;
 const MOST_PIXELS = 120e6;
 
 /** @param {SharedFile} file */
-const isPicture = ({ type, width = 0, height = 0 }) =>
-  /^image\/(png|jpeg|gif|webp|avif)$/.test(type) && width > 0 && height > 0 && width * height <= MOST_PIXELS;
+export const isPicture = ({ type, width = 0, height = 0 }) =>
+  PICTURE_TYPE.test(type) && width > 0 && height > 0 && width * height <= MOST_PIXELS;
+
+/** Other files don't show their preview, which could disguise a program as a photo. @param {SharedFile} file */
+const hasPicture = (file) => isPicture(file) || (file.preview && isVideo(file));
+
+/** @param {{file: SharedFile, actions: any}} props */
+const view = ({ file, actions }) => actions.dialog({ kind: 'picture', file, inThread: Boolean(actions.thread) });
 
 /** @param {SharedFile} file */
 export const shapeOf = ({ width = 1, height = 1 }) => (height > width * MAX_TALLNESS ? 'tall' : width > height * MAX_WIDENESS ? 'wide' : '');
@@ -40,65 +50,86 @@ export const isOnlyNames = (text, files) => text === files.map(({ name }) => nam
 
 /** @param {{files: SharedFile[], actions: any}} props */
 export const Files = ({ files, actions }) =>
-  h('div', { class: 'files' }, files.map((file) => h(isPicture(file) ? Picture : Other, { key: file.id, file, actions })),
+  h('div', { class: 'files' }, files.map((file) => h(hasPicture(file) ? Picture : Other, { key: file.id, file, actions })),
     files.length === 1 && hasExcerpt(files[0]) && h(Excerpt, { key: `excerpt ${files[0].id}`, file: files[0], actions }));
 
-/** @param {{file: SharedFile, actions: any}} props */
-const Other = ({ file, actions }) =>
-  h('button', { class: 'file', title: 'Save', onClick: () => actions.save(file) },
-    h('span', { class: 'kind', 'aria-hidden': 'true' }, kindOf(file)),
-    h('span', null, h('b', null, clean(file.name)), h('small', null, sizeWords(file.size))));
-
-/**
- * Loads the picture when it comes near the screen. Its address needs the session, which the browser wouldn't send by itself.
- *
- * @extends {Component<{file: SharedFile, actions: any, most?: typeof MOST, large?: boolean}, {url: string, failed: boolean}>}
- */
-export class Picture extends Component {
-  constructor() {
-    super();
-    this.state = { url: '', failed: false };
-    /** @type {HTMLElement | null} */ this.box = null;
-    this.gone = false;
-    this.observer = new IntersectionObserver((seen) => seen.some((entry) => entry.isIntersecting) && this.load(), { rootMargin: '600px' });
+/** @extends {Component<{file: SharedFile, actions: any}, {received?: number}>} */
+class Other extends Component {
+  async save() {
+    if (this.state.received !== undefined) return;
+    this.setState({ received: 0 });
+    await this.props.actions.save(this.props.file, (/** @type {number} */ received) => this.setState({ received }));
+    this.setState({ received: undefined });
   }
 
+  /** @param {{file: SharedFile}} props @param {{received?: number}} state */
+  render({ file }, { received }) {
+    const plays = playableType(file);
+    return h('button', { class: 'file', title: plays ? 'Play' : 'Save', onClick: () => (plays ? view(this.props) : this.save()) },
+      h('span', { class: 'kind', 'aria-hidden': 'true' }, plays ? icon('play') : kindOf(file)),
+      h('span', null, h('b', null, clean(file.name)), h('small', null, sizeWords(file.size))),
+      received !== undefined && h('progress', { max: file.size, value: received, 'aria-label': 'Downloaded' }));
+  }
+}
+
+/**
+ * Loads a preview, or else a small original, while it is near the screen.
+ *
+ * @extends {Component<{file: SharedFile, actions: any, most?: typeof MOST}>}
+ */
+class Picture extends Component {
+  /** @type {Source} */ source = new Source(this);
+  /** @type {HTMLElement | null} */ box = null;
+  /** @type {IntersectionObserver | null} */ observer = null;
+
   componentDidMount() {
+    // The margin only applies to the root, so that has to be the element that scrolls.
+    this.observer = new IntersectionObserver((seen) => {
+      if (seen.at(-1)?.isIntersecting) this.load(false);
+      else if (this.source.loading) this.source.drop();
+    }, { root: this.box?.closest('.lines'), rootMargin: '600px' });
     if (this.box) this.observer.observe(this.box);
   }
 
   componentWillUnmount() {
-    this.gone = true;
-    this.observer.disconnect();
-    URL.revokeObjectURL(this.state.url);
+    this.observer?.disconnect();
+    this.source.drop();
   }
 
-  async load() {
-    this.observer.disconnect();
-    const content = await this.props.actions.content(this.props.file);
-    if (!this.gone) this.setState(content ? { url: URL.createObjectURL(content) } : { failed: true });
+  distance = () => {
+    const { top = 0, bottom = 0 } = this.box?.getBoundingClientRect() ?? {};
+    return Math.max(0, -bottom, top - innerHeight);
+  };
+
+  /** @param {boolean} tapped */
+  async load(tapped) {
+    const { source, distance, props: { file } } = this;
+    if (file.preview) await source.load({ preview: true, distance });
+    if ((!file.preview || source.failed) && isPicture(file) && (tapped || file.size <= MAX_AUTOMATIC_BYTES)) source.load({ distance });
   }
 
-  /** @param {{file: SharedFile, actions: any, most?: typeof MOST, large?: boolean}} props @param {{url: string, failed: boolean}} state */
-  render({ file, actions, most = MOST, large = false }, { url, failed }) {
+  /** @param {{file: SharedFile, most?: typeof MOST}} props */
+  render({ file, most = MOST }) {
+    const { url, failed } = this.source;
     const { width = 1, height = 1 } = file;
     const part = { width: Math.min(width, height * MAX_WIDENESS), height: Math.min(height, width * MAX_TALLNESS) };
     const scale = Math.min(1, most.width / part.width, most.height / part.height);
     const [across, down] = [part.width, part.height].map((side) => Math.max(MIN_SIDE, Math.round(side * scale)));
     const name = clean(file.name);
     const inside = url
-      ? h('img', { src: url, alt: name, onError: () => this.setState({ url: '', failed: true }) })
-      : h('span', null, failed ? `${name} can’t be shown.` : '');
+      ? h('img', { src: url, alt: name, onError: () => this.source.drop(true) })
+      : (failed || (!file.preview && file.size > MAX_AUTOMATIC_BYTES)) && h('span', null, h('b', null, name), `Load ${sizeWords(file.size)}`);
+    const moves = isVideo(file) || (file.preview && file.type === 'image/gif');
+    const onClick = () => { this.load(true); view(this.props); };
     const ref = (/** @type {HTMLElement | null} */ box) => { this.box = box; };
     const style = { width: `${across}px`, aspectRatio: `${across} / ${down}` };
-    return large
-      ? h('div', { ref, class: 'picture-box', style: { aspectRatio: `${width} / ${height}` } }, inside)
-      : h('button', { ref, class: `picture-box ${shapeOf(file)}`, style, title: name, 'aria-label': `Show ${name}`, onClick: () => actions.dialog({ kind: 'picture', file }) }, inside);
+    return h('button', { ref, class: `picture-box ${shapeOf(file)}`, style, title: name, 'aria-label': `${moves ? 'Play' : 'Show'} ${name}`, onClick },
+      inside, moves && h('span', { class: 'play' }, icon('play'), sizeWords(file.size)));
   }
 }
 
 /** What the reader is about to send. @param {{files: SharedFile[], actions: any, remove: (file: SharedFile) => void}} props */
 export const Attached = ({ files, actions, remove }) =>
   h('ul', { class: 'attached', 'aria-label': 'Files to send' }, files.map((file) =>
-    h('li', { key: file.id }, isPicture(file) && h(Picture, { file, actions, most: SMALL }), h('span', null, clean(file.name)), h('small', null, sizeWords(file.size)),
+    h('li', { key: file.id }, hasPicture(file) && h(Picture, { file, actions, most: SMALL }), h('span', null, clean(file.name)), h('small', null, sizeWords(file.size)),
       h('button', { class: 'quiet', 'aria-label': `Remove ${clean(file.name)}`, onClick: () => remove(file) }, '×'))));

@@ -20,6 +20,7 @@ export const hasExcerpt = ({ name, size }) => /\.(txt|log)$/i.test(name) && size
 export class Excerpt extends Component {
   state = { text: '', open: false };
   /** @type {HTMLElement | null} */ box = null;
+  loading = new AbortController();
   observer = new IntersectionObserver((seen) => seen.some((entry) => entry.isIntersecting) && this.load());
 
   componentDidMount() {
@@ -27,12 +28,14 @@ export class Excerpt extends Component {
   }
 
   componentWillUnmount() {
+    this.loading.abort();
     this.observer.disconnect();
   }
 
   async load() {
     this.observer.disconnect();
-    /** @type {Blob | null} */ const content = await this.props.actions.content(this.props.file);
+    const { signal } = this.loading;
+    /** @type {Blob | null} */ const content = await this.props.actions.content(this.props.file, { signal });
     if (!content) return this.setState({ text: 'This file can’t be shown.' });
     const bytes = new Uint8Array(await content.slice(0, MAX_SHOWN).arrayBuffer());
     // PowerShell writes UTF-16. As a stream, a character that was cut in two is left out.

@@ -1,12 +1,12 @@
 // @ts-check
-/** Files on their way to the cluster and back. Their contents never enter the model, only what it has to show. */
+/** Files on their way to the cluster. Their contents never enter the model, only what it has to show. */
 
 import { paceOf, pause } from '../api/nodes.js';
 import { MOST_STORED, newId } from '../composer/outbox.js';
 import { drawn } from './photos.js';
 import { read, write } from '../storage/store.js';
 import { api } from '../api/calls.js';
-import { OBSOLETE, localOutcome, sendOnce, sendTo } from '../api/client.js';
+import { OBSOLETE, localOutcome, sendOnce } from '../api/client.js';
 
 /**
  * @typedef {object} SharedFile
@@ -16,6 +16,7 @@ import { OBSOLETE, localOutcome, sendOnce, sendTo } from '../api/client.js';
  * @prop {number} size
  * @prop {number} [width]   of a picture in pixels
  * @prop {number} [height]
+ * @prop {boolean} [preview]  whether it has a small JPEG for conversations
  */
 
 /** Sent with one request: a multiple of the part that nodes store, and not much for a slow connection. */
@@ -23,9 +24,6 @@ const SLICE = 4 * 128 * 1024;
 
 /** How long a slice may take over a slow connection. */
 const LONGEST = 60_000;
-
-/** How long a download may receive nothing. Probes can't detect that behind a load balancer, where another node answers them. */
-const LONGEST_PAUSE = 30_000;
 
 const DAY = 24 * 3600_000;
 
@@ -36,8 +34,17 @@ const MOST_BYTES = 200e6;
 /** Chosen files that the browser doesn't store. They are references to the disk and need hardly any memory. @type {Map<string, Blob>} */
 const chosen = new Map();
 
+/** A preview is kept like a file, under this id. @param {string} id */
+export const previewKey = (id) => `${id}/preview`;
+
+/** @param {{id: string}} file */
+const keysOf = ({ id }) => [id, previewKey(id)];
+
+/** @param {string} id */
+export const remembered = (id) => contents.get(id);
+
 /** @param {string} id @param {Blob} content */
-function remember(id, content) {
+export function remember(id, content) {
   contents.delete(id);
   contents.set(id, content);
   let bytes = [...contents.values()].reduce((sum, { size }) => sum + size, 0);
@@ -64,10 +71,16 @@ export async function prepared(file) {
   const id = newId(Date.now());
   const ready = await drawn(file).catch(() => null);
   if (!ready) return `${file.name} can’t be checked for location data. To send it as it is, pack it into an archive.`;
-  const { content, name, width, height } = ready;
+  const { content, name, width, height, preview } = ready;
+  await keep(id, content);
+  if (preview) await keep(previewKey(id), preview);
+  return { id, name: name || 'file', type: content.type || 'application/octet-stream', size: content.size, width, height, ...(preview && { preview: true }) };
+}
+
+/** @param {string} id @param {Blob} content */
+async function keep(id, content) {
   remember(id, content);
   if (content.size > MOST_STORED || !(await stored(id, content))) chosen.set(id, content);
-  return { id, name: name || 'file', type: content.type || 'application/octet-stream', size: content.size, width, height };
 }
 
 /** WebKit may refuse to store a Blob, but takes its bytes. @param {string} id @param {Blob} content */
@@ -76,14 +89,14 @@ const stored = async (id, content) => (await write([[['file', id], content]]))
 
 /** @param {SharedFile[]} files */
 export function forget(files) {
-  for (const { id } of files) chosen.delete(id);
-  return write(files.map(({ id }) => [['file', id], undefined]));
+  for (const id of files.flatMap(keysOf)) chosen.delete(id);
+  return write(files.flatMap(keysOf).map((id) => [['file', id], undefined]));
 }
 
 /** Forgets old files that no message needs, for example because the reader has removed them. */
 export async function forgetUnused() {
   const [files, ...texts] = await Promise.all(['file', 'line', 'reply', 'drafts'].map((part) => read(part)));
-  const used = new Set(texts.flat().flatMap(([, text]) => (text?.files ?? []).map((/** @type {SharedFile} */ file) => file.id)));
+  const used = new Set(texts.flat().flatMap(([, text]) => (text?.files ?? []).flatMap(keysOf)));
   // Another tab may be about to use a new one. Ids begin with the time.
   const old = newId(Date.now() - DAY);
   const unused = files.filter(([[, id]]) => !used.has(id) && id < old);
@@ -91,7 +104,7 @@ export async function forgetUnused() {
 }
 
 /** The stored copy stays the same when the file on the disk changes. @param {string} id @returns {Promise<Blob | undefined>} */
-async function contentOf(id) {
+export async function contentOf(id) {
   const found = (await read('file', id))[0]?.[1];
   if (!found) return chosen.get(id) ?? contents.get(id);
   return found instanceof Blob ? found : new Blob([found.bytes], { type: found.type });
@@ -129,45 +142,13 @@ export async function upload(nodes, file, token, report) {
     } else if (answer.code === 'storage-full' || !answer.passing) return answer;
     else await pause(Math.max(answer.wait, paceOf(tries++, nodes.all.length)));
   }
-  return localOutcome(200);
-}
-
-/** Browsers open six connections to one address, and the others are needed to see whether the node still answers. */
-const MOST_AT_ONCE = 3;
-let reading = 0;
-/** @type {(() => void)[]} */ const queue = [];
-
-/** Waits for a turn. The result ends it. @returns {Promise<() => void>} */
-async function turn() {
-  if (reading === MOST_AT_ONCE) await new Promise((resolve) => queue.push(() => resolve(null)));
-  else reading++;
-  return () => {
-    const next = queue.shift();
-    if (next) next();
-    else reading--;
-  };
-}
-
-/** Reads a file of a message. @param {import('../api/nodes.js').Nodes} nodes @param {SharedFile} file @param {string} [token] @returns {Promise<Blob | null>} */
-export async function download(nodes, file, token) {
-  const known = contents.get(file.id) ?? (await contentOf(file.id));
-  if (known) return known;
-  for (let tries = 0; tries < 3 * nodes.all.length; tries++) {
+  const preview = file.preview && (await contentOf(previewKey(file.id)));
+  // These attempts outlast an election. If they fail, the file is sent without a preview.
+  for (let tries = 0; preview && token() && tries < nodes.all.length + 6; tries++) {
     const node = nodes.after(nodes.current, tries % nodes.all.length);
-    const done = await turn();
-    const { signal, stop, end } = nodes.watch(node);
-    let limit = setTimeout(stop, LONGEST_PAUSE);
-    const { ok, data, passing } = await sendTo(node, api.file(file.id), token, signal, () => {
-      clearTimeout(limit);
-      limit = setTimeout(stop, LONGEST_PAUSE);
-    });
-    clearTimeout(limit);
-    end();
-    done();
-    if (ok) remember(file.id, data);
-    // Otherwise another node has it, too.
-    if (!passing) return data;
+    const { passing, code } = await sendOnce(nodes, api.putPreview(file.id), { token: token(), node, content: preview, longest: LONGEST });
+    if (!passing || code === 'upgrade-under-way') break;
     await pause(paceOf(tries, nodes.all.length));
   }
-  return null;
+  return localOutcome(200);
 }

@@ -2,6 +2,8 @@
 /** Prepares pictures for sending. */
 
 import { withoutLocation } from './location.js';
+import { isVideo } from './formats.js';
+import { needsPreview, previewOf, videoPreview } from './previews.js';
 
 /** More than that is too much for the canvas of some phones. */
 const MOST_PIXELS = 16e6;
@@ -14,19 +16,21 @@ const ENDINGS = { 'image/jpeg': 'jpg', 'image/png': 'png', 'image/webp': 'webp' 
  * is left then. A photo that this browser can't draw loses only its coordinates.
  *
  * @param {File} file
- * @returns {Promise<{content: Blob, name: string, width?: number, height?: number}>} the size is missing if it isn't a picture
+ * @returns {Promise<{content: Blob, name: string, width?: number, height?: number, preview?: Blob | null}>} only pictures and videos have a size
  */
 export async function drawn(file) {
   const cleared = await withoutLocation(file);
   const same = { content: cleared, name: file.name };
+  if (isVideo(file)) return { ...same, ...(await videoPreview(file)) };
   if (!/^image\/(jpeg|png|webp|gif|avif|hei[cf])$/.test(file.type)) return same;
   try {
     const photo = await createImageBitmap(file, { imageOrientation: 'from-image' });
     const { width, height } = photo;
     const again = /hei[cf]$/.test(file.type) || (file.type !== 'image/gif' && cleared !== file);
     const result = again ? await redrawn(file, photo) : { ...same, width, height };
+    const preview = needsPreview(result.content) ? await previewOf(photo, width, height) : null;
     photo.close();
-    return result;
+    return { ...result, preview };
   } catch {
     // This browser can't read the picture, so it is sent like any other file.
     return same;

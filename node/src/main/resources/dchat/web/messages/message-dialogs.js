@@ -21,7 +21,7 @@ export const MESSAGE_DIALOGS = {
   'delete-message': ({ actions, chat, line }) =>
     form({ title: 'Delete this message?', done: 'Delete', submit: () => { actions.remove(chat, line.id); actions.dialog(null); } }, beginning(line.text)),
 
-  picture: ({ actions, file }) => h(Viewer, { file, actions }),
+  picture: (props) => h(Viewer, props),
 
   report: ({ actions, chat, line, ...state }) =>
     form({ title: 'Report this message', done: 'Send to the moderators', submit: ({ reason }) => actions.submit(api.report(newId(Date.now()), { room: conversationOf(chat).name, message: line.id, reason: reason || undefined })), ...state },

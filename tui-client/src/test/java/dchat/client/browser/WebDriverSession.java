@@ -13,6 +13,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -87,6 +88,14 @@ final class WebDriverSession implements AutoCloseable {
           JsonNode found = post(url + "/element", Map.of("using", language, "value", selector));
           post(url + "/element/" + found.required(ELEMENT_ID).asText() + "/click", Map.of());
         });
+  }
+
+  /** Chooses a file in a file input. */
+  void choose(String selector, Path file) {
+    JsonNode found = post(url + "/element", Map.of("using", "css selector", "value", selector));
+    post(
+        url + "/element/" + found.required(ELEMENT_ID).asText() + "/value",
+        Map.of("text", file.toString()));
   }
 
   /** Presses keys wherever the focus is. A line break is typed as Shift Enter. */

@@ -7,8 +7,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Stands for a name in DNS with the addresses of several machines: each connection goes to the
@@ -18,11 +20,29 @@ public final class SharedName implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final ServerSocket server;
   private final List<Integer> machines;
+  private final AtomicReference<Cut> cut = new AtomicReference<>();
+
+  private record Cut(
+      long bytes, CompletableFuture<Void> resumed, CompletableFuture<Void> reached) {}
 
   public SharedName(int port, List<Integer> machines) throws IOException {
     this.machines = List.copyOf(machines);
     server = new ServerSocket(port, 50, InetAddress.getLoopbackAddress());
     threads.execute(this::accept);
+  }
+
+  /**
+   * Stalls the first connection that downloads this many bytes, and breaks it when {@code resumed}
+   * completes. The result completes when the connection stalls.
+   */
+  public CompletableFuture<Void> cutAfter(long bytes, CompletableFuture<Void> resumed) {
+    var reached = new CompletableFuture<Void>();
+    cut.set(new Cut(bytes, resumed, reached));
+    return reached;
+  }
+
+  public int port() {
+    return server.getLocalPort();
   }
 
   private void accept() {
@@ -43,8 +63,8 @@ public final class SharedName implements AutoCloseable {
         return;
       }
       try (Socket machine = found.get()) {
-        threads.execute(() -> copy(machine, client));
-        copy(client, machine);
+        threads.execute(() -> copy(machine, client, true));
+        copy(client, machine, false);
       }
     } catch (IOException e) {
       // The other side notices that the connection has ended.
@@ -60,10 +80,20 @@ public final class SharedName implements AutoCloseable {
   }
 
   /** Closes both connections when one has ended. */
-  private static void copy(Socket from, Socket to) {
+  private void copy(Socket from, Socket to, boolean isDownload) {
     try (from;
         to) {
-      from.getInputStream().transferTo(to.getOutputStream());
+      byte[] buffer = new byte[16_384];
+      long copied = 0;
+      for (int n = 0; n >= 0; n = from.getInputStream().read(buffer)) {
+        to.getOutputStream().write(buffer, 0, n);
+        copied += n;
+        Cut due = cut.get();
+        if (isDownload && due != null && copied >= due.bytes() && due.reached().complete(null)) {
+          due.resumed().join();
+          return;
+        }
+      }
     } catch (IOException e) {
       // One side was killed.
     }

@@ -1,0 +1,55 @@
+// @ts-check
+/** Reads the bytes of a file. If a node fails, the next one continues where it stopped. */
+
+import { isPassing, paceOf, pause } from './nodes.js';
+
+/** How long a download may receive nothing. Probes can't detect that behind a load balancer, where another node answers them. */
+const STALL_TIMEOUT = 30_000;
+
+/** More chunks are merged into a Blob, which the browser can move to the disk. */
+const MAX_CHUNKS = 256;
+
+/**
+ * @param {import('./nodes.js').Nodes} nodes @param {import('./calls.js').Call} call @param {string | undefined} token
+ * @param {AbortSignal} cancelled @param {(bytes: number) => void} onProgress
+ * @returns {Promise<Blob | null>}
+ */
+export async function readContent(nodes, { path }, token, cancelled, onProgress) {
+  /** @type {BlobPart[]} */ let chunks = [];
+  let received = 0;
+  let furthest = 0;
+  for (let tries = 0, failures = 0; failures < 3 * nodes.all.length && !cancelled.aborted; tries++) {
+    const node = nodes.after(nodes.current, tries % nodes.all.length);
+    const { signal, stop, end } = nodes.watch(node);
+    cancelled.addEventListener('abort', stop);
+    let stalled = setTimeout(stop, STALL_TIMEOUT);
+    try {
+      const headers = new Headers(token ? { Authorization: `Bearer ${token}` } : {});
+      if (received) headers.set('Range', `bytes=${received}-`);
+      const cache = received ? 'no-store' : 'default';
+      const response = await fetch(node + path, { headers, signal, cache, credentials: 'omit' });
+      if (response.ok && response.body) {
+        // A proxy may ignore the range.
+        if (response.status !== 206) [chunks, received] = [[], 0];
+        const reader = response.body.getReader();
+        for (let chunk = await reader.read(); !chunk.done; chunk = await reader.read()) {
+          clearTimeout(stalled);
+          stalled = setTimeout(stop, STALL_TIMEOUT);
+          if (chunks.push(chunk.value) > MAX_CHUNKS) chunks = [new Blob(chunks)];
+          onProgress((received += chunk.value.length));
+        }
+        return new Blob(chunks, { type: response.headers.get('Content-Type') ?? '' });
+      }
+      // After a failover, the next node may not have the file yet.
+      if (!isPassing(response) && !(tries && response.status === 404)) return null;
+    } catch {
+      if (cancelled.aborted) return null;
+      if (received > furthest) [furthest, failures] = [received, 0];
+    } finally {
+      clearTimeout(stalled);
+      end();
+    }
+    await pause(paceOf(failures++, nodes.all.length));
+  }
+  return null;
+}

@@ -1,0 +1,45 @@
+// @ts-check
+import { playableType } from './formats.js';
+
+/** The blob URL of a component's file. An element can't load the file's own URL, which needs the session's token. */
+export class Source {
+  url = '';
+  percent = 0;
+  failed = false;
+  /** @type {AbortController | null} */ loading = null;
+
+  /** @param {import('../preact.js').Component<{file: import('./files.js').SharedFile, actions: any}, any>} view */
+  constructor(view) {
+    this.view = view;
+  }
+
+  /** @param {import('./downloads.js').Options} options */
+  async load(options) {
+    if (this.url || this.loading) return;
+    const { file, actions } = this.view.props;
+    const loading = new AbortController();
+    this.show({ loading, failed: false, percent: 0 });
+    const onProgress = (/** @type {number} */ bytes) => this.show({ percent: (100 * bytes) / file.size });
+    const content = await actions.content(file, { ...options, signal: loading.signal, onProgress });
+    if (loading.signal.aborted) return;
+    const type = (!options.preview && playableType(file)) || content?.type;
+    this.show({
+      loading: null,
+      failed: !content,
+      url: content ? URL.createObjectURL(new Blob([content], { type })) : '',
+    });
+  }
+
+  /** @param {Partial<Source>} change */
+  show(change) {
+    Object.assign(this, change);
+    this.view.setState({});
+  }
+
+  /** Cancels the download, or releases its result. @param {boolean} [failed] */
+  drop(failed = false) {
+    this.loading?.abort();
+    URL.revokeObjectURL(this.url);
+    this.show({ loading: null, url: '', failed });
+  }
+}
