@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dchat.tls.Authority;
 import dchat.tls.Credentials;
+import dchat.tls.NativeTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -21,7 +22,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSocket;
 import org.apache.pekko.Done;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
@@ -104,6 +107,7 @@ class HttpListenerTest extends HttpTest {
             Credentials.Use.CLIENTS,
             "127.0.0.1",
             InstantSource.system());
+    keys.accelerate(NativeTls.load().orElseThrow());
     return Optional.of(keys::serverEngine);
   }
 
@@ -114,6 +118,27 @@ class HttpListenerTest extends HttpTest {
 
   private static String rest(Socket of) throws IOException {
     return new String(of.getInputStream().readAllBytes(), StandardCharsets.ISO_8859_1);
+  }
+
+  @Tag("gate")
+  @Test
+  void native_tls_sends_a_large_first_response_and_resumes_the_session() throws Exception {
+    var ca = new Authority("the CA");
+    connect(LONG, keysOf(ca));
+    String body = "x".repeat(300_000);
+    slowResponse.complete(HttpResponse.create().withEntity(body));
+    SSLContext client = ca.clientContext();
+    List<Long> created = new ArrayList<>();
+    for (int i = 0; i < 2; i++) {
+      try (var tls =
+          (SSLSocket) client.getSocketFactory().createSocket("127.0.0.1", socket.getPort())) {
+        tls.setSoTimeout((int) LONG.toMillis());
+        get(tls, "/slow", "Connection: close\r\n");
+        assertThat(rest(tls)).endsWith(body);
+        created.add(tls.getSession().getCreationTime());
+      }
+    }
+    assertThat(created).containsOnly(created.getFirst());
   }
 
   @Test
