@@ -1,5 +1,6 @@
 package dchat.acme;
 
+import dchat.service.ClientSockets;
 import dchat.service.HostLookup;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,7 +50,7 @@ final class PortEighty {
   Optional<String> listen() {
     try {
       if (!listens) {
-        Http.get(system)
+        Http.get(ClientSockets.of(system))
             .newServerAt(bindHost, PORT)
             .bindSync(this::answer)
             .toCompletableFuture()

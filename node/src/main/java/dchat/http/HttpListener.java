@@ -1,5 +1,6 @@
 package dchat.http;
 
+import dchat.service.ClientSockets;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -102,7 +103,7 @@ final class HttpListener {
     var backlog = new Backlog(settings.getBacklog(), nanoTime);
     List<Inet.SocketOption> options = new ArrayList<>(List.of(backlog));
     settings.getSocketOptions().forEach(options::add);
-    return Tcp.get(system)
+    return Tcp.get(ClientSockets.of(system))
         .bind(host, port, settings.getBacklog(), options, halfClose, Optional.empty())
         .mapAsyncUnordered(settings.getMaxConnections(), socket -> serve(socket, backlog))
         .to(Sink.ignore())

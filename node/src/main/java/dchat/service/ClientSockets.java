@@ -1,0 +1,43 @@
+package dchat.service;
+
+import com.typesafe.config.ConfigFactory;
+import org.apache.pekko.actor.AbstractExtensionId;
+import org.apache.pekko.actor.ActorSystem;
+import org.apache.pekko.actor.ClassicActorSystemProvider;
+import org.apache.pekko.actor.ExtendedActorSystem;
+import org.apache.pekko.actor.Extension;
+
+/**
+ * The actor system that owns the clients' sockets. Pekko runs all sockets of a system on one
+ * dispatcher, where heartbeats would queue behind thousands of clients. This system borrows the
+ * node's default dispatcher, so that the node's own sockets can run on the thread of consensus.
+ */
+public record ClientSockets(ActorSystem system) implements Extension {
+  private static final String SETTINGS =
+      """
+      pekko.actor.provider = local
+      pekko.library-extensions = []
+      pekko.io.tcp.worker-dispatcher = pekko.actor.default-dispatcher
+      pekko.io.tcp.management-dispatcher = pekko.actor.default-dispatcher
+      """;
+
+  private static final AbstractExtensionId<ClientSockets> ID =
+      new AbstractExtensionId<>() {
+        @Override
+        public ClientSockets createExtension(ExtendedActorSystem node) {
+          ActorSystem sockets =
+              ActorSystem.create(
+                  node.name() + "-clients",
+                  ConfigFactory.parseString(SETTINGS).withFallback(node.settings().config()),
+                  node.dynamicAccess().classLoader(),
+                  node.dispatcher());
+          node.registerOnTermination((Runnable) sockets::terminate);
+          return new ClientSockets(sockets);
+        }
+      };
+
+  /** Returns the system for a node's clients. It starts on first use, and stops with the node. */
+  public static ActorSystem of(ClassicActorSystemProvider node) {
+    return ID.get(node).system();
+  }
+}
