@@ -10,7 +10,7 @@ globalThis.BroadcastChannel = class {};
 const [first, second, third] = ['a', 'b', 'c'].map((name) => `https://${name}.test.example`);
 
 /** Lets the first node send its state and fail. Returns the page's pauses, and how it connects again. */
-function failOver(t, state, { link = { phase: 'live' }, silence = 0 } = {}) {
+function failOver(t, state, { link = { phase: 'live' }, silence = 0, standby = '', headers = {} } = {}) {
   const pauses = [];
   let now = 0;
   const dispatch = ({ type }) => (now += type === 'events' ? silence : 0);
@@ -19,23 +19,24 @@ function failOver(t, state, { link = { phase: 'live' }, silence = 0 } = {}) {
   t.mock.method(globalThis, 'setInterval', () => {});
   t.mock.method(globalThis, 'setTimeout', (task, millis) => pauses.push(millis) && task());
   const frame = `event: cluster\ndata: ${JSON.stringify(state)}\n\n`;
-  t.mock.method(globalThis, 'fetch', async (url) => new Response(url.startsWith(first) ? frame : new ReadableStream()));
+  t.mock.method(globalThis, 'fetch', async (url) => new Response(url.startsWith(first) ? frame : new ReadableStream(), { headers }));
   const nodes = new Nodes(first, [second, third]);
+  nodes.standby.node = standby;
   const model = () => ({ cursor: 1, chats: {}, panes: {}, link });
   return new Promise((resolve) => {
-    const connection = new Connection({ nodes, model, dispatch }, (later) => {
-      if (nodes.current !== first) resolve({ pauses, node: nodes.current, later });
+    const connection = new Connection({ nodes, model, dispatch }, (complete) => {
+      if (nodes.current !== first) resolve({ pauses, node: nodes.current, ...(complete && { complete }) });
     });
     connection.run();
   });
 }
 
 test('a page of a small team moves to the next node at once', async (t) => {
-  assert.deepEqual(await failOver(t, {}), { pauses: [], node: second, later: 0 });
+  assert.deepEqual(await failOver(t, {}), { pauses: [], node: second });
 });
 
-test('a page in a crowd waits for its turn, may take the other node, and delays its other requests', async (t) => {
-  assert.deepEqual(await failOver(t, { reconnectSpreadMillis: 2000 }), { pauses: [1000], node: third, later: 4000 });
+test('a page in a crowd waits for its turn, and may take the other node', async (t) => {
+  assert.deepEqual(await failOver(t, { reconnectSpreadMillis: 2000 }), { pauses: [1000], node: third });
 });
 
 test('a node can’t make a page wait without end', async (t) => {
@@ -43,15 +44,27 @@ test('a node can’t make a page wait without end', async (t) => {
 });
 
 test('a page ignores a spread that is no positive number', async (t) => {
-  assert.deepEqual(await failOver(t, { reconnectSpreadMillis: -1 }), { pauses: [], node: second, later: 0 });
+  assert.deepEqual(await failOver(t, { reconnectSpreadMillis: -1 }), { pauses: [], node: second });
 });
 
 test('a page that wakes up is in no crowd', async (t) => {
-  const { pauses, later } = await failOver(t, { reconnectSpreadMillis: 2000 }, { silence: 60_000 });
-  assert.deepEqual({ pauses, later }, { pauses: [], later: 0 });
+  const { pauses } = await failOver(t, { reconnectSpreadMillis: 2000 }, { silence: 60_000 });
+  assert.deepEqual({ pauses }, { pauses: [] });
 });
 
 test('the time that a page has waited for a leader counts as its pause', async (t) => {
   const link = { phase: 'electing', since: 0 };
   assert.deepEqual((await failOver(t, { reconnectSpreadMillis: 2000 }, { link, silence: 300 })).pauses, [700]);
+});
+
+test('a page in a crowd moves to its standby at once, with a URL whose preflight is cached', async (t) => {
+  assert.deepEqual(await failOver(t, { reconnectSpreadMillis: 2000 }, { standby: second }), { pauses: [], node: second });
+  const [url, { headers, cache }] = fetch.mock.calls.at(-1).arguments;
+  assert.deepEqual([url, headers, cache], [`${second}/v1/events`, { 'Last-Event-ID': '1' }, 'default']);
+});
+
+test('a complete replay spares the other requests, unless the page was offline', async (t) => {
+  const headers = { 'X-DChat-Replay': 'complete' };
+  assert.ok((await failOver(t, {}, { headers })).complete);
+  assert.ok(!(await failOver(t, {}, { headers, link: { phase: 'offline' } })).complete);
 });

@@ -85,7 +85,7 @@ export class Network {
     const node = method === 'GET' && origin === URLS[1] ? this.follower : this.leader;
     if (this.offline) return Promise.reject(new TypeError('offline'));
     if (/^\/health|\/(typing|audience)$/.test(path)) return Promise.resolve(response({ status: 200, data: {} }, 0));
-    if (path.startsWith('/v1/events')) return Promise.resolve(this.stream(node, path, signal));
+    if (path.startsWith('/v1/events')) return Promise.resolve(this.stream(node, headers, signal));
     this.replicate(Number(headers['X-DChat-Min-Index'] ?? 0));
     const request = { user: READER, method, path, body: body && JSON.parse(body) };
     const key = headers['Idempotency-Key'];
@@ -104,8 +104,8 @@ export class Network {
     this.inFlight.splice(this.dice.below(this.inFlight.length), 1)[0]?.(isLost);
   }
 
-  stream(node, path, signal) {
-    const after = Number(new URLSearchParams(path.split('?')[1]).get('after'));
+  stream(node, headers, signal) {
+    const after = Number(headers['Last-Event-ID'] ?? 0);
     const waiting = after ? node.missed(after) : [node.snapshot()];
     const stream = { node, waiting, position: Math.max(after, node.index), isOpen: true };
     stream.close = () => {

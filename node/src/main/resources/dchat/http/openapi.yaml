@@ -147,6 +147,10 @@ paths:
           description: >-
             Server-sent events. The data of each is JSON: Snapshot, Event, ReadMarker, RoleChange, PeopleChange,
             PreferencesChange, Reminder, SessionsChange, AccessChange, Typing, ClusterState, SessionEnded or StreamEnd
+          headers:
+            X-DChat-Replay:
+              description: Present if a resumed stream includes every missed event, even those that aren't stored
+              schema: {enum: [complete]}
           content: {text/event-stream: {schema: {type: string}}}
         default: {$ref: "#/components/responses/Problem"}
   /v1/cluster:

@@ -87,19 +87,18 @@ const { ask, read: load, change, submit } = requests(world);
 const push = pushes(world);
 const indicate = indicators(current);
 const accountCalls = () => [...(model.me?.token ? [api.me(), api.saved()] : []), api.policy()];
-const connection = new Connection(world, (crowded) => {
-  // The start has requested these already. Repeating them now would take the connections that the messages need.
-  const later = crowded || (me?.token && me === model.me && !model.started ? 1000 : 0);
+const connection = new Connection(world, (complete) => {
   run({ do: 'deliver' });
-  setTimeout(() => run({ do: 'people' }), later);
   // It may have been opened while no node answered.
   if (model.started) Object.values(model.panes).forEach(({ chat }) => run({ do: 'open', chat }));
-  if (!crowded) setTimeout(people, 500);
-  if (!later) return accountCalls().forEach(load);
-  // One after the other, because each parallel request would need a TLS handshake.
+  if (!complete) setTimeout(people, 500);
+  const isStale = ({ path }) => !complete || !model.data[path] || model.data[path].problem || model.data[path].outdated;
+  // The start has requested these already. Repeating them now would take the connections that the messages need.
   setTimeout(async () => {
-    for (const call of accountCalls()) await load(call);
-  }, later);
+    if (isStale(api.people())) run({ do: 'people' });
+    // One after the other, because each parallel request would need a TLS handshake.
+    for (const call of accountCalls().filter(isStale)) await load(call);
+  }, me?.token && me === model.me && !model.started ? 1000 : 0);
 });
 
 let preparing = 0;

@@ -32,6 +32,17 @@ class EventsTest extends HttpTest {
   }
 
   @Test
+  void a_replay_is_complete_only_if_all_missed_events_are_in_memory() throws Exception {
+    for (int i = 1; i <= 30; i++) {
+      node.apply(say("id" + i, "general", "line"));
+    }
+    String path = "/v1/events?follow=false";
+    assertThat(node.get(path + "&after=22").header("X-DChat-Replay")).hasValue("complete");
+    assertThat(node.get(path + "&after=21").header("X-DChat-Replay")).isEmpty();
+    assertThat(node.get(path).header("X-DChat-Replay")).isEmpty();
+  }
+
+  @Test
   void a_new_stream_begins_with_a_snapshot_and_continues_without_gaps() throws Exception {
     node.apply(add("1", "ops"));
     for (int i = 2; i <= 6; i++) {

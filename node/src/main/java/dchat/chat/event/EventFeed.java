@@ -146,6 +146,13 @@ public final class EventFeed<F> implements ChatListener {
     }
   }
 
+  /** Returns whether all events after a position are in memory, including the unstored ones. */
+  public boolean hasAllAfter(long position) {
+    synchronized (lock) {
+      return position >= ring.floor();
+    }
+  }
+
   private CompletableFuture<Batch<F>> request(Waiter<F> waiter) {
     waiter.answer.whenComplete((batch, failure) -> forget(waiter));
     waiter.scope.askedAfter(waiter.after);

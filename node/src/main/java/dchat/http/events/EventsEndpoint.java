@@ -97,8 +97,12 @@ public final class EventsEndpoint {
       throw AddressCounts.tooMany("event streams").asException();
     }
     QueryParameters parameters = request.parameters("after", "follow", "scope", "also");
+    EventStream.Range range = range(request, parameters);
+    HttpResponse response = response(stream(range, scope(parameters, reader), reader, address));
     return CompletableFuture.completedFuture(
-        response(stream(range(request, parameters), scope(parameters, reader), reader, address)));
+        range.after().stream().anyMatch(feed::hasAllAfter)
+            ? response.addHeader(RawHeader.create("X-DChat-Replay", "complete"))
+            : response);
   }
 
   private EventStream stream(

@@ -42,7 +42,7 @@ public final class WebEndpoint {
 
   private static final String READABLE_HEADERS =
       "Retry-After, Idempotency-Replayed, X-DChat-Node, X-DChat-Leader, X-DChat-Term,"
-          + " X-DChat-Applied-Index, X-DChat-Cluster, Accept-Ranges, Content-Range, ETag";
+          + " X-DChat-Applied-Index, X-DChat-Cluster, X-DChat-Replay, Accept-Ranges, Content-Range, ETag";
 
   private final Context context;
   private final HttpSettings settings;
@@ -103,15 +103,17 @@ public final class WebEndpoint {
 
   /**
    * The answer to a browser's preflight request, which it sends before a request to another node.
+   * The page also sends {@code OPTIONS} itself, to keep its standby connection open.
    */
-  private static HttpResponse permission() {
+  private HttpResponse permission() {
     return HttpResponse.create()
         .withStatus(StatusCodes.NO_CONTENT)
         .addHeaders(
             List.of(
                 RawHeader.create(
-                    "Access-Control-Allow-Methods", "GET, POST, PUT, PATCH, DELETE, HEAD"),
+                    "Access-Control-Allow-Methods", "GET, POST, PUT, PATCH, DELETE, HEAD, OPTIONS"),
                 RawHeader.create("Access-Control-Allow-Headers", ALLOWED_HEADERS),
+                RawHeader.create("X-DChat-Node", status.get().self().value()),
                 RawHeader.create("Access-Control-Max-Age", "7200")));
   }
 

@@ -25,10 +25,11 @@ const HEAD_START = 500;
 const LONGEST_SPREAD = 8000;
 /** After this much silence, a page waits no longer: it would report an outage, or it was asleep and is in no crowd. */
 const LATEST_TURN = 11_000;
-/** After a crowd has moved, requests that aren't urgent are spread over this many times as long as the streams. */
-const LATER = 4;
 /** How long a banned guest waits before trying again. */
 const BANNED = 15_000;
+
+/** The position is in a header, so that the URL and its cached preflight stay valid. @param {import('../state/model.js').Model} model */
+const streamPath = (model) => `/v1/events${query(model.me?.token ? { scope: 'joined', also: visitedRooms(model).join() } : {})}`;
 
 export class Connection {
   /**
@@ -37,7 +38,7 @@ export class Connection {
    *   model: () => import('../state/model.js').Model,
    *   dispatch: (message: import('../state/update.js').Message) => void,
    * }} world
-   * @param {(later: number) => void} connected gets the delay for requests that can wait
+   * @param {(complete: boolean) => void} connected learns whether the stream replays every change that the page has missed
    */
   constructor({ nodes, model, dispatch }, connected) {
     this.nodes = nodes;
@@ -50,9 +51,10 @@ export class Connection {
     this.askAgainAt = 0;
     this.checkedAt = 0;
     this.leftAt = 0;
-    /** How long this page lets others go first if its node fails, and how long it has done so. */
+    /** How long this page lets others go first if its node fails and it has no standby. */
     this.wait = 0;
-    this.waited = 0;
+    /** Whether the page was online before this stream, so that its other data is current. */
+    this.wasOnline = false;
     this.stream = new AbortController();
     /** The rooms that the stream includes although they aren't joined. @type {string[]} */
     this.also = [];
@@ -108,7 +110,7 @@ export class Connection {
       if (Date.now() - began > LASTING) failures = 0;
       if (failures < 0 || (this.stream.signal.aborted && nodes.current === node)) continue;
       if (nodes.current === node) nodes.moveOn(node);
-      if (this.wait) await this.awaitTurn();
+      if (this.wait && !nodes.standby.isAt(nodes.current)) await this.awaitTurn();
       if (failures >= nodes.all.length - 1) {
         this.dispatch({ type: 'cut' });
         await pause(Math.min(2000, 100 * 1.5 ** failures));
@@ -122,10 +124,11 @@ export class Connection {
     const { phase, since } = this.model().link;
     // A page that leaves a node without a leader has waited already.
     const turn = Math.min((phase === 'electing' ? since : now) + this.wait, this.heardAt + LATEST_TURN);
-    [this.waited, this.wait] = [Math.max(0, turn - now), 0];
+    const left = Math.max(0, turn - now);
+    this.wait = 0;
     // Until then there is no stream that could be silent.
-    this.receivedAt = now + this.waited;
-    if (this.waited) await pause(this.waited);
+    this.receivedAt = now + left;
+    if (left) await pause(left);
   }
 
   /** @param {string} node @returns {Promise<boolean>} whether the node has refused, and another try is worthwhile */
@@ -134,11 +137,14 @@ export class Connection {
     const token = me?.token;
     const also = (this.also = visitedRooms(this.model()));
     const { signal } = this.stream;
-    const scope = token ? { scope: 'joined', also: also.join() } : {};
-    const response = await fetch(`${node}/v1/events${query({ after: cursor || undefined, ...scope })}`, {
-      headers: token ? { Authorization: `Bearer ${token}` } : {},
+    const { standby } = this.nodes;
+    const isStandby = standby.isAt(node);
+    if (isStandby) standby.reset();
+    const response = await fetch(node + streamPath(this.model()), {
+      headers: { ...(token && { Authorization: `Bearer ${token}` }), ...(cursor && { 'Last-Event-ID': String(cursor) }) },
       signal,
-      cache: 'no-store',
+      // With no-store, Chromium ignores the cached preflight. Without it, several tabs may wait for one cache entry.
+      cache: isStandby ? 'default' : 'no-store',
       credentials: 'omit',
     });
     if (isProxyLogin(response)) {
@@ -152,14 +158,17 @@ export class Connection {
       if (token === this.model().me?.token) await this.refused(problem?.detail ?? '', banned, response.headers.get('X-DChat-Cluster'));
       return true;
     }
+    const complete = this.wasOnline && this.model().link.phase !== 'offline' && response.headers.has('X-DChat-Replay');
+    this.wasOnline = true;
     this.dispatch({ type: 'connected', node });
-    this.connected(LATER * this.waited);
-    this.waited = 0;
+    this.connected(complete);
     await readEvents(response, (events) => {
       if (signal.aborted || this.tabs.follows || token !== this.model().me?.token) return;
       const before = this.model().cursor;
       this.deliver(events);
       if (events.length) this.tabs.share(events, before, also);
+      // Timers of hidden tabs are too slow for this.
+      if (this.tabs.leads && this.model().link.phase === 'live') standby.refresh(() => streamPath(this.model()), this.model().link);
     });
     return false;
   }

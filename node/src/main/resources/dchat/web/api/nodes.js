@@ -2,6 +2,7 @@
 /** Sends requests to the nodes, and moves on to another one as soon as one fails or hangs. */
 
 import { Probes, pause } from './probes.js';
+import { Standby } from './standby.js';
 
 export { pause };
 
@@ -42,6 +43,7 @@ export class Nodes {
     this.forbidden = new Set();
     /** @type {() => void} */ this.onLeave = () => {};
     this.probes = new Probes();
+    this.standby = new Standby(this);
     this.learn(known);
   }
 
@@ -100,6 +102,7 @@ export class Nodes {
     const at = Math.max(0, this.all.indexOf(node));
     const others = [...this.all.slice(at + 1), ...this.all.slice(0, at)];
     if (this.backwards) others.reverse();
+    others.sort((a, b) => Number(this.standby.isAt(b)) - Number(this.standby.isAt(a)));
     others.sort((a, b) => Number(this.probes.isSuspect(a)) - Number(this.probes.isSuspect(b)));
     return [this.all[at], ...others][steps % this.all.length];
   }
@@ -170,7 +173,8 @@ export class Nodes {
         keepalive: lasting,
         // Browsers hide the target of a redirect, and would drop the token.
         redirect: 'manual',
-        cache: 'no-store',
+        // Changes are never cached, and with no-store, Chromium would repeat their preflights.
+        cache: method === 'GET' ? 'no-store' : 'default',
         credentials: 'omit',
       });
       this.probes.answered(node, Date.now() - began);

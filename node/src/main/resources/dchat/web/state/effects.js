@@ -6,6 +6,7 @@ import { isShort, whoOf } from './model.js';
 import { isSeen, notifier } from '../notifications/notify.js';
 import { newId } from '../composer/outbox.js';
 import { focusInput } from '../page/focus.js';
+import { requests } from '../page/requests.js';
 import { keep } from '../storage/storage.js';
 import { readingEffects } from '../reading/reading-effects.js';
 import { missingStart } from '../reading/screen.js';
@@ -42,6 +43,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
   const set = (change) => dispatch({ type: 'set', change });
   const token = () => model().me?.token;
   const get = sessionClient({ nodes, model });
+  const { read: load } = requests({ nodes, model, dispatch });
   const readPage = pageReader({ nodes, model });
 
   const spread = () => Math.random() * Math.min(LONGEST_SPREAD, SPREAD * (model().data[PEOPLE]?.people?.length ?? 0));
@@ -132,6 +134,8 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
       if (answer?.ok) dispatch({ type: 'rooms', rooms: answer.data.rooms, since: answer.since });
     }),
 
+    policy: () => soon('policy', () => load(api.policy())),
+
     /** Reads what people are called, and how they look. */
     people() {
       const known = model().data[PEOPLE];
@@ -142,7 +146,8 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
         readingNames = 0;
         namesAt = Date.now();
         const answer = await get(api.people());
-        if (answer.ok) set({ data: { ...model().data, [PEOPLE]: answer.data } });
+        const latest = answer.ok ? answer.data : model().data[PEOPLE] && { ...model().data[PEOPLE], outdated: answer.reason };
+        if (latest && answer !== OBSOLETE) set({ data: { ...model().data, [PEOPLE]: latest } });
       }, pause);
     },
 

@@ -116,6 +116,7 @@ const HANDLERS = {
     data: { ...model.data, [api.me().path]: { ...model.data[api.me().path], role } },
   }, rights(model)],
   people: (model) => [model, [{ do: 'people' }, ...rights(model)]],
+  access: (model) => [model, [{ do: 'policy' }]],
   'session-ended': (model, { detail }) => [model, [{ do: 'end-session', detail }]],
 };
 

@@ -1,0 +1,62 @@
+// @ts-check
+/**
+ * Keeps an idle connection to a second node, so that a failover needs neither a TLS handshake nor a preflight request.
+ * A page can't hold a connection itself, but browsers reuse the one from their last request.
+ */
+
+/** Nodes close a connection after 60 idle seconds. */
+const REFRESH = 45_000;
+const EXPIRY = 58_000;
+const TIMEOUT = 10_000;
+
+/** Pages that have moved together spread their next handshakes over this time, once the failover is over. */
+const SPREAD = 30_000;
+const MIN_DELAY = 5000;
+
+export class Standby {
+  node = '';
+  answeredAt = 0;
+  dueAt = 0;
+
+  /** @param {import('./nodes.js').Nodes} nodes */
+  constructor(nodes) {
+    this.nodes = nodes;
+    this.reset();
+  }
+
+  reset() {
+    this.node = '';
+    this.dueAt = Date.now() + MIN_DELAY + Math.random() * SPREAD;
+  }
+
+  /** Returns whether this node is the standby, and its connection should still be open. @param {string} node */
+  isAt(node) {
+    return node === this.node && Date.now() - this.answeredAt < EXPIRY;
+  }
+
+  /**
+   * Sends a request if one is due. It has no token, so it doesn't keep an unused session alive.
+   *
+   * @param {() => string} path of the next stream, because browsers cache preflights by URL
+   * @param {{node: string, urls: string[]}} link the id of the stream's node, and the members' URLs
+   */
+  async refresh(path, link) {
+    if (Date.now() < this.dueAt || (document.hidden && matchMedia('(pointer: coarse)').matches)) return;
+    this.dueAt = Date.now() + REFRESH;
+    const others = this.candidates(link.urls);
+    const node = others.includes(this.node) ? this.node : others[Math.floor(Math.random() * others.length)];
+    if (!node) return;
+    const signal = AbortSignal.timeout(TIMEOUT);
+    const response = await fetch(node + path(), { method: 'OPTIONS', credentials: 'omit', signal }).catch(() => null);
+    // The chat's common name and a node's own may lead to the same server.
+    if (!response?.ok || response.headers.get('X-DChat-Node') === link.node) this.reset();
+    else Object.assign(this, { node, answeredAt: Date.now() });
+  }
+
+  /** Behind a load balancer, the members' URLs aren't meant for this browser. @param {string[]} urls */
+  candidates(urls) {
+    const { all, current, named, origin } = this.nodes;
+    const members = urls.map((url) => new URL(url).origin);
+    return named || members.includes(origin) ? all.filter((node) => node !== current && members.includes(node)) : [];
+  }
+}
