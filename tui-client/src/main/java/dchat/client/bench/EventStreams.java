@@ -10,6 +10,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
@@ -29,6 +30,10 @@ final class EventStreams implements AutoCloseable {
     /** Returns header lines with a session, to follow only joined rooms. Empty for a guest. */
     String headers();
 
+    default boolean keepsStandby() {
+      return false;
+    }
+
     /**
      * The stream will use this node next.
      *
@@ -39,10 +44,10 @@ final class EventStreams implements AutoCloseable {
     /**
      * The stream is open, for the first time or again.
      *
-     * @param waitedMillis how long it has let others go first
+     * @param isComplete whether it replays every missed event
      * @param hangUp breaks the connection, as a change of networks does
      */
-    default void connected(long waitedMillis, Runnable hangUp) {}
+    default void connected(boolean isComplete, Runnable hangUp) {}
 
     /** A message has arrived, with this line of JSON. */
     void received(long index, String data, long nowNanos);
@@ -119,11 +124,13 @@ final class EventStreams implements AutoCloseable {
       key.channel().close();
     }
     selector.close();
+    streams.forEach(stream -> stream.standby.take().ifPresent(idle -> idle.wire().close()));
   }
 
   /** One stream. If its connection is lost, it resumes on another node. */
   private final class Stream {
     private final Reader reader;
+    private final StandbyWire standby = new StandbyWire(nodes);
     private boolean isNew = true;
     private int node;
     private volatile long last;
@@ -154,12 +161,25 @@ final class EventStreams implements AutoCloseable {
     void open() {
       try {
         Thread.sleep(waitedMillis);
-        while (selector.isOpen() && !tryToOpen(nodes.get(node % nodes.size()))) {
+        while (selector.isOpen() && !tryToOpen(nodes.get(node % nodes.size()), Optional.empty())) {
           moveOn();
           Thread.sleep(PAUSE);
         }
-      } catch (InterruptedException | ClosedSelectorException e) {
+      } catch (InterruptedException e) {
         // The measurement has ended.
+      }
+    }
+
+    private void resume() {
+      Optional<StandbyWire.Idle> warm = standby.take();
+      if (warm.isPresent()) {
+        standby.postpone();
+        node = warm.get().node();
+        reader.movesTo(node);
+      }
+      if (warm.isEmpty() || !tryToOpen(nodes.get(node), warm.map(StandbyWire.Idle::wire))) {
+        moveOn();
+        open();
       }
     }
 
@@ -178,23 +198,26 @@ final class EventStreams implements AutoCloseable {
       step = isCrowded && random.nextBoolean() ? nodes.size() - 1 : 1;
     }
 
-    private boolean tryToOpen(Target target) {
+    private boolean tryToOpen(Target target, Optional<Wire> warm) {
       try {
-        SocketChannel channel = SocketChannel.open(target.address());
+        Wire wire =
+            warm.isPresent() ? warm.get() : new Wire(SocketChannel.open(target.address()), target);
         try {
-          begin(channel, target);
+          begin(wire, target);
           return true;
         } catch (IOException | ClosedSelectorException e) {
-          channel.close();
+          wire.close();
           throw e;
         }
       } catch (IOException e) {
         lost(e);
         return false;
+      } catch (ClosedSelectorException e) {
+        return false;
       }
     }
 
-    private void begin(SocketChannel channel, Target target) throws IOException {
+    private void begin(Wire wire, Target target) throws IOException {
       String headers = reader.headers();
       // With HTTP/1.0, the response isn't divided into chunks.
       String request =
@@ -204,25 +227,15 @@ final class EventStreams implements AutoCloseable {
                   target.host(),
                   headers,
                   last == NONE ? "" : "Last-Event-ID: " + last + "\r\n");
-      channel.socket().setTcpNoDelay(true);
-      var wire = new Wire(channel, target);
-      ByteBuffer own = ByteBuffer.allocate(Wire.MIN_BUFFER_BYTES);
-      wire.send(request, own);
-      String text = "";
-      while (text.isEmpty()) {
-        text = wire.read(own);
-      }
-      int status = Connection.status(text);
-      if (status != 200) {
-        throw new IOException("http " + status);
-      }
+      String text = wire.ask(request);
+      SocketChannel channel = wire.channel();
       rest = "";
       index = NONE;
       chat = false;
-      reader.connected(waitedMillis, () -> hangUp(channel));
+      reader.connected(text.contains("X-DChat-Replay:"), () -> hangUp(channel));
       take(text);
       channel.configureBlocking(false);
-      channel.register(selector, SelectionKey.OP_READ, (Runnable) () -> read(wire, channel));
+      channel.register(selector, SelectionKey.OP_READ, (Runnable) () -> read(wire));
       selector.wakeup();
     }
 
@@ -239,23 +252,14 @@ final class EventStreams implements AutoCloseable {
       measurements.retried("stream: " + Connection.describe(why), System.nanoTime());
     }
 
-    private void read(Wire wire, SocketChannel channel) {
+    private void read(Wire wire) {
       try {
         take(wire.read(buffer));
       } catch (IOException e) {
         lost(e);
-        closeQuietly(channel);
+        wire.close();
         drawTurn();
-        moveOn();
-        Thread.startVirtualThread(this::open);
-      }
-    }
-
-    private static void closeQuietly(SocketChannel channel) {
-      try {
-        channel.close();
-      } catch (IOException e) {
-        // The connection is unusable anyway.
+        Thread.startVirtualThread(this::resume);
       }
     }
 
@@ -263,6 +267,9 @@ final class EventStreams implements AutoCloseable {
     private void take(String text) {
       long now = System.nanoTime();
       measurements.streamed(text.length(), now);
+      if (reader.keepsStandby() && !state.contains("\"leader\":null")) {
+        standby.refresh(node, now);
+      }
       String lines = rest + text;
       int begin = 0;
       for (int end = lines.indexOf('\n'); end >= 0; end = lines.indexOf('\n', begin)) {

@@ -62,6 +62,13 @@ final class Leadership {
     return known;
   }
 
+  /** Asks the nodes for the highest term. Empty if none answers. */
+  Optional<Long> term() {
+    return cluster.survey(cluster.settings().attemptTimeout()).replies().stream()
+        .map(reply -> reply.status().term())
+        .max(Long::compare);
+  }
+
   /** Reports a sign that {@code leader} no longer leads. */
   void doubt(Leader leader) {
     lock.lock();

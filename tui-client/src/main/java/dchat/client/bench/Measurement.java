@@ -43,6 +43,7 @@ final class Measurement {
   private final Map<Kind, Histogram> totals = new EnumMap<>(Kind.class);
   private final List<Duration> gaps = new CopyOnWriteArrayList<>();
   private Optional<HistogramLog> log = Optional.empty();
+  private Optional<Long> firstTerm = Optional.empty();
   private long cpuBeforeNanos;
   private List<Victims.Usage> usageBefore = List.of();
 
@@ -72,6 +73,7 @@ final class Measurement {
    * @throws IOException if streams can't be opened or a killed node doesn't come back
    */
   Report run(Optional<Path> logFile, long after) throws IOException, InterruptedException {
+    firstTerm = leadership.term();
     try (Crowd crowd =
         plan.people() > 0
             ? new People(plan, nodes, measurements, failovers::passedOn)
@@ -229,7 +231,8 @@ final class Measurement {
         ownCpu,
         usage,
         measurements.streamedBytes(),
-        balance);
+        balance,
+        firstTerm.flatMap(first -> leadership.term().map(last -> last - first)));
   }
 
   private static long cpuNanos() {

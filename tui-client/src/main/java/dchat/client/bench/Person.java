@@ -32,7 +32,6 @@ final class Person implements EventStreams.Reader {
   private static final long ACTIVE_USERS_MILLIS = 10_000;
   private static final long ACTIVE_USERS_MILLIS_EACH = 20;
   private static final long LONGEST_ACTIVE_USERS_MILLIS = 60_000;
-  private static final long LATER = 4;
   private static final long ACTIVE_USERS_SOON_MILLIS = 500;
   private static final long SPREAD_MILLIS = 10;
   private static final long LONGEST_SPREAD_MILLIS = 10_000;
@@ -79,20 +78,26 @@ final class Person implements EventStreams.Reader {
   }
 
   @Override
-  public void connected(long waitedMillis, Runnable hangUp) {
+  public boolean keepsStandby() {
+    return true;
+  }
+
+  @Override
+  public void connected(boolean isComplete, Runnable hangUp) {
     if (disconnect.getAndSet(Optional.of(hangUp)).isEmpty()) {
       after(random(activeUsersMillis()), this::stay);
     }
+    if (isComplete) {
+      return;
+    }
     after(
-        LATER * waitedMillis,
+        0,
         () -> {
           for (String path : List.of("/v1/accounts/me", "/v1/saved", "/v1/policy")) {
             ask("GET " + path, "");
           }
         });
-    if (waitedMillis == 0) {
-      after(ACTIVE_USERS_SOON_MILLIS, this::lookWhoIsActive);
-    }
+    after(ACTIVE_USERS_SOON_MILLIS, this::lookWhoIsActive);
     long spread = Math.min(LONGEST_SPREAD_MILLIS, SPREAD_MILLIS * world.people());
     after(random(spread), () -> ask("GET /v1/people", ""));
   }

@@ -27,6 +27,7 @@ import org.HdrHistogram.Histogram;
  * @param usage of each node, if they were spawned
  * @param streamedBytes what all event streams have received
  * @param balance of the check that people get each message once, if it was completed
+ * @param elections how many terms have begun, including the preparation and warm-up
  */
 public record Report(
     LoadPlan plan,
@@ -41,7 +42,8 @@ public record Report(
     Duration ownCpu,
     List<Victims.Usage> usage,
     long streamedBytes,
-    Optional<Ledger.Balance> balance) {
+    Optional<Ledger.Balance> balance,
+    Optional<Long> elections) {
   private static final long MEGABYTE = 1_000_000;
 
   /** Returns whether a person's stream has lacked a message, or had one twice. */
@@ -86,6 +88,7 @@ public record Report(
           root.put(kind.prefix + "p999_us", micros(histogram, 99.9));
           root.put(kind.prefix + "max_us", micros(histogram, 100));
         });
+    elections.ifPresent(count -> root.put("elections", count));
     root.put("errors", errorCount());
     root.set("errors_by_kind", counts(errors));
     root.set("retries_by_reason", counts(retries));
@@ -205,6 +208,8 @@ public record Report(
                 format(
                     "deliveries: %,d expected, %,d lost, %,d doubled",
                     found.expected(), found.lost(), found.doubled())));
+    elections.ifPresent(
+        count -> lines.add("elections (new terms), including the warm-up: " + count));
     lines.add("errors: " + words(errors));
     if (!retries.isEmpty()) {
       lines.add("retries: " + words(retries));

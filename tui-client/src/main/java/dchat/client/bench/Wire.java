@@ -2,6 +2,7 @@ package dchat.client.bench;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -38,6 +39,34 @@ final class Wire {
           tls.setUseClientMode(true);
           tls.setSSLParameters(Target.tlsParameters());
         });
+  }
+
+  SocketChannel channel() {
+    return channel;
+  }
+
+  /** Sends a request, and returns at least the head of a successful response. Blocks. */
+  String ask(String request) throws IOException {
+    channel.socket().setTcpNoDelay(true);
+    ByteBuffer buffer = ByteBuffer.allocate(MIN_BUFFER_BYTES);
+    send(request, buffer);
+    String text = "";
+    while (!text.contains("\r\n\r\n")) {
+      text += read(buffer);
+    }
+    int status = Connection.status(text);
+    if (status >= HttpURLConnection.HTTP_MULT_CHOICE) {
+      throw new IOException("http " + status);
+    }
+    return text;
+  }
+
+  void close() {
+    try {
+      channel.close();
+    } catch (IOException e) {
+      // The connection is unusable anyway.
+    }
   }
 
   /** Sends the request, after a handshake if one is needed. */

@@ -48,7 +48,8 @@ class ReportTest {
             new Victims.Usage("node0", Duration.ofSeconds(3), OptionalLong.of(250_000_000)),
             new Victims.Usage("node1", Duration.ofSeconds(1), OptionalLong.empty())),
         50_000,
-        balance);
+        balance,
+        Optional.of(2L));
   }
 
   private static JsonNode parsed(Report report) throws IOException {
@@ -69,6 +70,7 @@ class ReportTest {
     assertThat(json.path("errors").asLong()).isEqualTo(3);
     assertThat(json.path("errors_by_kind").path("http 422").asLong()).isEqualTo(2);
     assertThat(json.path("retries_by_reason").path("http 503").asLong()).isEqualTo(4);
+    assertThat(json.path("elections").asInt()).isEqualTo(2);
     assertThat(json.path("clients").asInt()).isEqualTo(1);
     assertThat(json.path("nodes").asInt()).isEqualTo(3);
     assertThat(json.path("node_cpu_ms_per_second").asDouble()).isEqualTo(400);

@@ -2,7 +2,6 @@ package dchat.client.api.events;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dchat.client.api.ClusterClient;
-import dchat.client.api.ConversationId;
 import dchat.client.api.Session;
 import dchat.client.api.transport.Addresses;
 import dchat.client.api.transport.Backoff;
@@ -33,7 +32,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.StreamSupport;
 
 /**
  * The committed events in order, each exactly once, from any node. If a node fails or falls silent,
@@ -65,12 +63,11 @@ public final class EventStream implements AutoCloseable {
     }
   }
 
-  private static final long NOTHING = -1;
-
   private final ClusterClient cluster;
   private final Addresses addresses;
   private final Settings settings;
-  private final Records records;
+  private final EventDecoder decoder;
+  private final Standby standby;
   private final Consumer<StreamEvent> listener;
   private final Backoff backoff;
   private final Thread thread;
@@ -84,7 +81,6 @@ public final class EventStream implements AutoCloseable {
   private volatile boolean changesScope;
   private Optional<String> otherChat = Optional.empty();
   private Optional<Session> reader = Optional.empty();
-  private long lastSeen;
 
   /** How long to let the current node's other clients go first if it fails. */
   private Duration turn = Duration.ZERO;
@@ -103,9 +99,9 @@ public final class EventStream implements AutoCloseable {
     this.cluster = cluster;
     this.addresses = addresses;
     this.settings = settings;
-    this.lastSeen = after.orElse(NOTHING);
     this.scope = scope;
-    this.records = records;
+    this.decoder = new EventDecoder(after, records, listener, cluster::hasSeen);
+    this.standby = new Standby(cluster, System::nanoTime, Thread::startVirtualThread);
     this.listener = listener;
     this.backoff =
         new Backoff(settings.firstPause(), settings.longestPause(), RandomGenerator.getDefault());
@@ -168,7 +164,7 @@ public final class EventStream implements AutoCloseable {
             reason = follow(node);
           }
         } catch (SessionOverException e) {
-          listener.accept(new StreamEvent.SessionOver(reader, e.code, e.detail));
+          listener.accept(new StreamEvent.SessionOver(reader, e.code(), e.getMessage()));
           wakeUps.acquire();
           round.addFirst(node);
           continue;
@@ -181,7 +177,9 @@ public final class EventStream implements AutoCloseable {
         }
         failures.add(new StreamEvent.Failure(node, reason));
         cluster.routes().doubt(node);
-        if (turn.isPositive() && wakeUps.availablePermits() == 0) {
+        Optional<URI> warm = standby.take().filter(round::remove);
+        warm.ifPresent(round::addFirst);
+        if (warm.isEmpty() && turn.isPositive() && wakeUps.availablePermits() == 0) {
           awaitTurn(round, node);
         }
         turn = Duration.ZERO;
@@ -222,7 +220,7 @@ public final class EventStream implements AutoCloseable {
     cluster.use(Optional.empty());
     cluster.join(otherChat);
     otherChat = Optional.empty();
-    see(NOTHING);
+    decoder.reset();
     listener.accept(new StreamEvent.OtherChat());
   }
 
@@ -239,16 +237,20 @@ public final class EventStream implements AutoCloseable {
       // Not earlier, because startOver can interrupt this attempt only from here on.
       if (startsOver) {
         startsOver = false;
-        see(NOTHING);
+        decoder.reset();
       }
       changesScope = false;
-      connect(node).subscribe(body);
+      Opening.Stream opened = connect(node);
+      opened.body().subscribe(body);
       if (liveSince.isEmpty()) {
         liveSince = OptionalLong.of(System.nanoTime());
-        listener.accept(new StreamEvent.Live(node));
+        listener.accept(new StreamEvent.Live(node, opened.isComplete()));
       }
       try (StreamWatch watch = new StreamWatch(cluster, node, this::reconnect)) {
-        SseParser parser = new SseParser(frame -> onFrame(frame, watch));
+        String name = reader.map(Session::name).orElse("");
+        SseParser parser =
+            new SseParser(
+                frame -> decoder.decode(frame, name, scope, data -> onCluster(data, node, watch)));
         while (true) {
           watch.isWaiting(true);
           List<ByteBuffer> arrived = body.next(settings.longestSilence());
@@ -259,7 +261,7 @@ public final class EventStream implements AutoCloseable {
         }
       }
     } catch (IOException e) {
-      return lastSeen == NOTHING ? Failures.describe(e) : Failures.afterAnswers(e);
+      return decoder.position().isEmpty() ? Failures.describe(e) : Failures.afterAnswers(e);
     } finally {
       open.set(Optional.empty());
     }
@@ -267,13 +269,12 @@ public final class EventStream implements AutoCloseable {
 
   /** A node's answer to the request for a stream. */
   private sealed interface Opening {
-    record Stream(Flow.Publisher<List<ByteBuffer>> body) implements Opening {}
+    record Stream(Flow.Publisher<List<ByteBuffer>> body, boolean isComplete) implements Opening {}
 
     record Refusal(String body) implements Opening {}
   }
 
-  private Flow.Publisher<List<ByteBuffer>> connect(URI node)
-      throws IOException, InterruptedException {
+  private Opening.Stream connect(URI node) throws IOException, InterruptedException {
     identify(node);
     reader = cluster.session();
     String query = reader.isPresent() ? scope.query() : "";
@@ -283,7 +284,7 @@ public final class EventStream implements AutoCloseable {
       response = request(node, "");
     }
     return switch (response.body()) {
-      case Opening.Stream(Flow.Publisher<List<ByteBuffer>> body) -> body;
+      case Opening.Stream stream -> stream;
       case Opening.Refusal(String body) -> throw refused(response.statusCode(), body);
     };
   }
@@ -293,9 +294,7 @@ public final class EventStream implements AutoCloseable {
     HttpRequest.Builder request =
         Routes.request(node.resolve("/v1/events" + query)).header("Accept", "text/event-stream");
     reader.ifPresent(s -> request.header("Authorization", s.authorization()));
-    if (lastSeen != NOTHING) {
-      request.header("Last-Event-ID", Long.toString(lastSeen));
-    }
+    decoder.position().ifPresent(index -> request.header("Last-Event-ID", Long.toString(index)));
     return LongAnswer.begin(
         cluster.http(), request.build(), EventStream::opening, settings.patience());
   }
@@ -315,8 +314,10 @@ public final class EventStream implements AutoCloseable {
   }
 
   private static HttpResponse.BodySubscriber<Opening> opening(HttpResponse.ResponseInfo info) {
+    boolean isComplete = info.headers().firstValue("X-DChat-Replay").isPresent();
     return info.statusCode() == 200
-        ? BodySubscribers.mapping(BodySubscribers.ofPublisher(), Opening.Stream::new)
+        ? BodySubscribers.mapping(
+            BodySubscribers.ofPublisher(), body -> new Opening.Stream(body, isComplete))
         : BodySubscribers.mapping(
             BodySubscribers.ofString(StandardCharsets.UTF_8), Opening.Refusal::new);
   }
@@ -331,107 +332,27 @@ public final class EventStream implements AutoCloseable {
     return new IOException("answered " + status);
   }
 
-  private void onFrame(SseParser.Frame frame, StreamWatch watch) {
-    JsonNode data = Json.tree(frame.data()).orElseGet(Json::object);
-    switch (frame.event()) {
-      case "snapshot" -> {
-        records.past(StreamSupport.stream(data.path("lines").spliterator(), false).toList());
-        onSnapshot(Json.snapshot(data));
-      }
-      case "cluster" -> {
-        List<URI> nodes = Json.nodes(data);
-        // Remember the members, so that the stream can continue on one of them if this node fails.
-        if (!nodes.isEmpty()) {
-          addresses.learn(nodes, Json.publicNodes(data));
-        }
-        long spread = data.path("reconnectSpreadMillis").asLong();
-        turn = ReconnectPause.draw(spread, ThreadLocalRandom.current());
-        watch.letsOthersGoFirst(turn);
-        // Has an id if the node has skipped messages of other rooms.
-        onUnknown(frame.id());
-        StreamEvent.Heartbeat heartbeat = Json.heartbeat(data);
-        watch.hasLeader(heartbeat.leader().isPresent());
-        listener.accept(heartbeat);
-      }
-      case "session-ended" ->
-          throw new SessionOverException(Json.text(data, "code"), Json.text(data, "detail"));
-      case "typing", "thread-typing" ->
-          listener.accept(Json.typing(data, reader.map(Session::name).orElse("")));
-      case "read" -> onPersonal(data, Json.read(data));
-      case "preferences" -> onPersonal(data, new StreamEvent.PreferencesChanged());
-      case "reminder" ->
-          onEvent(
-              data,
-              new StreamEvent.Reminded(
-                  data.path("index").asLong(), data.path("messageIndex").asLong()));
-      case "people" -> onEvent(data, new StreamEvent.PeopleChanged());
-      case "role" -> onEvent(data, new StreamEvent.RoleChanged(Json.text(data, "role")));
-      default -> {
-        if (Records.isRecord(frame.event(), data)
-            && data.path("index").asLong(NOTHING) > lastSeen) {
-          records.happened(data);
-        }
-        Json.event(data, reader.map(Session::name).orElse(""))
-            .ifPresentOrElse(
-                event -> onEvent(data, new StreamEvent.Happened(event)),
-                () -> onOther(frame, data));
-      }
+  private void onCluster(JsonNode data, URI node, StreamWatch watch) {
+    List<URI> nodes = Json.nodes(data);
+    // Remember the members, so that the stream can continue on one of them if this node fails.
+    if (!nodes.isEmpty()) {
+      addresses.learn(nodes, Json.publicNodes(data));
     }
-  }
-
-  private void see(long index) {
-    lastSeen = index;
-    cluster.hasSeen(Math.max(0, index));
-  }
-
-  private void onSnapshot(StreamEvent.Snapshot snapshot) {
-    see(Math.max(lastSeen, snapshot.cursor()));
-    listener.accept(snapshot);
-  }
-
-  private void onEvent(JsonNode data, StreamEvent event) {
-    long index = data.path("index").asLong(NOTHING);
-    if (index > lastSeen) {
-      see(index);
-      listener.accept(event);
-    }
-  }
-
-  /**
-   * One entry can cause several of these events, such as one for each conversation that it marks.
-   */
-  private void onPersonal(JsonNode data, StreamEvent event) {
-    long index = data.path("index").asLong(NOTHING);
-    if (index >= lastSeen) {
-      see(index);
-      listener.accept(event);
-    }
-  }
-
-  /** A changed setting of a room has no line, but it can change who has joined and who may read. */
-  private void onOther(SseParser.Frame frame, JsonNode data) {
-    if (scope instanceof Scope.Joined && "room_change".equals(frame.event())) {
-      onEvent(data, new StreamEvent.RoomChanged(ConversationId.room(Json.text(data, "room"))));
-    }
-    onUnknown(frame.id());
-  }
-
-  /** Skips an event of a later version, so that it isn't requested again. */
-  private void onUnknown(String id) {
-    if (id.matches("\\d{1,18}")) {
-      see(Math.max(lastSeen, Long.parseLong(id)));
-    }
-  }
-
-  /** Ends the reading loop while a frame is being handled. */
-  private static final class SessionOverException extends RuntimeException {
-    private final String code;
-    private final String detail;
-
-    SessionOverException(String code, String detail) {
-      super(null, null, false, false);
-      this.code = code;
-      this.detail = detail;
-    }
+    long spread = data.path("reconnectSpreadMillis").asLong();
+    turn = ReconnectPause.draw(spread, ThreadLocalRandom.current());
+    watch.letsOthersGoFirst(turn);
+    StreamEvent.Heartbeat heartbeat = Json.heartbeat(data);
+    watch.hasLeader(heartbeat.leader().isPresent());
+    // Behind a load balancer, the members' own URLs aren't meant for this client.
+    List<URI> members =
+        nodes.stream().map(Addresses::origin).anyMatch(node::equals)
+            ? nodes
+            : Json.publicNodes(data);
+    standby.refresh(
+        heartbeat.node(),
+        members.stream()
+            .map(Addresses::origin)
+            .filter(other -> addresses.knows(other) && !other.equals(node))
+            .toList());
   }
 }

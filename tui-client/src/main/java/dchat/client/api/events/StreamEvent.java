@@ -118,8 +118,12 @@ public sealed interface StreamEvent {
   /** Connecting to {@code node}. */
   record Connecting(URI node) implements StreamEvent {}
 
-  /** {@code node} is sending events. */
-  record Live(URI node) implements StreamEvent {}
+  /** {@code node} is sending events. A complete replay also has those that aren't stored. */
+  record Live(URI node, boolean isCompleteReplay) implements StreamEvent {
+    public Live(URI node) {
+      this(node, false);
+    }
+  }
 
   /** No node answers. The next attempt follows after {@code retryIn}. */
   record Offline(List<Failure> failures, Duration retryIn) implements StreamEvent {

@@ -177,7 +177,7 @@ public final class Update {
   private Step onStream(Model model, StreamEvent event) {
     return switch (event) {
       case StreamEvent.Connecting c -> Step.of(model.link(model.link().trying(model.now())));
-      case StreamEvent.Live(URI node) -> onLive(model, node);
+      case StreamEvent.Live(URI node, boolean isComplete) -> onLive(model, node, isComplete);
       case StreamEvent.Offline(List<StreamEvent.Failure> failures, Duration retryIn) ->
           Step.of(model.link(model.link().offline(failures, retryIn, model.now())));
       case StreamEvent.Heartbeat beat -> onHeartbeat(model, beat);
@@ -216,14 +216,14 @@ public final class Update {
         : served.then(m -> Step.of(m, new Cmd.Recall(m.me().get())));
   }
 
-  private Step onLive(Model model, URI node) {
+  private Step onLive(Model model, URI node, boolean isCompleteReplay) {
     boolean wasOffline = model.link().stage() == Link.Stage.OFFLINE;
     Model live =
         SessionEnd.admitted(
             model.link(model.link().live(node, model.now())).outbox(model.outbox().hurry()));
     // The last connection may have broken off between the events of one entry.
-    return Outgoing.pump(Badges.stale(wasOffline ? live.note("connected again") : live))
-        .then(Update::readPeople);
+    Step step = Outgoing.pump(Badges.stale(wasOffline ? live.note("connected again") : live));
+    return isCompleteReplay && !wasOffline ? step : step.then(Update::readPeople);
   }
 
   private static Step readPeople(Model model) {

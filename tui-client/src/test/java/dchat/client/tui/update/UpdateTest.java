@@ -33,6 +33,18 @@ class UpdateTest {
   private final TestClient c = TestClient.live(80, 24, "ops");
 
   @Test
+  void people_are_read_again_only_if_the_stream_may_have_missed_a_change() {
+    for (boolean isComplete : List.of(true, false)) {
+      c.commands.clear();
+      c.stream(new StreamEvent.Live(URI.create("http://127.0.0.1:9001"), isComplete));
+      assertThat(c.commands)
+          .filteredOn(
+              cmd -> cmd instanceof Cmd.Query<?> query && query.request() instanceof Request.People)
+          .hasSize(isComplete ? 0 : 1);
+    }
+  }
+
+  @Test
   void many_failed_nodes_leave_space_for_the_number_of_pending_messages() {
     List<StreamEvent.Failure> failures =
         IntStream.range(9000, 9005)
