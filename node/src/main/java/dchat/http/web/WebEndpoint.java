@@ -42,7 +42,8 @@ public final class WebEndpoint {
 
   private static final String READABLE_HEADERS =
       "Retry-After, Idempotency-Replayed, X-DChat-Node, X-DChat-Leader, X-DChat-Term,"
-          + " X-DChat-Applied-Index, X-DChat-Cluster, X-DChat-Replay, Accept-Ranges, Content-Range, ETag";
+          + " X-DChat-Applied-Index, X-DChat-Cluster, X-DChat-Replay, Accept-Ranges, Content-Range,"
+          + " ETag";
 
   private final Context context;
   private final HttpSettings settings;
