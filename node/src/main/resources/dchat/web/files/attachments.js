@@ -62,7 +62,7 @@ class Other extends Component {
     this.setState({ received: undefined });
   }
 
-  /** @param {{file: SharedFile}} props @param {{received?: number}} state */
+  /** @param {{file: SharedFile, actions: any}} props @param {{received?: number}} state */
   render({ file }, { received }) {
     const plays = playableType(file);
     return h('button', { class: 'file', title: plays ? 'Play' : 'Save', onClick: () => (plays ? view(this.props) : this.save()) },
@@ -108,7 +108,7 @@ class Picture extends Component {
     if ((!file.preview || source.failed) && isPicture(file) && (tapped || file.size <= MAX_AUTOMATIC_BYTES)) source.load({ distance });
   }
 
-  /** @param {{file: SharedFile, most?: typeof MOST}} props */
+  /** @param {{file: SharedFile, actions: any, most?: typeof MOST}} props */
   render({ file, most = MOST }) {
     const { url, failed } = this.source;
     const { width = 1, height = 1 } = file;
