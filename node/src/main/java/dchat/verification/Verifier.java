@@ -64,7 +64,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
 
   private record HashingFailed(Begun begun, Throwable cause) implements Command {}
 
-  private record ReportSent(ReportHashes report, Duration hashingTime) implements Command {}
+  record ReportSent(ReportHashes report, Duration hashingTime) implements Command {}
 
   private record Expired(long index) implements Command {}
 
@@ -309,7 +309,10 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
     boolean isOutvoted = lifecycle.stage() instanceof Stage.Outvoted;
     if (node.equals(status.self())) {
       // Nobody could send it what it lacks, once the others have given up their tables.
-      boolean isBehind = status.isCatchingUp() && !status.isLeader();
+      boolean isBehind =
+          status.leader().isEmpty()
+              ? status.heardCommitIndex() > status.lastLogIndex()
+              : status.isCatchingUp() && !status.isLeader();
       boolean hasMajorityAgainst =
           latest
               .map(VerificationStatus.Latest::comparison)

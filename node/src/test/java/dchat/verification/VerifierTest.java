@@ -43,6 +43,7 @@ class VerifierTest implements VerificationLog {
   private final AtomicInteger proposed = new AtomicInteger();
   private final AtomicReference<VerificationStatus> status =
       new AtomicReference<>(VerificationStatus.NONE);
+  private final AtomicReference<RaftStatus> raft = new AtomicReference<>();
   private volatile CompletableFuture<Void> reportSent = CompletableFuture.completedFuture(null);
   private volatile boolean isTrusted;
   private ChatFixture node;
@@ -67,9 +68,10 @@ class VerifierTest implements VerificationLog {
             true,
             false,
             Optional.empty());
+    raft.set(leading);
     var setup =
         new Verification.Setup(
-            () -> leading,
+            raft::get,
             this,
             tables,
             Lifecycles.ofMember(),
@@ -139,6 +141,30 @@ class VerifierTest implements VerificationLog {
 
     assertThat(disputedAfter(20, Comparison.DAMAGED, Comparison.DAMAGED)).isEmpty();
     assertThat(disputedAfter(30, Comparison.DAMAGED, "2")).contains("c").doesNotContain("b");
+  }
+
+  @Test
+  void a_node_that_lacks_committed_entries_refuses_trust_during_an_election() {
+    raft.set(
+        new RaftStatus(
+            SELF.id(),
+            RaftStatus.Role.PRE_CANDIDATE,
+            1,
+            Optional.empty(),
+            21,
+            21,
+            200,
+            21,
+            MEMBERS,
+            true,
+            false,
+            Optional.empty()));
+    isTrusted = true;
+    var decision = new CompletableFuture<Decision>();
+
+    verifier.tell(new Verifier.Trust(SELF.id(), decision));
+
+    assertThat(decision).succeedsWithin(DEADLINE).isEqualTo(Decision.REFUSES);
   }
 
   private List<String> disputedAfter(long index, String hashOfB, String hashOfC)
