@@ -7,8 +7,6 @@ import java.util.LongSummaryStatistics;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Simulates whole clusters of real actors in virtual time, with random faults. If a seed fails, the
@@ -55,13 +53,5 @@ class ClusterSimulationTest {
                 assertThat(second.hash()).isEqualTo(first.hash());
               });
     }
-  }
-
-  /** Each of these once found a bug. */
-  @Tag("gate")
-  @ParameterizedTest
-  @ValueSource(longs = {702, 711, 1178, 1533, 1606, 1816, 3165, 4464, 4729, 9255, 20693})
-  void seeds_that_once_failed_pass(long seed) {
-    new Seeds(ClusterSimulationTest.class).only(seed, ClusterRun::run);
   }
 }

@@ -1,5 +1,7 @@
 package dchat.sim;
 
+import java.util.function.IntToLongFunction;
+
 /** Runs seeds until one fails. Loaded together with a {@link Mutant}, and called by reflection. */
 public final class MutantSearch {
   private MutantSearch() {}
@@ -12,19 +14,21 @@ public final class MutantSearch {
    * @return the run that failed with its error, or an empty string if none did
    */
   public static String search(long first, long runs) {
-    return search(first, runs, ClusterRun::run);
+    return search(
+        2 * runs,
+        run -> run % 2 == 1 ? SplittableSeed.variation(first, run) : first + run / 2,
+        ClusterRun::run);
   }
 
-  /** The same with verifications and repairs. */
+  /** The same with verifications and repairs, on consecutive seeds. */
   public static String searchRepairs(long first, long runs) {
-    return search(first, runs, RepairRun::run);
+    return search(runs, run -> first + run, RepairRun::run);
   }
 
-  private static String search(long first, long runs, Seeds.Scenario scenario) {
+  private static String search(long runs, IntToLongFunction seeds, Seeds.Scenario scenario) {
     try (SimulatedSystem world = SimulatedSystem.start()) {
-      for (int run = 0; run < 2 * runs; run++) {
-        boolean varies = run % 2 == 1;
-        long seed = varies ? SplittableSeed.variation(first, run) : first + run / 2;
+      for (int run = 0; run < runs; run++) {
+        long seed = seeds.applyAsLong(run);
         try {
           scenario.run(world, seed, Trace.off());
         } catch (AssertionError | RuntimeException caught) {

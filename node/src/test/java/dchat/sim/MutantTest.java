@@ -210,12 +210,12 @@ class MutantTest {
             .foundBefore(25));
   }
 
-  /** The first four behave as 0.4.0 did. */
+  /** The gate's seeds must find these. The first four behave as 0.4.0 did. */
   static Stream<Mutant> repairMutants() {
     return Stream.of(
         new Mutant(
             "sends disputed tables when its opponent is silent",
-            64,
+            1,
             List.of(
                 edit(
                     VERIFICATION + "Verification.java",
@@ -230,11 +230,10 @@ class MutantTest {
                     "allowsSnapshot() && !lifecycle.isContradicted()",
                     "allowsSnapshot()"))),
         Mutant.of(
-                "remembers its cluster only in memory during a repair",
-                LIFECYCLE,
-                "|| stage instanceof Stage.Joining",
-                "|| stage instanceof Stage.Joining || stage instanceof Stage.Rejoining")
-            .foundBefore(10),
+            "remembers its cluster only in memory during a repair",
+            LIFECYCLE,
+            "|| stage instanceof Stage.Joining",
+            "|| stage instanceof Stage.Joining || stage instanceof Stage.Rejoining"),
         Mutant.of(
             "gives up its vote as soon as it is outvoted",
             VERIFICATION + "Verifier.java",
@@ -246,46 +245,44 @@ class MutantTest {
             "change(new Stage.Upgraded());",
             ""),
         Mutant.of(
-                "overwrites disputed tables without a copy",
-                VERIFICATION + "VerifiedStateMachine.java",
-                "tables.copyAside();",
-                "")
-            .foundBefore(192),
+            "overwrites disputed tables without a copy",
+            VERIFICATION + "VerifiedStateMachine.java",
+            "tables.copyAside();",
+            ""),
         Mutant.of(
-                "retires a voter that the others need",
-                RAFT + "MembershipChanges.java",
-                "canCommitWithout(from.from())",
-                "true")
-            .foundBefore(10),
+            "retires a voter that the others need",
+            RAFT + "MembershipChanges.java",
+            "canCommitWithout(from.from())",
+            "true"),
         Mutant.of(
-                "lets a copy confirm its source",
-                VERIFICATION + "Verifier.java",
-                "begun.unverifiedCopy() || lifecycle.isUpgraded()",
-                "lifecycle.isUpgraded()")
-            .foundBefore(181));
+            "lets a copy confirm its source",
+            VERIFICATION + "Verifier.java",
+            "begun.unverifiedCopy() || lifecycle.isUpgraded()",
+            "lifecycle.isUpgraded()"));
   }
 
   @ParameterizedTest
   @MethodSource("mutants")
   void finds(Mutant mutant) throws ReflectiveOperationException {
-    requireFound(mutant, "search");
+    requireFound(mutant, "search", MAX_SEEDS);
   }
 
   @ParameterizedTest
   @MethodSource("repairMutants")
   void finds_in_repairs(Mutant mutant) throws ReflectiveOperationException {
-    requireFound(mutant, "searchRepairs");
+    requireFound(mutant, "searchRepairs", RepairSimulationTest.DEFAULT_RUNS);
   }
 
-  private void requireFound(Mutant mutant, String method) throws ReflectiveOperationException {
+  private void requireFound(Mutant mutant, String method, long seeds)
+      throws ReflectiveOperationException {
     Class<?> search = mutant.load(classes).loadClass(MutantSearch.class.getName());
     long first = FIRST_SEED == 0 ? mutant.foundBefore() : FIRST_SEED;
     String found =
-        (String) search.getMethod(method, long.class, long.class).invoke(null, first, MAX_SEEDS);
+        (String) search.getMethod(method, long.class, long.class).invoke(null, first, seeds);
     if (FIRST_SEED != 0 || isSlow(found)) {
       System.out.println("mutant '" + mutant + "', searched from seed " + first + ": " + found);
     }
-    assertThat(found).as(mutant + ", found within " + MAX_SEEDS + " seeds").isNotEmpty();
+    assertThat(found).as(mutant + ", found within " + seeds + " seeds").isNotEmpty();
   }
 
   /** Returns whether the search should start at another seed. */

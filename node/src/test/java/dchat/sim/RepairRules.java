@@ -13,10 +13,13 @@ import java.util.Set;
 
 /**
  * The invariants of verification and repair. Unlike the nodes, this class knows whose tables are
- * correct.
+ * correct. {@link StageModel} checks what a node concludes from its own knowledge.
  */
 final class RepairRules {
+  private static final int MAX_LOOKS_UNSTORED = 80;
+
   private final SimulatedCluster cluster;
+  private final Map<NodeId, Integer> unstored = new HashMap<>();
 
   /** The nodes that have warned about their own tables, and haven't seen a majority since. */
   private final Set<NodeId> warned = new HashSet<>();
@@ -57,6 +60,10 @@ final class RepairRules {
     boolean warns =
         life.status().differences().stream()
             .anyMatch(it -> it.node().equals(node.id()) && it.state() != Difference.State.RESOLVED);
+    boolean owesWrite = node.isUp() && !node.isHalted() && !life.isStored();
+    int waited = owesWrite && !node.disk().isFull() ? unstored.getOrDefault(node.id(), 0) + 1 : 0;
+    unstored.put(node.id(), waited);
+    require(waited < MAX_LOOKS_UNSTORED, node.id() + " has stopped trying to store its stage");
     if (warns && !node.disk().isFull() && life.isStored()) {
       warned.add(node.id());
     }
@@ -80,6 +87,7 @@ final class RepairRules {
 
   void reached(SimulatedNode node, CrashPoint point) {
     NodeId id = node.id();
+    node.life().model().snapshots().reached(point);
     switch (point) {
       case SNAPSHOT_OPENED -> {
         look(node, node.life());
@@ -118,7 +126,7 @@ final class RepairRules {
     outvotedAtNanos.remove(node.id());
   }
 
-  // --- a copy never confirms its source
+  // --- correct tables are never outvoted
 
   void onConfirmed(SimulatedNode node) {
     if (!node.state().isCorrect()) {

@@ -50,10 +50,13 @@ final class RepairRun {
   private final boolean isCalm;
 
   private double crashShare;
+  private double failShare;
+  private double surpriseShare;
+  private boolean canVerify = true;
   private boolean over;
   private int damages;
 
-  private RepairRun(Simulation simulation) {
+  private RepairRun(Simulation simulation, Situations situations) {
     this.simulation = simulation;
     random = simulation.random("repairs");
     size = random.nextInt(3) == 0 ? 5 : 3;
@@ -63,7 +66,7 @@ final class RepairRun {
         new SimulatedCluster(
             simulation,
             founders,
-            size - founders,
+            size - founders + (random.nextInt(3) == 0 ? 1 : 0),
             drawSettings(),
             UnaryOperator.identity(),
             (node, replyTo) ->
@@ -80,13 +83,21 @@ final class RepairRun {
             rules,
             Duration.ofSeconds(random.nextInt(2, 12)),
             () -> !over && random.nextDouble() < crashShare,
+            () -> !over && random.nextDouble() < failShare,
+            () -> canVerify,
+            this::surprise,
+            situations,
             random.nextBoolean());
     cluster.listen(rules::reached);
   }
 
   static Summary run(SimulatedSystem world, long seed, Trace trace) {
+    return run(world, seed, trace, new Situations());
+  }
+
+  static Summary run(SimulatedSystem world, long seed, Trace trace, Situations situations) {
     try (Simulation simulation = Simulation.begin(world, seed, trace)) {
-      return new RepairRun(simulation).run();
+      return new RepairRun(simulation, situations).run();
     }
   }
 
@@ -106,6 +117,7 @@ final class RepairRun {
     }
     long acknowledged = history.acknowledged();
     cluster.require("writes resume", BOUND, () -> history.acknowledged() > acknowledged);
+    cluster.require("all copies are confirmed", BOUND, this::areCopiesConfirmed);
     client.stop();
     cluster.require("all nodes agree", BOUND, cluster::isSettled);
     cluster.nodes().forEach(node -> history.check(node.id().value(), node.state().effects()));
@@ -128,20 +140,24 @@ final class RepairRun {
       begin(joining);
     }
     cluster.require(
-        "all nodes are verified voters",
-        BOUND,
-        () -> isWhole() && cluster.nodes().stream().noneMatch(it -> it.state().isUnverifiedCopy()));
+        "all nodes are verified voters", BOUND, () -> isWhole() && areCopiesConfirmed());
+  }
+
+  private boolean areCopiesConfirmed() {
+    return cluster.nodes().stream().noneMatch(it -> it.state().isUnverifiedCopy());
   }
 
   private void begin(SimulatedNode node) {
-    node.live(new SimulatedLife(life, node));
+    node.live(new SimulatedLife(life, node, cluster.nodes().indexOf(node) >= size));
     node.start();
   }
 
   private void misbehave() {
-    if (random.nextInt(10) == 0) {
+    if (random.nextInt(6) == 0) {
       upgradeWithTheSameBugInAMajority();
     }
+    failShare = random.nextInt(3) == 0 ? 0.25 : 0;
+    surpriseShare = random.nextInt(3) * 0.45;
     crashShare = random.nextBoolean() ? random.nextDouble(0.3) : 0;
     if (random.nextBoolean()) {
       cluster.listen(
@@ -151,18 +167,75 @@ final class RepairRun {
           });
       faults.start();
     }
-    long nanos = Duration.ofSeconds(random.nextInt(20, 90)).toNanos();
+    long nanos = Duration.ofSeconds(random.nextInt(20, 50)).toNanos();
     if (random.nextInt(3) == 0) {
       simulation.after(upTo(5), this::damageBetweenAbsences);
     } else {
-      repeat(random.nextInt(4), nanos, this::damage);
+      repeat(random.nextInt(7), nanos, this::damage);
       repeat(random.nextInt(8), nanos, this::stayAway);
     }
-    repeat(random.nextInt(8) == 0 ? 1 : 0, nanos, this::decideIfDisputed);
+    repeat(random.nextInt(2), nanos, this::decideIfDisputed);
+    repeat(random.nextBoolean() ? 6 : 0, nanos, () -> anyNode().life().backUp());
+    if (random.nextInt(5) == 0) {
+      cluster.nodes().forEach(node -> repeat(1, nanos / 2, () -> migrate(node)));
+    }
     watch();
     simulation.runFor(Duration.ofNanos(nanos));
     over = true;
     faults.end();
+  }
+
+  private void migrate(SimulatedNode node) {
+    stayAway(node, upTo(2));
+    node.life().migrate();
+  }
+
+  /** Most stages last only moments, so events at random times would rarely meet them. */
+  private void surprise(SimulatedNode node) {
+    if (random.nextDouble() < surpriseShare) {
+      simulation.after(upTo(1) >> random.nextInt(12), () -> disturb(node));
+    }
+  }
+
+  private void disturb(SimulatedNode node) {
+    if (over || !node.isUp()) {
+      return;
+    }
+    switch (random.nextInt(6)) {
+      case 0 -> node.life().backUp();
+      case 1 -> stayAway(anyNode(), upTo(15));
+      case 2 -> trustAlone(node);
+      case 3 -> decideAgain(node);
+      default -> {
+        node.crash(true);
+        stayAway(node, upTo(random.nextBoolean() ? 1 : 15));
+        simulation.after(upTo(2), () -> decideAgain(node));
+      }
+    }
+  }
+
+  /** A decision reaches a node that is already outvoted. */
+  private void decideAgain(SimulatedNode node) {
+    if (!over && node.life().stage() instanceof Stage.Outvoted) {
+      SimulatedNode trusted = anyNode();
+      if (trusted == node || random.nextBoolean()) {
+        trustAlone(node);
+      } else {
+        tell(node, trusted);
+      }
+    }
+  }
+
+  /** An administrator picks any node, and the decision reaches no other. */
+  private void trustAlone(SimulatedNode node) {
+    simulation.trace().line(() -> "only " + node.id() + " learns that it is trusted");
+    tell(node, node)
+        .thenAccept(
+            decision -> {
+              if (decision != Decision.REFUSES) {
+                rules.onDecision(node);
+              }
+            });
   }
 
   private void repeat(int times, long withinNanos, Runnable action) {
@@ -182,8 +255,11 @@ final class RepairRun {
 
   private void damage(SimulatedNode victim) {
     if (!over && victim.state().lastAppliedIndex() > 0) {
-      String mark = random.nextInt(6) == 0 ? SimulatedStateMachine.UNREADABLE : "x" + damages;
+      String mark = random.nextInt(4) == 0 ? SimulatedStateMachine.UNREADABLE : "x" + damages;
       damage(victim, TABLES.get(random.nextInt(TABLES.size())), mark);
+      if (random.nextInt(8) == 0) {
+        victim.life().reportDamage();
+      }
     }
   }
 
@@ -238,14 +314,23 @@ final class RepairRun {
     return random.nextLong(Duration.ofSeconds(seconds).toNanos());
   }
 
+  /** Restarts one node after the other. Verifications begin when the last one is back. */
   private void upgradeWithTheSameBugInAMajority() {
-    cluster.require("all nodes agree", BOUND, cluster::isSettled);
-    cluster.nodes().forEach(node -> node.crash(false));
-    cluster.nodes().forEach(node -> node.state().makeDurable());
-    cluster.nodes().stream().skip(size / 2).forEach(node -> damage(node, "chat_room", "bug"));
-    cluster.nodes().forEach(node -> node.life().upgrade());
-    cluster.nodes().forEach(SimulatedNode::start);
-    simulation.runFor(Duration.ofMillis(100));
+    canVerify = false;
+    simulation.runFor(Duration.ofSeconds(3));
+    boolean hasBug = random.nextInt(4) > 0;
+    for (SimulatedNode node : cluster.nodes()) {
+      cluster.require("all nodes agree", BOUND, cluster::isSettled);
+      node.crash(false);
+      node.state().makeDurable();
+      if (hasBug && cluster.nodes().indexOf(node) >= size / 2) {
+        damage(node, "chat_room", "bug");
+      }
+      node.life().upgrade();
+      node.start();
+      simulation.runFor(Duration.ofMillis(100));
+    }
+    canVerify = true;
   }
 
   /** Returns how many decisions the administrator had to make. */
@@ -285,6 +370,7 @@ final class RepairRun {
         .leader()
         .flatMap(SimulatedNode::status)
         .filter(status -> status.membership().voters().size() == size)
+        .filter(status -> status.membership().members().size() == cluster.nodes().size())
         .isPresent();
   }
 
@@ -300,8 +386,9 @@ final class RepairRun {
         cluster.nodes().stream()
             .filter(
                 node -> node.status().filter(s -> s.membership().isVoter(node.id())).isPresent())
-            .filter(node -> node.isLeader() || !node.status().orElseThrow().isCatchingUp())
+            .filter(node -> !StageModel.isBehind(node.status().orElseThrow()))
             .filter(node -> !node.state().damage().containsValue(SimulatedStateMachine.UNREADABLE))
+            .filter(node -> !node.life().model().knowsOfDamage())
             .max(
                 Comparator.comparing((SimulatedNode node) -> node.state().isCorrect())
                     .thenComparing(node -> node.state().lastAppliedIndex()));
@@ -334,7 +421,7 @@ final class RepairRun {
   }
 
   private SimulatedNode anyNode() {
-    return cluster.nodes().get(random.nextInt(size));
+    return cluster.nodes().get(random.nextInt(cluster.nodes().size()));
   }
 
   private Config drawSettings() {

@@ -11,14 +11,32 @@ import org.junit.jupiter.api.Test;
 @Tag("simulation")
 @Tag("gate")
 class RepairSimulationTest {
-  private static final int DEFAULT_RUNS = 100;
+  static final int DEFAULT_RUNS = 160;
+
+  private static final String SITUATIONS =
+      """
+      Member to Disputed by reports; Member to Disputed by its twin; Member to Outvoted by reports
+      Upgraded to Member by reports; Upgraded to Disputed by reports
+      Disputed to Member by reports; Disputed to Outvoted by reports
+      Disputed to Member by trust; Disputed to Member by trust in its twin
+      Disputed to Outvoted by trust; refuses trust: damaged; refuses trust: outvoted
+      starts as Disputed; starts as Outvoted; starts as Repairing; starts as Rejoining
+      reports as Disputed; reports as Outvoted; a report of another version
+      copies don't count; non-voters don't count; confirms a copy; fails to store a stage
+      installs as Disputed; installs as Outvoted; a peer needs contradicted tables
+      verdict VERIFIED; verdict UNVERIFIED; verdict DISPUTED; verdict OUTVOTED
+      repairs a voter; repairs an observer
+      """;
 
   @Tag("search")
   @Test
   void every_seed_keeps_correct_data_and_its_quorum_and_heals() {
     List<RepairRun.Summary> runs = new ArrayList<>();
+    var situations = new Situations();
     new Seeds(RepairSimulationTest.class)
-        .forEach(DEFAULT_RUNS, (world, seed, trace) -> runs.add(RepairRun.run(world, seed, trace)));
+        .forEach(
+            DEFAULT_RUNS,
+            (world, seed, trace) -> runs.add(RepairRun.run(world, seed, trace, situations)));
     System.out.printf(
         "%d runs: %d with damage, %d with repairs, %d with a decision, %d with unnoticed spread%n",
         runs.size(),
@@ -26,6 +44,7 @@ class RepairSimulationTest {
         runs.stream().filter(run -> run.repairs() > 0).count(),
         runs.stream().filter(run -> run.decisions() > 0).count(),
         runs.stream().filter(run -> run.unnoticedSpreads() > 0).count());
+    situations.require("dchat.sim.", SITUATIONS);
   }
 
   @Test

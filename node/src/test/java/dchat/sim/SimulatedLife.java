@@ -11,12 +11,15 @@ import dchat.raft.cluster.NodeId;
 import dchat.raft.cluster.RaftStatus;
 import dchat.storage.StorageException;
 import dchat.verification.Decision;
+import dchat.verification.Verdict;
 import dchat.verification.Verification;
 import dchat.verification.VerificationStatus;
+import dchat.verification.VerifierTap;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
@@ -30,6 +33,9 @@ final class SimulatedLife {
    * What all nodes of a run have in common.
    *
    * @param crashes asked before and after each durable step: whether the process dies there
+   * @param writeFails asked before and after a stage is written
+   * @param canVerify false while a version without verifications is running
+   * @param onStored is called when a node has stored a stage
    * @param asksToJoin whether a repaired node asks for its admission, as with an admin token
    */
   record Setup(
@@ -37,12 +43,17 @@ final class SimulatedLife {
       RepairRules rules,
       Duration verifyEvery,
       BooleanSupplier crashes,
+      BooleanSupplier writeFails,
+      BooleanSupplier canVerify,
+      Consumer<SimulatedNode> onStored,
+      Situations situations,
       boolean asksToJoin) {}
 
   private final Setup setup;
   private final SimulatedNode node;
   private final Simulation simulation;
   private final RandomGenerator random;
+  private final boolean isObserver;
 
   /** What the configuration leads to when the node has no data. */
   private final Membership configured;
@@ -54,8 +65,17 @@ final class SimulatedLife {
   private int processes;
   private boolean wasMember;
   private boolean predatesVerifications;
+  private int schema = 1;
+  private StageModel model;
+  private boolean isStartingBackup;
 
-  SimulatedLife(Setup setup, SimulatedNode node) {
+  /** The stage that a start with data must resume. */
+  private Stage onDisk = new Stage.Member();
+
+  private Optional<JoinedCluster> left = Optional.empty();
+
+  SimulatedLife(Setup setup, SimulatedNode node, boolean isObserver) {
+    this.isObserver = isObserver;
     this.setup = setup;
     this.node = node;
     simulation = setup.cluster().simulation();
@@ -70,6 +90,62 @@ final class SimulatedLife {
 
   boolean isStored() {
     return lifecycle.isStored();
+  }
+
+  boolean hasOnDisk(Stage stage) {
+    return stage instanceof Stage.New
+            || stage instanceof Stage.Joining
+            || stage instanceof Stage.Member
+        ? stored.isEmpty()
+        : stored.isPresent() && onDisk.equals(stage);
+  }
+
+  StageModel model() {
+    return model;
+  }
+
+  boolean canVerify() {
+    return setup.canVerify().getAsBoolean();
+  }
+
+  boolean isStartingBackup() {
+    return isStartingBackup;
+  }
+
+  /** Asks for a verdict, as a backup does. It must not hide what the node already knows. */
+  void backUp() {
+    int crashes = node.crashes();
+    ProcessChecks checks = checks(() -> node.crashes() != crashes);
+    isStartingBackup = true;
+    running()
+        .ifPresent(
+            it ->
+                it.verify()
+                    .thenAccept(
+                        verdict ->
+                            checks.require(
+                                switch (stage()) {
+                                  case Stage.Outvoted outvoted -> verdict == Verdict.OUTVOTED;
+                                  case Stage.Disputed disputed ->
+                                      verdict == Verdict.DISPUTED || verdict == Verdict.VERIFIED;
+                                  default ->
+                                      verdict == Verdict.VERIFIED || verdict == Verdict.UNVERIFIED;
+                                },
+                                "gives a backup the verdict " + verdict + " as " + stage())));
+    isStartingBackup = false;
+  }
+
+  void reportDamage() {
+    running().ifPresent(it -> it.reportDamagedJournal("injected"));
+  }
+
+  /** The next start changes the schema, and with it the hashes. */
+  void migrate() {
+    schema++;
+  }
+
+  private ProcessChecks checks(BooleanSupplier isDead) {
+    return new ProcessChecks(simulation, node.id(), isDead, setup.situations());
   }
 
   RepairRules rules() {
@@ -101,13 +177,21 @@ final class SimulatedLife {
   boolean open() {
     return survives(
         () -> {
+          ProcessChecks checks = checks(() -> false);
+          Stage before = onDisk;
+          boolean repairs = before instanceof Stage.Repairing || before instanceof Stage.Rejoining;
+          checks.count("starts as " + StageModel.name(before));
           lifecycle = Lifecycle.resume(new Folder());
           boolean isEmpty = node.disk().stored().isEmpty();
           Optional<JoinedCluster> former = lifecycle.formerCluster();
+          checks.equal("its former cluster", left.filter(it -> repairs), former);
+          checks.require(isEmpty || !repairs, "keeps the data that it has given up");
           if (former.isPresent() && isEmpty) {
             step(() -> node.join(new Membership(former.get().members()), former.get().point()));
           }
           lifecycle.opened(isEmpty, node.joinPoint().isPresent());
+          Stage empty = node.joinPoint().isPresent() ? new Stage.Joining() : new Stage.New();
+          checks.equal("the stage after a start", isEmpty ? empty : before, stage());
           if (wasMember && stage() instanceof Stage.New) {
             simulation.fail(new Violation(node.id() + " was a member, and bootstraps a chat"));
           }
@@ -117,12 +201,18 @@ final class SimulatedLife {
   /** Starts the verifier, and returns the state machine for consensus. */
   StateMachine start(ActorContext<?> context, StateMachine state, BooleanSupplier isDead) {
     var log = new SimulatedVerificationLog(simulation, node, isDead);
-    var tables = new SimulatedTables(node, state, setup.rules(), isDead, predatesVerifications);
+    String version = Integer.toString(schema);
+    Stage first =
+        predatesVerifications && stage() instanceof Stage.Member ? new Stage.Upgraded() : stage();
+    model = new StageModel(node, checks(isDead), log::status, version, first);
+    var tables =
+        new SimulatedTables(
+            node, state, setup.rules(), model, version, isDead, predatesVerifications);
     predatesVerifications = false;
     Lifecycle own = lifecycle;
     var started =
         new Verification(
-            context,
+            VerifierTap.around(context, model),
             new Verification.Setup(
                 log::status,
                 log,
@@ -145,8 +235,17 @@ final class SimulatedLife {
       return;
     }
     setup.rules().onStopsForRepair(node, status);
+    checks(isDead)
+        .require(stage() instanceof Stage.Outvoted, "gives up tables that aren't outvoted");
+    checks(isDead).count(isObserver ? "repairs an observer" : "repairs a voter");
+    left =
+        Optional.of(
+            new JoinedCluster(
+                new JoinPosition(status.term(), status.commitIndex()),
+                status.membership().othersThan(node.id())));
     node.crash(false);
     if (survives(() -> own.repair(JoinedCluster.seenBy(status)))) {
+      checks(() -> false).require(onDisk instanceof Stage.Repairing, "hasn't stored its repair");
       node.start();
     }
   }
@@ -191,7 +290,8 @@ final class SimulatedLife {
           new Requests(simulation)
               .<RaftActor.Command, RaftActor.AdminReply>ask(
                   leader.get().raft().orElseThrow(),
-                  to -> new RaftActor.AddMember(id, address, Optional.empty(), false, true, to),
+                  to ->
+                      new RaftActor.AddMember(id, address, Optional.empty(), isObserver, true, to),
                   Duration.ofSeconds(2),
                   reply -> {
                     if (reply.filter(RaftActor.Done.class::isInstance).isEmpty()) {
@@ -221,10 +321,28 @@ final class SimulatedLife {
       }
       step(
           () -> {
+            mayFail();
             stored = stage;
+            onDisk = stage.map(this::meaningOf).orElseGet(Stage.Member::new);
             simulation.trace().line(() -> node.id() + " stores the stage " + stage);
             setup.rules().onStage(node, stage.orElse(""));
+            setup.onStored().accept(node);
+            mayFail();
           });
+    }
+
+    private Stage meaningOf(String text) {
+      if (text.contains("repairing")) {
+        return new Stage.Repairing(left.orElseThrow());
+      }
+      return text.contains("rejoining") ? new Stage.Rejoining(left.orElseThrow()) : stage();
+    }
+
+    private void mayFail() {
+      if (setup.writeFails().getAsBoolean()) {
+        setup.situations().count("fails to store a stage");
+        throw new StorageException("the write failed", new InjectedFailure("I/O error"));
+      }
     }
 
     @Override

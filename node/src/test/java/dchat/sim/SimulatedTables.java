@@ -10,18 +10,19 @@ record SimulatedTables(
     SimulatedNode node,
     StateMachine stateMachine,
     RepairRules rules,
+    StageModel model,
+    String schemaVersion,
     BooleanSupplier isDead,
     boolean predateVerifications)
     implements Tables {
 
   @Override
-  public String schemaVersion() {
-    return "1";
-  }
-
-  @Override
   public Reading readAt(long index) {
     Map<String, String> hashes = state().hashes();
+    if (!hashes.containsValue(SimulatedStateMachine.UNREADABLE)) {
+      hashes.put("chat_account", "version" + schemaVersion);
+    }
+    model.reads(index, hashes);
     return new Reading() {
       @Override
       public Map<String, String> hash(boolean indexes) {
@@ -41,6 +42,7 @@ record SimulatedTables(
   @Override
   public void confirmCopy() {
     state().confirmCopy();
+    model.snapshots().confirmsCopy();
     rules.onConfirmed(node);
   }
 
@@ -50,6 +52,7 @@ record SimulatedTables(
     if (node.disk().isFull()) {
       throw new IllegalStateException("no space for a copy of the tables");
     }
+    model.snapshots().copiesAside();
     rules.onCopiedAside(node);
   }
 

@@ -55,11 +55,19 @@ final class SimulatedVerificationLog implements VerificationLog {
 
   @Override
   public CompletionStage<OptionalLong> verify(boolean indexes) {
-    return propose(new Verify(indexes));
+    CompletionStage<OptionalLong> index =
+        node.life().canVerify()
+            ? propose(new Verify(indexes))
+            : CompletableFuture.completedFuture(OptionalLong.empty());
+    if (!indexes && !node.life().isStartingBackup()) {
+      model().ifPresent(model -> model.snapshots().verifiesForPeer(index));
+    }
+    return index;
   }
 
   @Override
   public CompletionStage<?> report(ReportHashes report) {
+    model().ifPresent(model -> model.reports(report));
     var done = new CompletableFuture<Boolean>();
     report(report, REPORT_ATTEMPTS, done);
     return done;
@@ -79,11 +87,13 @@ final class SimulatedVerificationLog implements VerificationLog {
 
   @Override
   public void requireSnapshots() {
+    model().ifPresent(StageModel::requiresSnapshots);
     raft().ifPresent(raft -> raft.tell(new RaftActor.DiscardLogStart()));
   }
 
   @Override
   public CompletionStage<Boolean> retire() {
+    model().ifPresent(StageModel::asksToRetire);
     return this.<RaftActor.AdminReply>ask(RaftActor.Retire::new)
         .thenApply(reply -> reply.filter(RaftActor.Done.class::isInstance).isPresent());
   }
@@ -103,6 +113,10 @@ final class SimulatedVerificationLog implements VerificationLog {
     var reply = new CompletableFuture<Optional<A>>();
     raft().ifPresent(raft -> new Requests(simulation).ask(raft, request, TIMEOUT, reply::complete));
     return reply;
+  }
+
+  private Optional<StageModel> model() {
+    return isDead.getAsBoolean() ? Optional.empty() : Optional.of(node.life().model());
   }
 
   private Optional<ActorRef<RaftActor.Command>> raft() {
