@@ -80,9 +80,12 @@ final class AccessHistory implements AutoCloseable {
             this::askProvider,
             this::askProvider,
             this::changeChat,
+            this::prepareCodes,
             this::recover);
-    for (int step = 0; step < STEPS; step++) {
+    actions = actions.stream().filter(action -> random.nextInt(4) > 0).toList();
+    for (int step = 0; step < STEPS && findings.isEmpty(); step++) {
       oneOf(actions).accept(oneOf(people));
+      people.forEach(this::checkSessions);
       people.stream().filter(AccessHolder::hasNews).forEach(this::check);
     }
     people.forEach(this::check);
@@ -103,15 +106,26 @@ final class AccessHistory implements AutoCloseable {
     } else {
       person.account = Optional.of(person.id);
       person.choose(Person.PASSWORD);
-      person.sessions.add(Person.registered(test.node, person.id).token());
+      person.signedIn(Person.registered(test.node, person.id).token());
     }
     setRole(person, "owner");
     addBot(person);
     addHook(person);
+    prepareCodes(person);
+  }
+
+  private void prepareCodes(AccessHolder person) {
+    Answer invited = ask(sessionOf(person), "POST", "/v1/invitations", "expires", "7d");
+    if (isOk(invited)) {
+      person.invitations.put(invited.json().path("code").asText(), true);
+      Answer allowed = ask(admin(), "POST", "/v1/accounts/" + person.name() + "/reset");
+      person.resetCode =
+          Optional.of(allowed.json().path("code").asText()).filter(code -> isOk(allowed));
+    }
   }
 
   private void signIn(AccessHolder person) {
-    token(signIn(new Login(person.name(), person.password))).ifPresent(person.sessions::add);
+    token(signIn(new Login(person.name(), person.password))).ifPresent(person::signedIn);
   }
 
   private Answer signIn(Login login) {
@@ -145,17 +159,24 @@ final class AccessHistory implements AutoCloseable {
     if (person.account.isPresent() && !person.linked) {
       return;
     }
-    test.atProvider(person.id, random.nextBoolean() ? "admins" : "staff");
+    boolean isAdmin = random.nextBoolean();
+    test.atProvider(person.id, isAdmin ? "admins" : "staff");
+    person.roleAtProvider = isAdmin ? "owner" : "member";
     person.disabledAtProvider = false;
     Answer reply =
         send("", "POST", "/v1/sso/session", test.visit().put("newAccount", true).toString());
     steps.add(person.id + " signs in at the provider: " + reply.status());
+    if (person.account.isPresent() && isOk(reply) == (person.banned || person.deactivated)) {
+      findings.add(
+          "the provider's sign-in gives %s although %s".formatted(reply.status(), person.whyOut()));
+    }
     if (isOk(reply)) {
+      person.followProvider();
       if (person.deactivated) {
         findings.add("a deactivated person signs in through the provider");
       }
       person.account = Optional.of(reply.json().path("name").asText());
-      person.sessions.add(token(reply).orElseThrow());
+      person.signedIn(token(reply).orElseThrow());
       person.linked = true;
       person.checkable = true;
       person.refused = false;
@@ -170,7 +191,7 @@ final class AccessHistory implements AutoCloseable {
     ask(sessionOf(person), "PUT", "/v1/device-codes/" + code + "/approval");
     String secret = issued.json().path("deviceCode").asText();
     Optional<String> token = token(ask("", "POST", "/v1/session/device", "deviceCode", secret));
-    token.ifPresent(person.sessions::add);
+    token.ifPresent(person::signedIn);
     String path = "/v1/accounts/me/password";
     if (token.isPresent()
         && isOk(ask(token.get(), "PUT", path, "old", person.name(), "new", newSecret()))) {
@@ -183,8 +204,14 @@ final class AccessHistory implements AutoCloseable {
       return;
     }
     test.atProvider(person.id);
+    person.roleAtProvider = "member";
     var flow = SsoTest.newFlow();
     var body = flow.deepCopy().put("state", SsoTest.STATE).put("password", person.password);
+    var unproven =
+        factors.containsKey(person.name()) ? body : body.deepCopy().put("password", newSecret());
+    if (isOk(ask(sessionOf(person), "POST", "/v1/accounts/me/sso/authorization", unproven))) {
+      findings.add("linking begins without the password or the code");
+    }
     Answer begun =
         send(
             person.token(),
@@ -219,7 +246,12 @@ final class AccessHistory implements AutoCloseable {
   // --- what owners decide
 
   private void unlink(AccessHolder person) {
-    if (person.account.isPresent() && isOk(ask(anybody(), "DELETE", linkOf(person)))) {
+    String sender = anybody();
+    if (person.account.isPresent() && isOk(ask(sender, "DELETE", linkOf(person)))) {
+      if (person.linked && !person.sessions.contains(sender)) {
+        person.liveSessions.clear();
+      }
+      person.givenRole = "";
       // An owner has decided that the provider has no say any more.
       person.linked = false;
       person.refused = false;
@@ -235,7 +267,9 @@ final class AccessHistory implements AutoCloseable {
   }
 
   private void setRole(AccessHolder person, String role) {
-    ask(admin(), "PUT", "/v1/accounts/" + person.name() + "/role", "role", role);
+    if (isOk(ask(admin(), "PUT", "/v1/accounts/" + person.name() + "/role", "role", role))) {
+      person.setRole(role);
+    }
   }
 
   private void deactivate(AccessHolder person) {
@@ -268,6 +302,7 @@ final class AccessHistory implements AutoCloseable {
     if (isOk(reply)) {
       person.account = Optional.empty();
       person.password = "";
+      person.setRole("member");
       person.linked = false;
     }
   }
@@ -298,6 +333,7 @@ final class AccessHistory implements AutoCloseable {
     }
     if (useCode(ask(admin(), "POST", "/v1/accounts/" + name + route, body), name, password)) {
       person.choose(password);
+      person.setRole("owner");
       person.checkable &= !person.refused;
       person.refused = false;
       person.deactivated = false;
@@ -376,6 +412,9 @@ final class AccessHistory implements AutoCloseable {
     // A check may leave out a deactivated account, so only the node knows what became of it.
     for (AccessHolder one : people) {
       one.refused |= one.deactivated ? isListedAsRefused(one) : outage == 0 && isRejected(one);
+      if (outage == 0 && one.linked && one.checkable && !one.refused && !one.deactivated) {
+        one.followProvider();
+      }
     }
   }
 
@@ -391,8 +430,57 @@ final class AccessHistory implements AutoCloseable {
 
   // --- invariants
 
+  /** What has ended stays ended, and nothing else ends, for example in an outage. */
+  private void checkSessions(AccessHolder person) {
+    if (person.whyOut().isPresent()) {
+      person.liveSessions.clear();
+      person.invitations.replaceAll((code, valid) -> false);
+    }
+    var services = test.node.services;
+    List<String> working =
+        person.sessions.stream()
+            .filter(
+                token ->
+                    services
+                        .authenticator()
+                        .member(Optional.of(token))
+                        .handle((caller, refusal) -> refusal == null)
+                        .toCompletableFuture()
+                        .join())
+            .toList();
+    if (!person.liveSessions.containsAll(working)
+        || working.size() != Math.min(person.liveSessions.size(), AccessModel.MAX_SESSIONS)) {
+      findings.add(person.id + " has the wrong sessions");
+    }
+    if (!working.isEmpty()) {
+      String role =
+          services
+              .moderation()
+              .role(services.accounts().named(person.name()).orElseThrow().id())
+              .code();
+      if (!role.equals(person.role)) {
+        findings.add("%s is %s instead of %s".formatted(person.id, role, person.role));
+      }
+    }
+  }
+
+  private void checkCodes(AccessHolder person) {
+    String listed = send(admin(), "GET", "/v1/invitations", "").body();
+    if (person.invitations.keySet().stream()
+        .anyMatch(code -> listed.contains(code) != person.invitations.get(code))) {
+      findings.add(person.id + " has the wrong invitations");
+    }
+    String path = "/v1/accounts/" + person.name() + "/password";
+    if (person.refused
+        && person.resetCode.isPresent()
+        && isOk(ask("", "PUT", path, "resetCode", person.resetCode.get(), "new", newSecret()))) {
+      findings.add("a refused person has a reset code");
+    }
+  }
+
   private void check(AccessHolder person) {
     int shown = steps.size();
+    checkCodes(person);
     person.whyOut().ifPresent(why -> checkOut(person, why));
     String message = "/v1/rooms/general/messages/m" + ++numbers;
     if (person.muted

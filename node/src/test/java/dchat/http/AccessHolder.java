@@ -17,6 +17,12 @@ final class AccessHolder {
   /** The tokens of the person's own sessions. */
   final List<String> sessions = new ArrayList<>();
 
+  /** Those of them that must work. */
+  final List<String> liveSessions = new ArrayList<>();
+
+  /** The invitations that the person has made, and whether each is still valid. */
+  final Map<String, Boolean> invitations = new HashMap<>();
+
   final List<String> botTokens = new ArrayList<>();
 
   /** Those of bots, too. */
@@ -27,6 +33,16 @@ final class AccessHolder {
 
   Optional<String> account = Optional.empty();
   String password = "";
+  String role = "member";
+
+  /** What the groups at the provider stand for, and the role that they last gave. */
+  String roleAtProvider = "member";
+
+  String givenRole = "";
+
+  /** A reset code for this account that the person has kept. */
+  Optional<String> resetCode = Optional.empty();
+
   boolean linked;
 
   /** Whether the node has a refresh token. A refusal takes it away. */
@@ -51,7 +67,34 @@ final class AccessHolder {
     return sessions.isEmpty() ? "none" : sessions.getLast();
   }
 
+  void signedIn(String token) {
+    sessions.add(token);
+    liveSessions.add(token);
+  }
+
+  void setRole(String next) {
+    if (isDemotion(next)) {
+      invitations.replaceAll((code, valid) -> false);
+    }
+    role = next;
+  }
+
+  /** The provider takes away only a role that it has given. */
+  void followProvider() {
+    boolean follows = !isDemotion(roleAtProvider) || givenRole.equals(role);
+    givenRole = follows ? roleAtProvider : "";
+    if (follows) {
+      setRole(roleAtProvider);
+    }
+  }
+
+  private boolean isDemotion(String next) {
+    List<String> roles = List.of("member", "moderator", "owner");
+    return roles.indexOf(next) < roles.indexOf(role);
+  }
+
   void choose(String chosen) {
+    liveSessions.clear();
     password = chosen;
     logins.add(new Login(name(), chosen));
   }
@@ -59,7 +102,7 @@ final class AccessHolder {
   /** Returns whether the access or the secrets have changed since the last call. */
   boolean hasNews() {
     List<?> before = lastSeen;
-    lastSeen = List.of(whyOut(), muted, sessions.size(), logins.size(), Map.copyOf(programs));
+    lastSeen = List.of(whyOut(), role, muted, sessions.size(), logins.size(), Map.copyOf(programs));
     return !lastSeen.equals(before);
   }
 

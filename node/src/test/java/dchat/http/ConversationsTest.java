@@ -97,10 +97,11 @@ class ConversationsTest extends HttpTest {
   void reading_the_event_stream_keeps_the_session_alive() throws Exception {
     try (EventReader stream = eventsOf(ann, "/v1/events")) {
       next(stream, "snapshot");
-      int before = node.proposed.size();
+      node.logMillis += Duration.ofDays(2).toMillis();
       node.nowMillis += Duration.ofDays(2).toMillis();
       // The stream's next periodic update is enough.
-      while (node.proposed.size() == before) {
+      while (node.chat.accounts().named("ann").orElseThrow().sessions().getFirst().usedAtMillis()
+          < node.nowMillis) {
         stream.next().orElseThrow();
       }
     }

@@ -48,6 +48,17 @@ final class PlainClient implements AutoCloseable {
   }
 
   Answer ask(String method, String path, Optional<String> token, String body) {
+    return ask(method, path, token, Map.of(), body);
+  }
+
+  Answer ask(
+      String method,
+      String path,
+      Optional<String> token,
+      Map<String, String> headers,
+      String body) {
+    var lines = new StringBuilder();
+    headers.forEach((name, value) -> lines.append(name + ": " + value + "\r\n"));
     String content = new String(SamplePreview.encode(body), ISO_8859_1);
     String request =
         "%s %s HTTP/1.1\r\nHost: 127.0.0.1:%d\r\n%sContent-Length: %d\r\n\r\n%s"
@@ -55,7 +66,7 @@ final class PlainClient implements AutoCloseable {
                 method,
                 path,
                 server.getPort(),
-                token.map(text -> "Authorization: Bearer " + text + "\r\n").orElse(""),
+                token.map(text -> "Authorization: Bearer " + text + "\r\n").orElse("") + lines,
                 content.length(),
                 content);
     try {
