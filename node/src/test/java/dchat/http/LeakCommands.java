@@ -106,7 +106,7 @@ abstract class LeakCommands {
   Optional<Place> place(Predicate<Place> fits) {
     List<Place> places = model.places.stream().filter(fits.and(one -> !one.isDeleted)).toList();
     Optional<Place> any = dice().any(places.stream());
-    return dice().percent(65)
+    return dice().percent(run.isInPast() ? 95 : 55)
         ? places.stream().filter(one -> one.key.equals(BUSY_ROOM)).findAny().or(() -> any)
         : any;
   }

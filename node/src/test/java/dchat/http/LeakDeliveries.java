@@ -103,7 +103,7 @@ final class LeakDeliveries {
     }
   }
 
-  private boolean isProgramAwaited() {
+  boolean isProgramAwaited() {
     return run.node.fixture().services.moderation().hooks().values().stream()
         .flatMap(hook -> hook.target().stream())
         .anyMatch(target -> !target.waiting().isEmpty());

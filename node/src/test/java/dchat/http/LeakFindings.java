@@ -52,6 +52,9 @@ final class LeakFindings {
                             .formatted(reader, marker, request, around(marker, answer))));
       }
     }
+    for (String trace : new LeakTraces(model, reader).inText(way, request, answer)) {
+      add(exit + " shows " + trace, "%s %s: %s".formatted(reader, request, answer));
+    }
     for (String account : LeakModel.ACCOUNTS) {
       if (answer.contains(LeakModel.quietHoursOf(account))
           && !model.readsQuietHours(reader, account, way)) {

@@ -1,5 +1,6 @@
 package dchat.http;
 
+import dchat.sim.Situations;
 import dchat.storage.NewData;
 import dchat.storage.NodeData;
 import java.io.IOException;
@@ -26,6 +27,7 @@ final class LeakFixture implements AutoCloseable {
   }
 
   final LeakReceivers receivers = new LeakReceivers();
+  final Situations situations = new Situations();
   private final Path folders;
   private final Supplier<Optional<NodeData>> emptyDatabase;
 
@@ -52,7 +54,7 @@ final class LeakFixture implements AutoCloseable {
                     shared.orElseGet(() -> NewData.in(folder)),
                     folder,
                     receivers.settings()))) {
-      var run = new LeakRun(seed, node, KIT, receivers);
+      var run = new LeakRun(seed, node, KIT, receivers, situations);
       try {
         script.play(run);
       } catch (RuntimeException | AssertionError e) {

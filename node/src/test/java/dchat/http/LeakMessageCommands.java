@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -34,12 +35,14 @@ final class LeakMessageCommands extends LeakCommands {
         new Action("delete", 3, false, () -> delete(any -> true)),
         new Action("delete a reply", 5, true, () -> delete(one -> one.root.isPresent())),
         new Action("mark", 9, true, this::mark),
+        new Action("pry", 4, false, this::pry),
+        new Action("take a file", 2, true, this::takeFile),
         new Action("report", 5, true, this::report),
         new Action("close a report", 1, true, this::closeReport));
   }
 
   private void post(Place place) {
-    post(readerOf(place), place, "", dice().percent(20));
+    post(readerOf(place), place, "", dice().percent(35));
   }
 
   private void beginConversation() {
@@ -65,7 +68,7 @@ final class LeakMessageCommands extends LeakCommands {
             readerOf(place),
             place,
             ",'%s':'%s'%s".formatted(field, other.id, also),
-            dice().percent(10))
+            dice().percent(20))
         .filter(posted -> isReply)
         .ifPresent(reply -> reply.root = other.root.or(() -> found));
   }
@@ -118,8 +121,9 @@ final class LeakMessageCommands extends LeakCommands {
   /** Mentions put a text into Activity and into notifications. */
   private String text(char suffix) {
     String word = dice().percent(30) ? LeakDeliveries.WORD + " " : "";
-    String mention = " @" + dice().of("channel", "olga", "mona", "ann", "bob", "eve");
-    return word + marker(suffix) + (dice().percent(40) ? mention : "");
+    String mention =
+        " @" + dice().of("channel", "channel @bob @eve", "olga", "mona", "ann", "bob", "eve");
+    return word + marker(suffix) + (dice().percent(60) ? mention : "");
   }
 
   private void postAsGuest() {
@@ -133,6 +137,55 @@ final class LeakMessageCommands extends LeakCommands {
         reply ->
             addMessage(
                 id("m"), room, "~" + LeakPeopleCommands.GUEST_NAME, marker('m'), node.now()));
+  }
+
+  /** Somebody who can't read a message tries the commands that would show it. */
+  private void pry() {
+    message(one -> !one.place.isDirect && one.exists() && outsiders(one).findAny().isPresent())
+        .ifPresent(
+            message -> {
+              String sender = dice().any(outsiders(message)).orElseThrow();
+              run.situations.count("a write to a hidden message");
+              Consumer<PlainClient.Answer> accepted =
+                  reply ->
+                      run.findings.add(
+                          "a command reaches a hidden message", sender + " " + message);
+              for (String what : List.of("/reactions/%F0%9F%8E%89", "/pin", "/saved")) {
+                send(sender, "PUT", path(message, sender) + what, "", accepted);
+              }
+              send(sender, "PUT", path(message, sender) + "/follow", "");
+              send(
+                  sender,
+                  "PUT",
+                  "/v1/reports/" + id("report"),
+                  "{'room':'%s','message':'%s'}".formatted(message.place.name, message.id),
+                  accepted);
+              send(sender, "PUT", message.place.path(sender) + "/members/me", "");
+              if (post(sender, message.place, ",'replyTo':'%s'".formatted(message.id), false)
+                      .isPresent()
+                  && message.place.isPrivate) {
+                run.findings.add("an outsider posts in a private room", sender);
+              }
+              model.noteReaders();
+              run.reads.lookFor(sender, message.text());
+            });
+  }
+
+  private Stream<String> outsiders(Message message) {
+    return LeakModel.ACCOUNTS.stream()
+        .filter(one -> model.isLetIn(one) && !model.reads(one, message.text()));
+  }
+
+  /** Attaching another message's file must not show it to new readers. */
+  private void takeFile() {
+    message(one -> !one.attached.isEmpty())
+        .ifPresent(
+            other ->
+                post(
+                    somebody(any -> true),
+                    model.places.getFirst(),
+                    ",'files':['f%s']".formatted(other.id.substring(1)),
+                    false));
   }
 
   private void reuseId() {
@@ -194,6 +247,18 @@ final class LeakMessageCommands extends LeakCommands {
               String what = dice().of("/reactions/%F0%9F%91%8D", "/pin", "/saved", "/follow");
               boolean reminds = "/saved".equals(what) && run.step() % 4 != 0;
               send(sender, "PUT", path(message, sender) + what, reminds ? reminder() : "");
+              // Only the owner of a list reads it, so several people need the message in theirs.
+              if ("/saved".equals(what) || "/follow".equals(what)) {
+                LeakModel.ACCOUNTS.stream()
+                    .filter(other -> model.reads(other, message.text()) && dice().percent(60))
+                    .forEach(
+                        other ->
+                            send(
+                                other,
+                                "PUT",
+                                path(message, other) + what,
+                                reminds ? reminder() : ""));
+              }
               if (dice().percent(20)) {
                 send(sender, "DELETE", path(message, sender) + what, "");
               }

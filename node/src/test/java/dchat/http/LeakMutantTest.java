@@ -16,16 +16,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * The histories of {@link LeakTest} have to find each of these leaks. The search starts at the seed
- * that found it before, to save time, and prints the seed that finds it now.
- */
+/** The gate's seeds of {@link LeakTest} have to find each of these leaks. */
 @ResourceLock(LeakFixture.LOG)
 @Tag("extended")
 @Tag("seeds")
 class LeakMutantTest {
   private static final String CHAT = "src/main/java/dchat/chat/";
-  private static final long MAX_SEEDS = 100;
+  private static final long MAX_SEEDS = LeakTest.SEEDS;
 
   @TempDir Path classes;
   @TempDir Path nodes;
@@ -35,43 +32,38 @@ class LeakMutantTest {
     return Stream.of(
         arguments(
             Mutant.of(
-                    "the query for a file ignores its reader",
-                    CHAT + "file/FileHistory.java",
-                    "Visibility.READABLE",
-                    "\"TRUE\"")
-                .foundBefore(3),
+                "the query for a file ignores its reader",
+                CHAT + "file/FileHistory.java",
+                "Visibility.READABLE",
+                "\"TRUE\""),
             "shows FILE_"),
         arguments(
             Mutant.of(
-                    "queries ignore that a public room was private",
-                    CHAT + "conversation/Visibility.java",
-                    "(c.private_until > 0 AND (%s BETWEEN",
-                    "(c.private_until < 0 AND (%s BETWEEN")
-                .foundBefore(3),
+                "queries ignore that a public room was private",
+                CHAT + "conversation/Visibility.java",
+                "(c.private_until > 0 AND (%s BETWEEN",
+                "(c.private_until < 0 AND (%s BETWEEN"),
             "shows MESSAGE of the private time"),
         arguments(
             Mutant.of(
-                    "a new message quotes one that not all of its readers may read",
-                    CHAT + "message/MessageLookup.java",
-                    "? ifShared(place.get(), found)",
-                    "? found")
-                .foundBefore(11),
+                "a new message quotes one that not all of its readers may read",
+                CHAT + "message/MessageLookup.java",
+                "? ifShared(place.get(), found)",
+                "? found"),
             "shows MESSAGE of the private time"),
         arguments(
             Mutant.of(
-                    "a stream resumes from memory after an edit",
-                    CHAT + "event/EventRing.java",
-                    "staleUpTo = event.index();",
-                    "")
-                .foundBefore(1),
+                "a stream resumes from memory after an edit",
+                CHAT + "event/EventRing.java",
+                "staleUpTo = event.index();",
+                ""),
             "a resumed stream shows MESSAGE that was replaced"),
         arguments(
             Mutant.of(
-                    "expired messages stay in memory",
-                    CHAT + "retention/ErasureRules.java",
-                    "if (erased.last() > 0)",
-                    "if (false)")
-                .foundBefore(20),
+                "expired messages stay in memory",
+                CHAT + "retention/ErasureRules.java",
+                "if (erased.last() > 0)",
+                "if (false)"),
             "stream shows MESSAGE that has expired"));
   }
 

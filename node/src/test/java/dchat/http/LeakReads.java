@@ -33,6 +33,22 @@ final class LeakReads {
 
   static final List<String> ROUTES = routes();
 
+  /** These show moderators more than others, but nothing of rooms that they aren't in. */
+  static final List<String> OF_MODERATORS =
+      List.of(
+          "/v1/audit",
+          "/v1/hooks",
+          "/v1/restrictions",
+          "/v1/files",
+          "/v1/reports",
+          "/v1/deleted-rooms",
+          "/v1/rooms/{room}/members",
+          "/v1/rooms/{room}/preview",
+          "/v1/rooms/{room}/pinning",
+          "/v1/policy/preview",
+          "/v1/accounts/{name}/holdings",
+          "/v1/accounts/{name}/export");
+
   /** Each reader calls these. Any other route is called once in a history. */
   private static final List<String> WITH_TEXTS =
       List.of(
@@ -41,6 +57,7 @@ final class LeakReads {
           "/v1/rooms",
           "/v1/deleted-rooms",
           "/v1/dms",
+          "/v1/unread",
           "/v1/threads",
           "/v1/activity",
           "/v1/saved",
@@ -87,10 +104,28 @@ final class LeakReads {
   }
 
   void read(String route, String reader) {
-    new Visit(route, reader).call();
+    new Visit(route, reader, Optional.empty()).call();
+  }
+
+  /** Calls the routes that could show this text. */
+  void lookFor(String reader, Text text) {
+    text.message
+        .map(Message::texts)
+        .orElseGet(() -> Stream.of(text))
+        .flatMap(part -> model.objection(reader, part.marker, Way.ORDINARY).stream())
+        .forEach(run.situations::count);
+    ROUTES.stream()
+        .filter(
+            route ->
+                hasTexts(route) && !route.startsWith(text.place.isDirect ? "/v1/rooms" : "/v1/dms"))
+        .forEach(route -> new Visit(route, reader, text.message).call());
   }
 
   void readTexts(String reader) {
+    model.texts.keySet().stream()
+        .flatMap(marker -> model.objection(reader, marker, Way.ORDINARY).stream())
+        .distinct()
+        .forEach(run.situations::count);
     ROUTES.stream().filter(LeakReads::hasTexts).forEach(route -> read(route, reader));
   }
 
@@ -107,8 +142,10 @@ final class LeakReads {
     private final String route;
     private final String reader;
     private final LeakDice dice = run.dice();
+    private final Optional<Message> wanted;
 
-    Visit(String route, String reader) {
+    Visit(String route, String reader, Optional<Message> wanted) {
+      this.wanted = wanted;
       this.route = route;
       this.reader = reader;
     }
@@ -172,7 +209,12 @@ final class LeakReads {
     private Optional<Message> message(Predicate<Message> fits, Predicate<Message> isBetter) {
       List<Message> fitting = model.messages.stream().filter(fits).toList();
       Optional<Message> any = dice.any(fitting.stream());
-      return dice.any(fitting.stream().filter(isBetter)).or(() -> any);
+      Optional<Message> better = dice.any(fitting.stream().filter(isBetter));
+      return wanted
+          .filter(fits)
+          .filter(one -> isBetter.test(one) || dice.percent(50))
+          .or(() -> better)
+          .or(() -> any);
     }
 
     private void pages() {
@@ -181,8 +223,19 @@ final class LeakReads {
           get(place.path(reader) + "/messages?limit=200", shown(model.messagesOf(place)));
         }
       }
-      String option = dice.of("?pinned=true", "?threads=collapsed");
-      dice.any(places()).ifPresent(p -> get(p.path(reader) + "/messages" + option, Stream.empty()));
+      message(this::isHere)
+          .ifPresent(
+              one -> {
+                String path = one.place.path(reader) + "/messages?";
+                get(path + "pinned=true", Stream.empty());
+                get(path + "threads=collapsed", Stream.empty());
+                JsonNode page = get(path + "limit=3", Way.ORDINARY, List.of()).json();
+                if (page.hasNonNull("prev")) {
+                  get(
+                      path + dice.of("before=", "after=") + page.path("prev").asText(),
+                      Stream.empty());
+                }
+              });
     }
 
     private Stream<Text> shown(Stream<Message> messages) {
@@ -218,6 +271,8 @@ final class LeakReads {
     }
 
     private void publicEvents() {
+      message(this::isHere)
+          .ifPresent(one -> get("/messages?limit=1000&room=" + one.place.name, Stream.empty()));
       get(
           "/messages?limit=1000",
           model.isLetIn(reader)
@@ -227,7 +282,12 @@ final class LeakReads {
 
     private void events() {
       String path = "/v1/events?follow=false";
-      get(path + (dice.percent(30) ? "&scope=joined" : ""), Stream.empty());
+      get(
+          path
+              + (dice.percent(30)
+                  ? "&scope=joined&also=" + dice.any(places()).orElseThrow().name
+                  : ""),
+          Stream.empty());
       long any = dice.below((int) run.node.index());
       long after = dice.percent(50) ? 0 : any;
       get(path + "&after=" + after, LeakStreams.owed(model, reader, after).stream());
@@ -237,7 +297,20 @@ final class LeakReads {
     private void search() {
       get(
           "/v1/search?limit=50&q=" + LeakModel.PREFIX,
-          run.isIndexed() ? shown(model.messages.stream()) : Stream.empty());
+          run.isIndexed() && model.messages.size() <= 50
+              ? shown(model.messages.stream())
+              : Stream.empty());
+      message(any -> run.isIndexed())
+          .ifPresent(
+              one -> {
+                String place = one.place.isDirect ? "@" + one.author : one.place.name;
+                for (String filter :
+                    List.of("in:" + place, dice.of("from:" + one.author, "has:file"))) {
+                  get(
+                      "/v1/search?limit=50&q=" + dice.of("", LeakModel.PREFIX + "+") + filter,
+                      Stream.empty());
+                }
+              });
       dice.any(model.texts.values().stream().filter(text -> !model.reads(reader, text)))
           .ifPresent(
               hidden -> {
@@ -263,7 +336,10 @@ final class LeakReads {
     }
 
     private void export() {
-      String other = dice.of(ACCOUNTS);
+      String other =
+          message(one -> ACCOUNTS.contains(one.author))
+              .map(one -> one.author)
+              .orElse(dice.of(ACCOUNTS));
       boolean isOwn = ACCOUNTS.contains(reader) && !(dice.percent(70) && model.moderates(reader));
       String person = isOwn ? reader : other;
       boolean isComplete = isOwn && model.isLetIn(reader) || reader.equals(LeakModel.ADMINISTRATOR);
@@ -286,6 +362,10 @@ final class LeakReads {
         answered.add(route);
       }
       run.checkResponse("GET " + route, way, reader, "GET " + path, reply, owed);
+      for (String trace : new LeakTraces(model, reader).inResponse(route, path, reply)) {
+        run.findings.add(
+            "GET " + route + " shows " + trace, reader + " " + path + ": " + reply.body());
+      }
       return reply;
     }
   }

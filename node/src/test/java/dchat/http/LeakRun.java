@@ -3,23 +3,28 @@ package dchat.http;
 import static dchat.http.LeakModel.ADMINISTRATOR;
 import static dchat.http.LeakModel.OWNER;
 import static dchat.http.LeakModel.PEOPLE;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.http.LeakCommands.Action;
 import dchat.http.LeakModel.Place;
 import dchat.http.LeakModel.Text;
 import dchat.http.LeakModel.Way;
 import dchat.http.PlainClient.Answer;
+import dchat.sim.Situations;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 
 /** Plays the history of one seed on a new node, and checks every way out on the way. */
 final class LeakRun {
-  static final int STEPS = 60;
+  static final int STEPS = 90;
   static final List<String> READERS =
       Stream.concat(PEOPLE.stream(), Stream.of(ADMINISTRATOR)).toList();
 
@@ -31,6 +36,7 @@ final class LeakRun {
   final LeakNode node;
   final LeakDeliveries deliveries;
   final LeakReads reads;
+  final Situations situations;
 
   private final long seed;
   private final LeakReceivers receivers;
@@ -38,11 +44,15 @@ final class LeakRun {
   private final LeakRoomCommands rooms;
   private final LeakPeopleCommands people;
   private final LeakProgramCommands programs;
+  private final Map<String, List<Text>> readable = new HashMap<>();
+  private List<String> past = List.of();
   private int step;
   private LeakDice dice;
   private long indexedAt = -1;
 
-  LeakRun(long seed, LeakNode node, ActorTestKit kit, LeakReceivers receivers) {
+  LeakRun(
+      long seed, LeakNode node, ActorTestKit kit, LeakReceivers receivers, Situations situations) {
+    this.situations = situations;
     this.seed = seed;
     this.node = node;
     this.receivers = receivers;
@@ -56,6 +66,10 @@ final class LeakRun {
 
   int step() {
     return step;
+  }
+
+  boolean isInPast() {
+    return step <= past.size();
   }
 
   LeakDice dice() {
@@ -90,26 +104,61 @@ final class LeakRun {
    */
   void play(Set<Integer> skipped) throws Exception {
     open();
-    List<Action> actions = actions();
+    Map<String, Action> all = actions();
+    List<Action> actions =
+        all.values().stream()
+            .filter(action -> dice.percent(50) || !action.isOptional())
+            .flatMap(action -> Collections.nCopies(action.weight(), action).stream())
+            .toList();
+    past = LeakPast.plan(dice);
     var streams = new LeakStreams(this);
     for (int next = 1; next <= STEPS; next++) {
       if (!skipped.contains(next)) {
         begin(next);
-        actions.get(dice.below(actions.size())).run().run();
+        Action any = actions.get(dice.below(actions.size()));
+        (isInPast() ? all.get(past.get(next - 1)) : any).run().run();
         model.noteReaders();
         streams.check(new LeakDice(seed, -next));
+        lookForLostTexts(streams);
       }
     }
     begin(STEPS + 1);
     readTexts(2);
     reads.readTheRest(READERS);
+    for (String moderator : List.of(OWNER, "mona")) {
+      LeakReads.OF_MODERATORS.forEach(route -> reads.read(route, moderator));
+    }
     finishDeliveries();
     restart();
     awaitIndex();
     readTexts(1);
+    PEOPLE.forEach(reader -> reads.read("/v1/search", reader));
     while (!receivers.linesWithMarkers.isEmpty()) {
       findings.add("the log shows a text", receivers.linesWithMarkers.remove());
     }
+  }
+
+  /** Somebody who has lost texts in this step tries to get one of them again. */
+  private void lookForLostTexts(LeakStreams streams) {
+    Map<String, Text> lost = new LinkedHashMap<>();
+    for (String reader : PEOPLE) {
+      dice.any(
+              readable.getOrDefault(reader, List.of()).stream()
+                  .filter(text -> !model.reads(reader, text)))
+          .ifPresent(text -> lost.put(reader, text));
+      readable.put(
+          reader, model.texts.values().stream().filter(text -> model.reads(reader, text)).toList());
+    }
+    dice.any(lost.keySet().stream())
+        .ifPresent(
+            reader -> {
+              Text text = lost.get(reader);
+              // Edits are frequent, and reading takes most of the time.
+              if (!text.isReplaced() && text.kind != LeakModel.Kind.TOPIC || dice.percent(25)) {
+                streams.replay(reader);
+                reads.lookFor(reader, text);
+              }
+            });
   }
 
   /** Plays a fixed history in which every route has something to show, and calls them all. */
@@ -127,6 +176,20 @@ final class LeakRun {
     }
   }
 
+  /** The model isn't told of the edit, so its marker must not reach the webhook. */
+  void editWhileWebhookWaits() throws Exception {
+    open();
+    Place busy = model.places.get(1);
+    String room = busy.path("ann");
+    programs.addOutgoingHook(busy, "mona");
+    assertThat(messages.send("ann", "PUT", room + "/messages/m", "{'text':'!go'}")).isTrue();
+    assertThat(deliveries.isProgramAwaited()).isTrue();
+    assertThat(messages.send("ann", "PATCH", room, "{'private':true}")).isTrue();
+    String edit = "{'text':'!go %s'}".formatted(messages.marker('e'));
+    assertThat(messages.send("ann", "PATCH", room + "/messages/m", edit)).isTrue();
+    deliveries.deliver();
+  }
+
   private void open() throws Exception {
     begin(0);
     LeakModel.ACCOUNTS.forEach(node::register);
@@ -135,30 +198,42 @@ final class LeakRun {
     people.setRole("robo", "bot");
     rooms.addRoom("general", "general", OWNER, false);
     rooms.create(LeakCommands.BUSY_ROOM, LeakCommands.BUSY_ROOM, "ann", false);
-    rooms.create("staff", "staff", "bob", true);
+    rooms.create(LeakTraces.SECRET_ROOM, LeakTraces.SECRET_ROOM, "bob", true);
     rooms.addMember(model.places.getLast(), "bob", dice.of("eve", "mona", OWNER));
     LeakModel.ACCOUNTS.forEach(people::setQuietHours);
-    deliveries.subscribe(dice.of("mona", "ann", "bob", "eve"));
+    for (String person : List.of(dice.of("mona", "ann"), dice.of("bob", "eve"))) {
+      deliveries.subscribe(person);
+    }
   }
 
-  /** Returns each action of this history as often as its weight says. */
-  private List<Action> actions() {
+  private Map<String, Action> actions() {
     List<Action> all = new ArrayList<>();
     Stream.of(messages, rooms, people, programs).forEach(some -> all.addAll(some.actions()));
     all.add(new Action("read", 3, false, () -> readTexts(1)));
     all.add(new Action("deliver", 4, false, deliveries::deliver));
     all.add(new Action("restart", 1, true, this::restart));
-    return all.stream()
-        .filter(action -> dice.percent(50) || !action.isOptional())
-        .flatMap(action -> Collections.nCopies(action.weight(), action).stream())
-        .toList();
+    Map<String, Action> byName = new LinkedHashMap<>();
+    all.forEach(action -> byName.put(action.name(), action));
+    return byName;
   }
 
+  /** Prefers readers from whom an existing text of the busy room is hidden. */
   private void readTexts(int readers) {
     List<String> left = new ArrayList<>(READERS);
     for (int i = 0; i < readers; i++) {
-      reads.readTexts(left.remove(dice.below(left.size())));
+      boolean prefers = dice.percent(60);
+      String reader =
+          dice.any(left.stream().filter(one -> prefers && isOutsider(one))).orElse(dice.of(left));
+      left.remove(reader);
+      reads.readTexts(reader);
     }
+  }
+
+  private boolean isOutsider(String reader) {
+    return model.isLetIn(reader)
+        && model
+            .messagesOf(model.places.get(1))
+            .anyMatch(message -> message.exists() && !model.reads(reader, message.text()));
   }
 
   private void finishDeliveries() throws Exception {

@@ -120,6 +120,10 @@ final class LeakStreams {
     }
   }
 
+  void replay(String reader) {
+    new Stream(reader, true, 0).read("a resumed stream");
+  }
+
   /** Prefers somebody who has lost a room. */
   private void resume(LeakDice dice) {
     long any = dice.below((int) run.node.index());

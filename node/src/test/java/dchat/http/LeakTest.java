@@ -18,6 +18,22 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 @ResourceLock(LeakFixture.LOG)
 @Tag("gate")
 class LeakTest {
+  static final int SEEDS = 18;
+
+  /** Somebody must have looked for a text that was hidden for each of these reasons. */
+  private static final String SITUATIONS =
+      """
+      MESSAGE that was deleted; MESSAGE that was replaced; MESSAGE that has expired
+      MESSAGE of a private room; MESSAGE of a private room, to a former reader
+      MESSAGE of the private time; MESSAGE of the private time, to a former reader
+      MESSAGE that was replaced in the private time; MESSAGE of other people's conversation
+      MESSAGE of a deleted room, to a former reader; MESSAGE of an erased person
+      MESSAGE after the session has ended; MESSAGE although guests may not read
+      FILE_CONTENT of a private room, to a former reader; FILE_CONTENT of the private time
+      FILE_CONTENT that was deleted; FILE_CONTENT that has expired; TOPIC of the private time
+      a write to a hidden message
+      """;
+
   private LeakFixture nodes;
 
   @BeforeEach
@@ -33,13 +49,13 @@ class LeakTest {
   @Tag("search")
   @Test
   void many_histories() throws Exception {
-    new LeakSearch(nodes::play).run(1, 33);
+    new LeakSearch(nodes::play).run(1, SEEDS);
+    nodes.situations.require("dchat.leaks.", SITUATIONS);
   }
 
-  /** A message waits for its webhook, and is edited after its room has become private. */
   @Test
-  void a_history_that_once_leaked() throws Exception {
-    assertThat(nodes.play(890, Set.of())).isEmpty();
+  void a_waiting_webhook_does_not_get_an_edit_from_a_room_that_became_private() throws Exception {
+    assertThat(nodes.with(0, LeakRun::editWhileWebhookWaits).findings.byKind()).isEmpty();
   }
 
   @Test
