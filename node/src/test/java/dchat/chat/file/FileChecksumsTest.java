@@ -12,6 +12,7 @@ import dchat.chat.command.ChatResult.Accepted;
 import dchat.chat.command.Conversation.InRoom;
 import dchat.chat.command.FileCommand.AddFile;
 import dchat.chat.command.FileCommand.AddFilePart;
+import dchat.chat.command.FileCommand.AddPreview;
 import dchat.chat.command.FileCommand.ChecksumFiles;
 import dchat.chat.command.FileCommand.PostFiles;
 import dchat.chat.command.LogCommand;
@@ -295,6 +296,30 @@ class FileChecksumsTest {
           .forEach(chunk -> incomplete.accept(chunk.orElseThrow()));
     }
     return incomplete.count();
+  }
+
+  @Test
+  void a_damaged_preview_leaves_its_file_readable_and_is_repaired_and_erased() throws Exception {
+    accepted(new ChecksumFiles());
+    var key = new PartKey(store().file(), PartKey.PREVIEW);
+    byte[] preview = random(5);
+    accepted(new AddPreview(ann, "f1", 4, 3, preview));
+    post();
+    node.sql("UPDATE chat_file_part SET bytes = substr(bytes, 2) WHERE number < 0");
+    peers = PartRecovery.NONE;
+
+    checkAll();
+    assertThat(files.health().unrepaired()).isOne();
+    assertThatThrownBy(() -> files.read(key)).isInstanceOf(DamagedFileException.class);
+    files.requireRecoverable(key.file());
+
+    peers = damaged -> Optional.of(preview);
+    checkAll();
+    assertThat(intactBytes(node, key)).contains(preview);
+
+    erase();
+    assertThat(node.rows("chat_file_part")).isEmpty();
+    assertThat(node.rows("chat_file_checksum")).isEmpty();
   }
 
   @Test
