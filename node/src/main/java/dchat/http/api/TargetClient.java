@@ -1,6 +1,7 @@
 package dchat.http.api;
 
 import dchat.net.ProxyRules;
+import dchat.service.ClientSockets;
 import dchat.service.OutboundProxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -79,7 +80,7 @@ public final class TargetClient {
       return CompletableFuture.failedFuture(new RefusedException(refusal.get()));
     }
     OutgoingConnectionBuilder connection =
-        Http.get(system)
+        Http.get(ClientSockets.of(system))
             .connectionTo(url.getHost())
             .toPort(AllowedTargets.port(url))
             .withClientConnectionSettings(
