@@ -17,7 +17,8 @@ x-node: &node
   stop_grace_period: 30s
   read_only: true
   tmpfs:
-    - /tmp
+    # The native TLS library is loaded from here, and Docker's default is noexec.
+    - /tmp:exec
   cap_drop:
     - ALL
   security_opt:
