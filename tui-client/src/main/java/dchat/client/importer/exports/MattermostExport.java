@@ -193,11 +193,16 @@ final class MattermostExport {
     }
   }
 
-  /** Prefers a Latin display name, because the name in a channel's URL may be random or stale. */
+  /** Prefers the display name, because the name in a channel's URL may be random or stale. */
   private static String name(JsonNode channel) {
     String url = People.valid(text(channel, "name"), "room");
     String shown = text(channel, "display_name").toLowerCase(Locale.ROOT).replace(" - ", "-");
-    return shown.matches("[\\p{IsLatin}\\P{L}]*") ? People.valid(shown, url) : url;
+    boolean losesLetters =
+        shown
+            .codePoints()
+            .filter(Character::isLetter)
+            .anyMatch(letter -> People.valid(Character.toString(letter), "").isEmpty());
+    return losesLetters ? url : People.valid(shown, url);
   }
 
   private String topic(String title, JsonNode channel) {

@@ -47,6 +47,14 @@ class MattermostExportTest {
   }
 
   @Test
+  void a_display_name_that_would_lose_letters_is_not_used() throws IOException {
+    String channel =
+        "{'type':'channel','channel':{'team':'t','name':'okonomi','display_name':'Økonomi'}}";
+
+    assertThat(read(channel).rooms()).containsKey("okonomi");
+  }
+
+  @Test
   void channel_links_are_converted_without_revealing_private_names() throws IOException {
     String kept = " ~plans ~5 ~~x7f3~~ `~x7f3` /home/~x7f3 https://example.org/?~x7f3";
     String reply = ",'replies':[{'user':'ann','message':'(~x7f3)','create_at':2}]";
