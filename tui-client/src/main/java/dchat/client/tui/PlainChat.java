@@ -1,10 +1,12 @@
 package dchat.client.tui;
 
+import dchat.client.api.ClusterClient;
 import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
 import dchat.client.api.messages.Audience;
 import dchat.client.api.messages.Command;
+import dchat.client.api.messages.MessageLink;
 import dchat.client.api.messages.TimeOrderedIds;
 import dchat.client.local.NameFile;
 import dchat.client.local.Shell;
@@ -22,6 +24,7 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
+import dchat.client.tui.model.Source;
 import dchat.client.tui.model.Step;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.terminal.Echo;
@@ -74,6 +77,7 @@ public final class PlainChat {
 
   private final View view = new View(ZoneId.systemDefault());
   private final TimeOrderedIds ids = new TimeOrderedIds(InstantSource.system());
+  private final ClusterClient client;
   private final PrintWriter out;
   private final PlainOutput output;
   private final Echo echo;
@@ -94,6 +98,7 @@ public final class PlainChat {
   private record Read(Optional<String> line) {}
 
   private PlainChat(ChatSession session, PrintWriter out, Echo echo) {
+    this.client = session.client();
     this.out = out;
     this.output = new PlainOutput(out, view.timeline(), echo.isTyped());
     this.echo = echo;
@@ -356,6 +361,15 @@ public final class PlainChat {
     apply(new Msg.Pressed(Key.of(Key.Name.ENTER)), effects);
     if (model.pane().mode() instanceof Mode.Help help) {
       Help.rows(help.commands(), 80).forEach(output::printRow);
+    } else if (model.pane().mode() instanceof Mode.Choosing list
+        && list.source() instanceof Source.Forward(Line line, String words)) {
+      // There is no list to choose from, so the first word is the destination.
+      if (words.matches("[#@]\\S.*")) {
+        out.println("-- only those who can read the original will see its text");
+        enter("/msg " + words + " " + MessageLink.of(client, line.index()), effects);
+      } else {
+        model = model.mode(new Mode.Typing()).error("say where: /forward #ROOM or /forward @NAME");
+      }
     }
   }
 
@@ -367,6 +381,8 @@ public final class PlainChat {
         case Cmd.Quit q -> over = true;
         case Cmd.Save s -> ask(s, effects);
         case Cmd.CopyLink c -> ask(c, effects);
+        // Quotes aren't printed, so a script mustn't wait for them.
+        case Cmd.Query<?> q when q.request() instanceof Request.Quoted -> {}
         // Scripts are never asked.
         case Cmd.Query<?> q when q.request() instanceof Request.Reach && isPipe() -> {
           questions++;

@@ -113,6 +113,17 @@ class PlainChatTest {
   }
 
   @Test
+  void forwarding_needs_a_destination_and_posts_only_the_link() throws Exception {
+    cluster.commit("id", ChatEvent.Type.ROOM_ADD, "bob", "ops", "");
+    cluster.commit("m", ChatEvent.Type.CHAT, "bob", "general", "secret");
+    assertThat(chat(lines("/forward ops", "next"))).as("%s", out).isEqualTo(2);
+    assertThat(chat(lines("/forward #ops look"))).as("%s", out).isZero();
+    assertThat(posted()).hasSize(2);
+    assertThat(posted().getLast())
+        .matches("ops: look http\\S+/#/message/" + cluster.log().get(1).index());
+  }
+
+  @Test
   void a_piped_command_can_use_existing_rooms() throws Exception {
     cluster.commit("id", ChatEvent.Type.ROOM_ADD, "bob", "ops", "");
     assertThat(chat(lines("/join ops", "secret"))).as("%s", out).isZero();

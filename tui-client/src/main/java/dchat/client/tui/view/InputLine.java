@@ -199,18 +199,21 @@ public final class InputLine {
   private static String picking(Model model, long index, Layout layout) {
     boolean hasFiles = hasFiles(model, index);
     String open = hasFiles ? "s save, o open, " : "o open, ";
-    String keep = "l link, b later, u unread, ";
+    String keep = "l link, f forward, b later, u unread, ";
     Stream<String> choices =
         model.chat().currentRoom().isArchived()
-            ? Stream.of("j k, " + open + keep + "d delete", open + "l b u d")
+            ? Stream.of("j k, " + open + keep + "d delete", open + "l f b u d")
             : Stream.of(
                 "r reply, e edit, d delete, p pin, " + open + keep + "m remind, " + keys() + "+",
                 "r reply, e edit, d delete, p pin, " + open + keep + keys() + "+",
                 "r reply, e edit, d delete, p pin, " + open + keep + "1-6 + react",
                 "r reply, e edit, d del, " + open + keep + "p, 1-6 +",
-                "r reply, " + open + keep + "e d p 1-6 +",
-                hasFiles ? open + "r e d p l b u" : "r e d p o l b u, 1-6 +",
-                hasFiles ? "s o r e d p l b u" : "r e d p o l b u");
+                "r reply, "
+                    + open
+                    + "l link, b later, u unread, e d p f 1-6"
+                    + (hasFiles ? "" : " +"),
+                hasFiles ? open + "r e d p l f b u" : "r e d p o l f b u, 1-6 +",
+                hasFiles ? "s o r e d p l f b u" : "r e d p o l f b u");
     String thread = layout.inThread() ? "" : "t thread, ";
     List<String> all = choices.map(keys -> thread + keys + ", Esc ").toList();
     return all.stream()

@@ -126,7 +126,9 @@ class ArchivedRoomsTest {
             new Outcome.Done<>(new MessagePage(List.of(hit), false, false)))
         .press(Key.control('x'));
     assertThat(c.screen())
-        .contains("ARCHIVED, read-only", "j k, o open, l link, b later, u unread, d delete, Esc");
+        .contains(
+            "ARCHIVED, read-only",
+            "j k, o open, l link, f forward, b later, u unread, d delete, Esc");
     c.press(Key.Name.ESCAPE).enter("/join ops");
     assertThat(c.listed()).doesNotContain("old");
   }

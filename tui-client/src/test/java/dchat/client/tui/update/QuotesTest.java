@@ -63,6 +63,15 @@ class QuotesTest {
   }
 
   @Test
+  void a_quote_that_arrives_above_the_screen_moves_nothing() {
+    for (int line = 0; line < 150; line++) {
+      c.said("bob", "general", "line " + line);
+    }
+    String before = c.press(Key.Name.PAGE_UP).screen();
+    assertThat(answer(original("one\ntwo")).screen()).isEqualTo(before);
+  }
+
+  @Test
   void an_outsider_sees_only_the_link() {
     String before = c.screen();
     assertThat(answer(UNREADABLE).screen()).contains(URL + 1).isEqualTo(before);
