@@ -6,11 +6,14 @@ import static dchat.client.browser.DemoInBrowser.press;
 import static dchat.client.browser.DemoInBrowser.say;
 import static dchat.client.fake.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import dchat.client.fake.WebBrowser;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,6 +85,39 @@ class BrowserLinksIT {
       quotes(ann).last().click();
       assertThat(ann.locator(".line.found")).containsText("the merger");
       assertThat(demo.browser.errors()).isEmpty();
+    }
+  }
+
+  @Test
+  void arriving_quotes_move_neither_the_end_nor_a_linked_message(@TempDir Path data)
+      throws Exception {
+    try (DemoInBrowser demo = DemoInBrowser.start(1, data)) {
+      Page ann = demo.member("ann");
+      List<Route> held = new ArrayList<>();
+      List<Object> indexes = new ArrayList<>();
+      for (int i = 0; i < 40; i++) {
+        indexes.add(call(ann, "PUT", "rooms/general/messages/m" + i, "{'text':'a\\nb'}"));
+      }
+      for (int at : List.of(39, 15)) {
+        Locator row = ann.locator("[data-id=m" + at + "]");
+        if (at == 15) {
+          ann.navigate(demo.page("message/" + indexes.get(at)).toString());
+        }
+        assertThat(row).isInViewport();
+        Object original = indexes.get(at - 10);
+        ann.route("**/v1/messages/" + original + "*", held::add);
+        String above = "m" + (at - 1);
+        call(
+            ann,
+            "PATCH",
+            "rooms/general/messages/" + above,
+            "{'text':'" + demo.page("message/" + original) + "'}");
+        ann.waitForCondition(() -> !held.isEmpty());
+        double top = row.boundingBox().y;
+        held.removeFirst().resume();
+        assertThat(ann.locator("[data-id=" + above + "] .linked")).isVisible();
+        assertThat(row.boundingBox().y).isCloseTo(top, within(1.5));
+      }
     }
   }
 
