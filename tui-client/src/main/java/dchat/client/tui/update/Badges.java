@@ -188,7 +188,11 @@ final class Badges {
     }
     Chat chat = Reports.unread(model.chat(), answer.get(), model.reader());
     for (ChatEvent event : later) {
-      if (event.index() > cursor) {
+      // A direct conversation that began after the answer has kept its counts.
+      boolean wasReplaced =
+          !event.conversation().isDirect()
+              || answer.get().entries().containsKey(event.conversation());
+      if (event.index() > cursor && wasReplaced) {
         chat =
             chat.change(
                 event.conversation(),

@@ -369,6 +369,19 @@ class ReadingTest {
   }
 
   @Test
+  void counts_from_before_the_first_direct_message_do_not_double_it() {
+    ann.connect();
+    c.stream(new StreamEvent.PreferencesChanged());
+    ObjectNode counts = Json.object().put("cursor", 1);
+    counts.withArray("rooms").addObject().put("room", "general").put("level", "mentions");
+    ann.mention("@bob", "@ann hello");
+    c.answer(
+        new Request.Api<>(AttentionCalls.unread()), new Outcome.Done<>(new Reply(counts, false)));
+    assertThat(ann.badge("@bob")).isOne();
+    assertThat(c.model.listing().mentions()).isOne();
+  }
+
+  @Test
   void a_pipe_marks_nothing_as_read_until_it_is_told_to() {
     Account script = new Account(80, 24, "ops");
     script.c.unwatched();
