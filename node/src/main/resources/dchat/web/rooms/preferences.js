@@ -50,7 +50,7 @@ export function joined(before, key) {
   const chat = chatOf(model, key);
   if (chat.joined !== false) return [model, []];
   const current = isFollowed(model, chat) ? model : withChat(model, key, withoutLines(chat));
-  return saved([current, []], key, { joined: true }, api.setJoined(chat.name, true));
+  return saved([current, []], key, { joined: true, joining: true }, api.setJoined(chat.name, true));
 }
 
 /** @param {Model} model @param {Key} key @param {string} level */
@@ -79,7 +79,10 @@ export const PREFERENCES = {
     const known = model.chats[chat];
     const next = local ? withoutLocal(model, local, chat) : model;
     if (!known) return next;
-    const done = withChat(next, chat, { saving: Math.max(0, known.saving - 1) });
+    const done = withChat(next, chat, {
+      saving: Math.max(0, known.saving - 1),
+      joining: known.joining && known.saving > 1,
+    });
     // Something may have waited for this answer.
     return index ? withLocalSaved([done, []]) : done;
   },

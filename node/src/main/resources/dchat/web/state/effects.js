@@ -65,7 +65,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
 
   /** @param {Key} chat @param {{before?: number, after?: number}} range */
   async function page(chat, range) {
-    const answer = await readPage(api.messages(chat, { limit: PAGE, ...range, threads: 'collapsed' }));
+    const answer = await readPage(api.messages(chat, { limit: PAGE, ...range, threads: 'collapsed' }), range.before);
     if (!answer) return null;
     if (answer.ok) return { ...answer.data, since: answer.since };
     dispatch({ type: 'page-failed', chat, gone: answer.status === 404, reason: answer.reason, since: answer.since });

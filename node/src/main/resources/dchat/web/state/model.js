@@ -51,6 +51,7 @@
  * @prop {boolean} [starred]
  * @prop {string} [level]         of notifications
  * @prop {number} saving          how many changes of these three are on their way
+ * @prop {boolean} [joining]      no node has confirmed the join yet
  * @prop {boolean} [default]      people start in this room
  * @prop {number} [visit]         the main pane's last visit here
  * @prop {number | null} newAfter the index after which lines were new when the reader came
@@ -341,8 +342,13 @@ export const mentionsInAll = (model) => Object.values(model.chats).reduce((sum, 
 /** @param {Model} model */
 export const hasUnread = (model) => model.unreadThreads.length > 0 || Object.values(model.chats).some((chat) => isBold(model, chat));
 
-/** Returns the open rooms that the stream has to include although the reader may not have joined them. @param {Model} model */
+/** Nodes refuse a stream with more. */
+const MAX_VISITED = 5;
+
+/** Returns the rooms that the stream has to include although the reader may not have joined them. @param {Model} model */
 export const visitedRooms = (model) =>
   Object.values(model.panes).map(({ chat }) => chatOf(model, chat))
     .filter((chat) => model.me?.token && chat.kind === 'room' && (!model.cursor || chat.joined === false))
+    .concat(Object.values(model.chats).filter((chat) => chat.joining))
+    .slice(0, MAX_VISITED)
     .map((chat) => chat.name);

@@ -12,10 +12,10 @@ const MAX_BEHIND = 3000;
 /** Each outcome has `since`, the index from which journal.js replays events. @param {Parameters<typeof sessionClient>[0]} world */
 export function pageReader(world) {
   const get = sessionClient(world);
-  return async (/** @type {import('../api/calls.js').Call} */ call) => {
+  return async (/** @type {import('../api/calls.js').Call} */ call, before = 0) => {
     const { cursor, journal } = world.model();
-    // The stream doesn't repeat what a node lacks that is behind.
-    const recent = await get(call, { after: cursor, patience: MAX_BEHIND });
+    // The stream doesn't repeat what a node lacks that is behind. Loaded messages may be ahead of the stream.
+    const recent = await get(call, { after: Math.max(cursor, before - 1), patience: MAX_BEHIND });
     // Without a majority, some messages may be on dead nodes only.
     const answer = recent.passing ? await get(call) : recent;
     // Nodes before 0.5.0 may state an index that is later than their answer.

@@ -106,7 +106,7 @@ const HANDLERS = {
   },
 
   'room-found'(model, { asked, room, since }) {
-    const isCurrent = [conversationOf(asked).name, room?.name].every((name) => !name || eventsAfter(model, since, name));
+    const isCurrent = [conversationOf(asked).name, room?.name].every((name) => !name || eventsAfter(model, since, name)?.every(({ type }) => type !== 'room_topic'));
     if (!isCurrent) return [model, [{ do: 'find-room', chat: asked }]];
     return room ? roomFound(model, asked, room) : roomMissing(model, asked);
   },

@@ -34,7 +34,7 @@ export function threadEffects(world) {
 
       /** @param {{before?: number, after?: number}} range */
       async function page(range) {
-        const answer = await read(api.replies(chat, thread?.id, { limit: PAGE, ...range }));
+        const answer = await read(api.replies(chat, thread?.id, { limit: PAGE, ...range }), range.before);
         if (answer?.ok) {
           const { data, since } = answer;
           return { ...data, since, root: asLine(data.root), messages: inLines(data.messages) };

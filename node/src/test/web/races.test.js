@@ -1,0 +1,35 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { Nodes } from './api/nodes.js';
+import { MEMBER, after, line, opened } from './sample.js';
+import { effects } from './state/effects.js';
+import { visitedRooms, withChat } from './state/model.js';
+import { withThread } from './state/panes.js';
+
+test('older messages come from a node that has them, also if the loaded ones are ahead of the stream', (t) => {
+  const fetch = t.mock.method(globalThis, 'fetch', async () => Response.json({ root: line(1), messages: [] }));
+  globalThis.navigator ??= {};
+  const page = { type: 'page', chat: '#general', place: 'latest', lines: [line(400)], more: true };
+  const model = withThread(after(opened(), page, { type: 'thread', thread: 'm1' }), {
+    root: line(1),
+    lines: [line(300)],
+  });
+  const run = effects({ nodes: new Nodes('http://node.test', []), model: () => model, dispatch() {} });
+  run({ do: 'load', chat: '#general' });
+  run({ do: 'replies', older: true });
+  const demanded = fetch.mock.calls.map(({ arguments: [, { headers }] }) => headers['X-DChat-Min-Index']);
+  assert.deepEqual(demanded, ['399', '299']);
+});
+
+test('a late answer about a room does not undo a new topic', () => {
+  const model = opened({}, ['room_topic', { index: 3, room: 'ops', topic: 'new' }]);
+  const found = { type: 'room-found', asked: '#ops', room: { name: 'ops', topic: 'old' }, since: 2 };
+  assert.equal(after(model, found).chats['#ops'].topic, 'new');
+});
+
+test('a new stream includes a room until a node has stored that the reader joins it', () => {
+  const visiting = withChat(opened({ me: MEMBER, current: '#ops' }), '#ops', { joined: false });
+  const joining = after(visiting, { type: 'join', chat: '#ops' });
+  assert.deepEqual(visitedRooms(joining), ['ops']);
+  assert.deepEqual(visitedRooms(after(joining, { type: 'preferred', chat: '#ops', index: 3 })), []);
+});
