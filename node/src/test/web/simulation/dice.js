@@ -1,6 +1,10 @@
 /** Random choices that depend only on a seed. */
 export class Dice {
-  constructor(seed) {
+  used = {};
+
+  /** @param {number} share of the named actions that it uses */
+  constructor(seed, share = 1) {
+    this.share = share;
     this.state = Math.imul(seed, 0x9e3779b1);
   }
 
@@ -16,10 +20,17 @@ export class Dice {
   chance = (probability) => this.next() < probability;
   pick = (values) => values[this.below(values.length)];
 
-  /** Picks a value from pairs of a weight and a value. */
-  weighted(pairs) {
-    let rest = this.next() * pairs.reduce((sum, [weight]) => sum + weight, 0);
-    return pairs.find(([weight]) => (rest -= weight) < 0)[1];
+  /**
+   * Returns whether this seed has a kind of action. Each has only some (swarm testing), because frequent actions hide
+   * the effects of rare ones: a reload, for example, repairs wrong counts.
+   */
+  uses = (name) => (this.used[name] ??= this.chance(this.share));
+
+  /** Picks a value from lists of a weight, a value, and perhaps a name for `uses`. */
+  weighted(choices) {
+    const used = choices.filter(([, , name]) => !name || this.uses(name));
+    let rest = this.next() * used.reduce((sum, [weight]) => sum + weight, 0);
+    return used.find(([weight]) => (rest -= weight) < 0)[1];
   }
 }
 

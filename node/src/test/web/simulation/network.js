@@ -1,9 +1,11 @@
 /** Time, and the network between one page and two nodes. The second node lags behind the first. */
 
+import { effectOf } from './deliveries.js';
 import { READER, SimulatedNode } from './node.js';
 
 export const URLS = ['http://leader.test', 'http://follower.test'];
 
+const MUTED = { status: 403, data: { code: 'muted', detail: 'muted' } };
 const CLUSTER = { clusterId: 'c1', leader: 'node0', term: 1, nodes: URLS };
 const SIGN_OF_LIFE = `event: cluster\ndata: ${JSON.stringify(CLUSTER)}\n\n`;
 
@@ -21,14 +23,16 @@ export class Network {
   answers = new Map();
   streams = [];
   offline = false;
+  isCalm = false;
   /** Called with each change that the page requests, before the leader applies it. Returns what to call afterwards. */
   onChange = () => () => {};
 
   constructor(dice) {
     this.dice = dice;
     const pageSize = dice.pick([8, 8, 100]);
-    this.leader = new SimulatedNode(pageSize);
-    this.follower = new SimulatedNode(pageSize);
+    const hasQuietHours = dice.chance(0.2);
+    this.leader = new SimulatedNode(pageSize, hasQuietHours);
+    this.follower = new SimulatedNode(pageSize, hasQuietHours);
   }
 
   /** Replaces the globals through which a page reaches the world. */
@@ -78,36 +82,62 @@ export class Network {
     while (follower.index < Math.min(index, leader.index)) follower.request(log[follower.index - 1]);
   }
 
-  /** The response is computed now, and arrives when `deliver` chooses it. */
+  /** The response is usually computed now, and arrives when `deliver` chooses it. */
   fetch(url, { method = 'GET', headers = {}, body, signal }) {
     const origin = URLS.find((one) => url.startsWith(one));
     const path = url.slice(origin.length);
     const node = method === 'GET' && origin === URLS[1] ? this.follower : this.leader;
     if (this.offline) return Promise.reject(new TypeError('offline'));
     if (/^\/health|\/(typing|audience)$/.test(path)) return Promise.resolve(response({ status: 200, data: {} }, 0));
-    if (path.startsWith('/v1/events')) return Promise.resolve(this.stream(node, headers, signal));
+    if (path.startsWith('/v1/events')) return Promise.resolve(this.stream(node, path, headers, signal));
     this.replicate(Number(headers['X-DChat-Min-Index'] ?? 0));
-    const request = { user: READER, method, path, body: body && JSON.parse(body) };
-    const key = headers['Idempotency-Key'];
-    const changed = !this.answers.has(key) && method !== 'GET' && this.onChange(request);
-    const result = this.answers.get(key) ?? (changed ? this.commit(request) : node.request(request));
-    const answer = response(result, node.index);
-    if (key) this.answers.set(key, result);
-    if (changed) changed();
+    const request = { user: READER, method, path, body: body && JSON.parse(body), key: headers['Idempotency-Key'] };
+    const isSlow = effectOf(request) && this.fails('slow requests', 0.5);
+    const answer = !isSlow && this.answer(node, request);
     return new Promise((resolve, reject) => {
       signal?.addEventListener('abort', reject);
-      this.inFlight.push((isLost) => (isLost ? reject(new TypeError('lost')) : resolve(answer)));
+      this.inFlight.push((isLost) =>
+        isLost || signal?.aborted ? reject(new TypeError('lost')) : resolve(answer || this.answer(node, request)),
+      );
     });
   }
+
+  fails = (name, probability) => !this.isCalm && this.dice.uses(name) && this.dice.chance(probability);
+
+  answer(node, request) {
+    if (this.fails('elections', 0.05)) return response({ status: 503, data: { code: 'no-leader' } }, 0);
+    if (request.method === 'GET') return response(node.request(request), node.index);
+    const changed = this.onChange(request);
+    const isRefused = effectOf(request) && this.fails('rejections', 0.12);
+    const key = request.key ?? effectOf(request)?.id;
+    const result = this.answers.get(key) ?? (isRefused ? MUTED : this.commit(request));
+    if (key && result.status === 200) this.answers.set(key, result);
+    changed(result);
+    return response(result, node.index);
+  }
+
+  /** Resolves to whether an upload has succeeded. */
+  upload = () => new Promise((resolve) => this.inFlight.push(() => resolve(!this.fails('rejections', 0.1))));
 
   deliver(isLost = false) {
     this.inFlight.splice(this.dice.below(this.inFlight.length), 1)[0]?.(isLost);
   }
 
-  stream(node, headers, signal) {
-    const after = Number(headers['Last-Event-ID'] ?? 0);
-    const waiting = after ? node.missed(after) : [node.snapshot()];
-    const stream = { node, waiting, position: Math.max(after, node.index), isOpen: true };
+  stream(node, path, headers, signal) {
+    const query = new URLSearchParams(path.split('?')[1]);
+    const after = Number(headers['Last-Event-ID'] ?? query.get('after'));
+    const also = (query.get('also') ?? '')
+      .split(',')
+      .map(this.leader.named)
+      .map((room) => room?.id);
+    const carries = ({ type, where, joined, data }) =>
+      joined !== false ||
+      where.joined ||
+      also.includes(where.id) ||
+      data.cause ||
+      /^(room_|read|message_delete)/.test(type);
+    const waiting = after ? node.missed(after).filter(carries) : [node.snapshot(also)];
+    const stream = { node, waiting, carries, position: Math.max(after, node.index), isOpen: true };
     stream.close = () => {
       stream.isOpen = false;
       stream.reader?.({ done: true });
@@ -121,7 +151,7 @@ export class Network {
   /** Sends the page up to so many events, and the sign of life that tells it that it is online. */
   push(most) {
     for (const stream of this.streams.filter(({ isOpen, reader }) => isOpen && reader)) {
-      stream.waiting.push(...stream.node.events.filter(({ id }) => id > stream.position));
+      stream.waiting.push(...stream.node.events.filter(({ id }) => id > stream.position).filter(stream.carries));
       stream.position = Math.max(stream.position, stream.node.index);
       const frame = ({ id, type, data }) => `id: ${id}\nevent: ${type}\ndata: ${JSON.stringify(data)}\n\n`;
       stream.reader({ value: stream.waiting.splice(0, most).map(frame).join('') + SIGN_OF_LIFE });

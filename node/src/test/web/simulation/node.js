@@ -5,7 +5,9 @@
 
 export const READER = 'ann';
 
-/** The reader always has quiet hours, and has chosen every other room. */
+export const keyOf = ({ direct, name }) => (direct ? '@bob' : `#${name}`);
+
+/** Every other room notifies during quiet hours. */
 export const breaksThrough = ({ direct, id }) => !direct && id % 2 === 0;
 const AT = '2026-11-20T12:00:00.000Z';
 
@@ -28,9 +30,12 @@ export class SimulatedNode {
   events = [];
   /** The reader's reminders that have fired, by message. */
   reminders = new Map();
+  byIndex = new Map();
+  pausedUntil = '';
 
   /** @param {number} pageSize small pages make short conversations need several */
-  constructor(pageSize) {
+  constructor(pageSize, hasQuietHours = false) {
+    this.hasQuietHours = hasQuietHours;
     this.pageSize = pageSize;
     this.direct = this.add({ id: 1, direct: true });
     this.add({ id: 0, name: 'general' });
@@ -38,10 +43,12 @@ export class SimulatedNode {
 
   add(fields) {
     const conversation = { formerNames: [], messages: [], items: [], marker: 0, since: 0, readable: true, ...fields };
+    Object.assign(conversation, { joined: true, topic: '', level: fields.direct ? 'all' : 'mentions' });
     this.conversations.push(conversation);
     return conversation;
   }
 
+  messageAt = (index) => this.byIndex.get(index);
   rooms = () => this.conversations.filter((one) => !one.direct && !one.deleted);
   readable = () => this.conversations.filter((one) => one.readable && !one.deleted);
   named = (name) => this.rooms().find((room) => room.name === name || room.formerNames.includes(name));
@@ -54,6 +61,8 @@ export class SimulatedNode {
     if (method !== 'GET') this.index++;
     if (route === '/chat') return this.inConversation(user, 'PUT', this.named(body.room), ['messages', body.id], body);
     if (resource === 'messages') return this.find(Number(name));
+    if (resource === 'read-markers') return this.readAll(body.index);
+    if (rest[0] === 'pause') return this.prefer(this, { pausedUntil: body.until });
     if (resource === 'unread') return ok(this.unread());
     if (resource === 'activity') return name ? this.readItem(Number(name)) : ok(this.activity(query));
     if (resource === 'dms') return this.inConversation(user, method, this.direct, rest, body, query);
@@ -67,6 +76,11 @@ export class SimulatedNode {
     if (!where || (user === READER && !where.readable)) return refused(404, 'unknown-room');
     if (!part && method === 'GET') return ok(this.about(where));
     if (!part) return method === 'DELETE' ? this.remove(where, user) : this.rename(where, user, body.name);
+    if (part === 'members' && id === 'me') return this.join(where, method === 'PUT');
+    if (part === 'notifications') return this.prefer(where, body);
+    if (part === 'topic')
+      return this.emit('room_topic', Object.assign(where, body), { ...this.place(where, user), ...body });
+    if (part === 'unread') return this.markUnread(this.messageAt(body.index));
     if (part === 'members') return this.admit(where, user, method === 'PUT');
     if (part === 'read-marker') return this.read(where, body);
     if (!id) return ok({ ...this.page(this.history(where, query), query), conversationId: where.id });
@@ -79,6 +93,8 @@ export class SimulatedNode {
       return ok({ root: this.line(root), ...this.page(root.replies, query), marker: root.marker ?? 0 });
     }
     if (!message || message.deleted) return refused(404, 'unknown-message');
+    if (action === 'follow') return this.setFollowing(root, method === 'PUT');
+    if (action === 'pin') return this.pin(message, user, method === 'PUT');
     if (action === 'due') return this.remind(message);
     if (action === 'reactions') return this.react(message, user, emoji, method === 'PUT');
     return method === 'PATCH' ? this.edit(message, body.text) : this.erase(message);
@@ -87,13 +103,54 @@ export class SimulatedNode {
   /** Notes an event, if the reader gets it, and returns the answer to its request. */
   emit(type, where, data, message) {
     const { index } = this;
-    if (!where || where.readable) this.events.push({ id: index, type, where, message, data: { index, type, ...data } });
+    if (!where || where.readable)
+      this.events.push({ id: index, type, where, message, joined: where?.joined, data: { index, type, ...data } });
     return ok({ index });
   }
 
   /** Returns the fields that name a conversation and a writer. */
   place = (where, user) =>
     where.direct ? { from: user, to: user === READER ? 'bob' : READER } : { room: where.name, user, member: true };
+
+  prefer(owner, settings) {
+    const isSame = Object.entries(settings).every(([name, value]) => owner[name] === value);
+    Object.assign(owner, settings);
+    return isSame ? ok({ index: this.index }) : this.emit('preferences');
+  }
+
+  join(room, joined) {
+    if (joined && !room.joined) room.since = this.index;
+    return this.prefer(room, { joined });
+  }
+
+  pin(message, user, pinned) {
+    message.pinned = pinned;
+    return this.change('message_change', message, user, { changes: { pinned } });
+  }
+
+  setFollowing(root, following) {
+    for (const reply of root.replies) reply.followed = false;
+    return this.prefer(root, { following, marker: this.index });
+  }
+
+  markUnread({ index, where, root }) {
+    const marker = index - 1;
+    for (const item of where.items) if (item.message?.index >= index && item.message.root === root) item.read = false;
+    if (root) {
+      for (const reply of root.replies) reply.followed ||= reply.index >= index && isNews(reply);
+      return this.prefer(root, { following: true, marker });
+    }
+    Object.assign(where, { marker, since: Math.min(marker, where.since) });
+    return this.emit('read', where, { ...(where.direct ? { user: 'bob' } : { room: where.name }), marker, back: true });
+  }
+
+  readAll(index) {
+    for (const where of this.readable()) this.read(where, { index });
+    for (const root of this.threads()) root.marker = Math.max(root.marker, index);
+    for (const item of [...this.readable().flatMap(({ items }) => items), ...this.reminded()])
+      item.read ||= item.index <= index;
+    return this.emit('preferences');
+  }
 
   create(user, name, { private: closed }) {
     if (this.rooms().some((room) => room.name === name)) return refused(409, 'exists');
@@ -128,13 +185,15 @@ export class SimulatedNode {
     return this.emit('room_add', room, { ...data, conversationId: room.id });
   }
 
-  post(where, user, id, { text, replyTo, thread, alsoInRoom, conversationId = where.id }) {
+  post(where, user, id, { text, replyTo, thread, files, alsoInRoom, conversationId = where.id }) {
     if (conversationId !== where.id) return refused(409, 'conversation-changed');
     const [quoted, root] = [replyTo, thread].map((wanted) => where.messages.find((one) => one.id === wanted));
     if (replyTo && (!quoted || quoted.deleted)) return refused(404, 'unknown-message');
     if (thread && (!root || (root.deleted && !hasReplies(root)))) return refused(404, 'unknown-thread');
     const { index } = this;
     const message = { index, id, where, user, text, quoted, root, alsoInRoom, reactions: {}, replies: [] };
+    Object.assign(message, { firstText: text, files: files?.map((file) => ({ id: file })) });
+    this.byIndex.set(index, message);
     where.messages.push(message);
     this.notify(message);
     if (root) {
@@ -167,10 +226,17 @@ export class SimulatedNode {
   }
 
   edit(message, text) {
+    const { cause } = message;
     Object.assign(message, { text, editedAt: AT });
     this.notify(message);
     if (message.root && message.cause) this.follow(message.root, this.index - 1);
-    return this.change('message_edit', message, message.user, { text, at: AT, cause: this.line(message).cause });
+    const answer = this.change('message_edit', message, message.user, {
+      text,
+      at: AT,
+      cause: this.line(message).cause,
+    });
+    // The stream leaves out this edit, although it changes the counts.
+    return cause && !message.cause && !message.where.joined ? this.emit('preferences') : answer;
   }
 
   erase(message) {
@@ -187,7 +253,8 @@ export class SimulatedNode {
   react(message, user, emoji, added) {
     const names = [...(message.reactions[emoji] ?? []).filter((name) => name !== user), ...(added ? [user] : [])];
     if (names.length === (message.reactions[emoji]?.length ?? 0)) return ok({ index: this.index });
-    message.reactions = names.length ? { [emoji]: names } : {};
+    message.reactions = { ...message.reactions, [emoji]: names };
+    if (!names.length) delete message.reactions[emoji];
     return this.change(added ? 'reaction_add' : 'reaction_delete', message, user, { emoji });
   }
 
@@ -250,16 +317,20 @@ export class SimulatedNode {
   /** Returns a message as the API states it now. */
   line(message) {
     const { index, id, where, user, text, deleted, editedAt, quoted, root, alsoInRoom, reactions } = message;
-    return {
-      ...{ index, id, type: where.direct ? 'dm' : 'chat', at: AT, ...this.place(where, user), text, deleted },
-      ...(!deleted && { editedAt, cause: message.cause ?? (message.followed ? 'thread' : undefined) }),
-      ...(Object.keys(reactions).length && { reactions }),
-      ...(quoted &&
-        isStored(quoted) && { replyTo: quoted.id, quote: { user: quoted.user, text: quoted.text || undefined } }),
-      ...(root && { thread: root.id, alsoInRoom, root: this.rootOf(root) }),
-      ...this.summary(message),
-      ...(message.following && { following: true, newReplies: this.unreadIn(message).length > 0 }),
-    };
+    const line = { index, id, type: where.direct ? 'dm' : 'chat', at: AT, text, deleted };
+    const { pinned, files, cause = message.followed ? 'thread' : undefined } = message;
+    // Spreading is several times slower.
+    return Object.assign(
+      line,
+      this.place(where, user),
+      !deleted && { editedAt, cause, pinned, files },
+      Object.keys(reactions).length && { reactions },
+      quoted &&
+        isStored(quoted) && { replyTo: quoted.id, quote: { user: quoted.user, text: quoted.text || undefined } },
+      root && { thread: root.id, alsoInRoom, root: this.rootOf(root) },
+      this.summary(message),
+      message.following && { following: true, newReplies: this.unreadIn(message).length > 0 },
+    );
   }
 
   history = ({ messages }, { threads }) => (threads === 'collapsed' ? messages.filter(isInRoom) : messages);
@@ -270,8 +341,8 @@ export class SimulatedNode {
     return { messages: messages.map((message) => this.line(message)), more: found.length > messages.length };
   }
 
-  about = ({ id, name, formerNames, private: closed }) => ({
-    ...{ name, conversationId: id, topic: '', private: closed },
+  about = ({ id, name, topic, formerNames, private: closed }) => ({
+    ...{ name, conversationId: id, topic, private: closed },
     ...(formerNames.length && { formerNames }),
   });
 
@@ -300,21 +371,25 @@ export class SimulatedNode {
     return { items: items.sort((a, b) => b.index - a.index), more: false };
   }
 
+  /** Returns the unread messages of a conversation. */
+  news = ({ messages, marker, since }) =>
+    messages.filter((one) => one.index > Math.max(marker, since) && isInRoom(one) && isNews(one));
+
   counts(where) {
-    const bound = Math.max(where.marker, where.since);
-    const unread = where.messages.filter((one) => one.index > bound && isInRoom(one) && isNews(one));
+    const unread = this.news(where);
     const items = where.items.filter(({ read, message }) => !read && (!message || isInRoom(message)));
     const firstMention = items.length ? Math.min(...items.map((item) => (item.message ?? item).index)) : undefined;
-    const shared = { conversationId: where.id, mentions: items.length, firstMention };
+    const shared = { level: where.level, conversationId: where.id, mentions: items.length, firstMention };
     const lastIndex = where.messages.at(-1)?.index ?? 0;
     if (where.direct) return { user: 'bob', lastIndex, unread: unread.length, marker: where.marker, ...shared };
     const marker = Math.max(where.marker, unread.length ? unread[0].index - 1 : lastIndex);
-    const room = { room: where.name, joined: true };
+    const room = { room: where.name, joined: where.joined };
     return { ...room, unread: Math.min(1, unread.length), marker, ...shared };
   }
 
   unread() {
-    const threads = this.threads().flatMap((root) => {
+    const roots = this.readable().flatMap(({ messages }) => messages.filter(({ replies }) => replies.length));
+    const threads = roots.flatMap((root) => {
       const { where, index, id } = root;
       const mentions = where.items.filter((one) => !one.read && one.message?.root === root && !one.message.alsoInRoom);
       const unread = Math.max(this.unreadIn(root).length, mentions.length);
@@ -326,9 +401,10 @@ export class SimulatedNode {
       rooms: this.readable().flatMap((where) => (where.direct ? [] : this.counts(where))),
       dms: this.direct.messages.length ? [this.counts(this.direct)] : [],
       threads,
+      pausedUntil: this.pausedUntil,
       quietHours: {
         timeZone: 'UTC',
-        hours: 'daily all day',
+        hours: this.hasQuietHours ? 'daily all day' : '',
         periods: [{ from: 0, to: 7 * 24 * 60 }],
         rooms: this.readable().flatMap((one) => (breaksThrough(one) ? { room: one.name, conversationId: one.id } : [])),
       },
@@ -336,8 +412,9 @@ export class SimulatedNode {
     };
   }
 
-  snapshot() {
-    const lines = this.readable().flatMap(({ direct, messages }) => (direct ? [] : messages.slice(-this.pageSize)));
+  snapshot(also = []) {
+    const rooms = this.readable().filter((one) => !one.direct && (one.joined || also.includes(one.id)));
+    const lines = rooms.flatMap(({ messages }) => messages.slice(-this.pageSize));
     const data = { cursor: this.index, clusterId: 'c1', rooms: this.listed(), unread: this.unread() };
     return { id: this.index, type: 'snapshot', data: { ...data, lines: lines.map((message) => this.line(message)) } };
   }

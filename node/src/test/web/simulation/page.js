@@ -8,6 +8,7 @@ import { Nodes } from '../api/nodes.js';
 import { Reach } from '../api/reach.js';
 import { Outbox } from '../composer/outbox.js';
 import { Markers } from '../messages/markers.js';
+import { linkedBy } from '../messages/quotes.js';
 import { offline } from '../offline/offline.js';
 import { presented } from '../offline/reading.js';
 import { requests } from '../page/requests.js';
@@ -20,7 +21,7 @@ import { IN_THREAD, viewOf } from '../threads/replies.js';
 import { READER } from './node.js';
 import { URLS } from './network.js';
 
-const ROWS = 6;
+export const ROWS = 6;
 const ME = { name: READER, token: 'token' };
 
 /** What outlasts a page: localStorage, and an IndexedDB that drops the writes that a closing page begins. */
@@ -48,9 +49,11 @@ export class Page {
   /** The position of each pane's timeline. */
   screens = new Map();
   isVisible = true;
+  /** The texts of the notifications that the browser was asked to show. */
+  notifications = [];
 
-  /** @param {{profile: Profile, current: string, origin: string, onShown: Function, trace: Function}} setting */
-  constructor({ profile, current, origin, onShown, trace }) {
+  /** @param {{profile: Profile, current: string, origin: string, onShown: Function, trace: Function, upload: Function}} setting */
+  constructor({ profile, current, origin, onShown, trace, upload }) {
     Object.assign(this, { profile, onShown, trace });
     this.install();
     this.model = firstModel({ now: Date.now(), me: ME, current, panel: null, cluster: 'c1', demo: null });
@@ -59,7 +62,7 @@ export class Page {
     this.markers = new Markers(nodes);
     this.keeper = new Keeper(world, profile);
     this.copy = offline(world, profile);
-    const outbox = new Outbox(nodes, world.model, this.dispatch);
+    const outbox = new Outbox(nodes, world.model, this.dispatch, { upload, forget() {} });
     this.run = effects({ ...world, markers: this.markers, outbox, reach: new Reach(world) });
     this.requests = requests(world);
     this.connection = new Connection(world, () => {
@@ -67,6 +70,8 @@ export class Page {
       if (this.model.started) this.run({ do: 'open', chat: this.model.panes[MAIN].chat });
     });
     setInterval(() => this.run({ do: 'deliver' }), 1000);
+    setInterval(() => this.dispatch({ type: 'set', change: { now: Date.now() } }), 1000);
+    this.markers.onChanged = () => this.run({ do: 'unread', own: true });
     this.keeper.follow(this.model, this.model);
     this.markers.resume(ME.token, () => this.connection.run());
     this.dispatch({ type: 'visible', visible: true });
@@ -75,8 +80,17 @@ export class Page {
   install() {
     const { local } = this.profile;
     this.profile.isClosing = false;
+    const { notifications } = this;
+    class Notification {
+      static permission = 'granted';
+      constructor(title, { body }) {
+        notifications.push(body);
+      }
+    }
     const globals = {
-      window: {},
+      window: { Notification },
+      Notification,
+      location: { origin: URLS[0] },
       navigator: {},
       document: { hasFocus: () => this.isVisible, getElementById: () => null, addEventListener() {} },
       addEventListener: (type, listener) => type === 'pagehide' && this.listeners.push(listener),
@@ -94,7 +108,7 @@ export class Page {
   dispatch = (message, handlers) => {
     const before = this.model;
     const [next, commands] = this.copy.update(before, { now: Date.now(), ...message }, handlers);
-    this.trace(message, commands);
+    this.trace(message, commands, before, next);
     this.model = next;
     this.copy.follow(message);
     this.keeper.follow(before, next);
@@ -102,6 +116,16 @@ export class Page {
     if (before.panes[MAIN].chat !== next.panes[MAIN].chat) this.markers.send();
     commands.forEach(this.run);
   };
+
+  setVisible(visible) {
+    this.isVisible = visible;
+    if (visible) for (const one of this.views()) if (!one.chat.copied) one.screen.lines?.forEach(this.onShown);
+    this.dispatch({ type: 'visible', visible });
+  }
+
+  /** Returns the indexes of the messages that those on the screen link to. */
+  links = () =>
+    [...this.screens.values()].flatMap(({ lines = [] }) => lines.flatMap((line) => linkedBy(line, this.model)));
 
   close() {
     this.profile.isClosing = true;
@@ -130,6 +154,8 @@ export class Page {
     for (let round = 0; round < 5 && this.painted !== this.model; round++) {
       this.painted = this.model;
       for (const view of this.views()) this.place(view);
+      const indexes = this.links();
+      if (indexes.length) this.dispatch({ type: 'links-shown', indexes });
     }
   }
 

@@ -2,10 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { MAX_LINES } from '../offline/copy.js';
-import { calls, conversations, isBold, mentionsInAll, numberOf } from '../state/model.js';
+import { calls, conversations, isBold, levelOf, mentionsInAll, numberOf } from '../state/model.js';
 import { MAIN, openThread } from '../state/panes.js';
-import { summaryOf } from '../threads/threads.js';
-import { READER, breaksThrough } from './node.js';
+import { hasNew, isFollowing, summaryOf } from '../threads/threads.js';
+import { checkEvents } from './arrivals.js';
+import { Deliveries, effectOf } from './deliveries.js';
+import { READER, keyOf } from './node.js';
+import { contentOf } from './writer.js';
 
 export class Referee {
   ids = 0;
@@ -17,11 +20,24 @@ export class Referee {
   opened = new Set();
   /** Up to which index the reader has marked each conversation as read. */
   dismissedTo = new Map();
+  /** The same where the reader has skipped messages on purpose, but no mentions. */
+  skippedTo = new Map();
+  /** Whether the reader is marking everything as read. */
+  readsAll = false;
+  deliveries = new Deliveries(this);
   problems = [];
 
-  constructor(node) {
-    this.node = node;
+  /** @param {Record<string, number>} reached how often each situation has occurred */
+  constructor(node, reached) {
+    Object.assign(this, { node, reached });
   }
+
+  /** Counts a situation, unless a condition is given that is false. Returns whether it was counted. */
+  count = (situation, ...conditions) => {
+    const holds = conditions.every(Boolean);
+    if (holds) this.reached[situation] = (this.reached[situation] ?? 0) + 1;
+    return holds;
+  };
 
   newId = () => `id${String(++this.ids).padStart(4, '0')}`;
 
@@ -50,19 +66,35 @@ export class Referee {
     this.opened.add(index);
   }
 
-  dismissed(chat, cursor) {
+  /** The reader has discarded a rejected text, or sends it to whichever room has the name now. */
+  reconsidered(text, how) {
+    for (const word of text.match(/w\d+\./g) ?? [])
+      if (how === 'drop') this.words.delete(word);
+      else this.words.set(word, undefined);
+  }
+
+  skipped = (chat, cursor) => this.dismissed(chat, cursor, this.skippedTo);
+
+  dismissed(chat, cursor, limits = this.dismissedTo) {
     const shown = this.node.conversations.find(({ id }) => id === chat.conversationId);
-    this.dismissedTo.set(shown ?? this.conversationAt(chat, cursor), cursor);
+    const where = shown ?? this.conversationAt(chat, cursor);
+    limits.set(where, Math.max(cursor, limits.get(where) ?? 0));
   }
 
   /** Returns the check to run after a request of the page. */
-  beforeChange({ path }) {
+  beforeChange(request) {
+    const { path } = request;
+    const effect = effectOf(request);
+    if (effect) return (result) => this.check(() => this.deliveries.checkRequest(effect, result));
+    if (this.readsAll || path.endsWith('/follow')) return () => {};
     const { conversations: all } = this.node;
     const unread = all.flatMap(({ items }) => items.filter(({ read, message }) => !read && message));
-    const replies = path.startsWith('/v1/activity') ? this.node.threads().flatMap(this.node.unreadIn) : [];
+    const replies = this.node.threads().flatMap(this.node.unreadIn);
+    const reminders = this.node.reminded().filter(({ read }) => !read);
+    const news = all.filter(({ joined }) => joined).flatMap(this.node.news);
     const isExcused = ({ index, where }) => this.shown.has(index) || index <= this.dismissedTo.get(where);
     return () => {
-      for (const { index, read } of this.node.reminded())
+      for (const { index, read } of reminders)
         this.check(() => assert.ok(!read || this.opened.has(index), `read unseen: reminder ${index} by ${path}`));
       const passed = unread.filter(({ read }) => read);
       // An edit can turn the item of a mention into that of its thread.
@@ -70,16 +102,63 @@ export class Referee {
         ({ index, root }) =>
           index <= root.marker && !root.replies.some((one) => one.editedAt && path.includes(`/${one.index}/`)),
       );
-      for (const message of [...passed.map((item) => item.message), ...skipped])
+      const read = news.filter(({ index, where }) => index <= where.marker && !(index <= this.skippedTo.get(where)));
+      this.count('mention read', passed.length);
+      this.count('message read', read.length);
+      for (const message of [...passed.map((item) => item.message), ...read, ...skipped])
         if (!isExcused(message)) this.check(() => assert.fail(`read unseen: message ${message.index} by ${path}`));
     };
   }
 
-  /** During quiet hours only the chosen rooms notify, whatever they are called. */
-  checkNotifications(commands) {
-    for (const { index } of commands.filter((command) => command.do === 'notify')) {
-      const { where } = this.node.events.find(({ id }) => id === index);
-      this.check(() => assert.ok(breaksThrough(where), `not quiet: message ${index}`));
+  checkUpdate(message, commands, before, after) {
+    if (message.type === 'events') checkEvents(this, before, message.events, commands);
+    this.deliveries.checkStep(before, after, message);
+  }
+
+  /** Drafts and the outbox survive a reload. */
+  checkReload(before, after) {
+    const drafts = (model) =>
+      Object.values(model.drafts)
+        .map((draft) => JSON.stringify(contentOf(draft)))
+        .sort();
+    assert.deepEqual(drafts(after), drafts(before), 'wrong draft: after a reload');
+    const rejected = ({ outbox }) =>
+      outbox
+        .filter(({ state }) => state === 'rejected')
+        .map(({ id }) => id)
+        .sort();
+    assert.deepEqual(rejected(after), rejected(before), 'wrong rejection: after a reload');
+    this.count('draft reloaded', drafts(before).length);
+    this.count('outbox reloaded', before.outbox.length);
+  }
+
+  /** Neither a mention nor the first unread message stays unread while the reader looks at it. */
+  checkScreen(page) {
+    for (const { chat, pane, screen } of page.isVisible ? page.views() : []) {
+      for (const { index } of chat.gone || pane.held ? [] : (screen.lines ?? [])) {
+        const message = this.node.messageAt(index);
+        const { where, root } = message;
+        const mentions = where.items.filter((item) => !item.read && item.message);
+        const first =
+          pane.id !== MAIN
+            ? root && this.node.unreadIn(root)[0]
+            : where.joined && !mentions.length && this.node.news(where)[0];
+        if (pane.id !== MAIN && root?.marker >= root?.replies.at(-1).index)
+          assert.ok(
+            message.editedAt || mentions.length || !hasNew(page.model, openThread(page.model).root),
+            `not read: thread ${root.id}`,
+          );
+        assert.ok(first !== message, `not read: message ${index}`);
+        assert.ok(
+          root || message.editedAt || pane.id !== MAIN || !mentions.some((item) => item.message === message),
+          `not read: mention ${index}`,
+        );
+      }
+    }
+    for (const index of page.links().filter((one) => this.node.messageAt(one).where.joined)) {
+      const { text } = this.node.find(index).data;
+      assert.equal(page.model.quotes.get(index)?.line?.text || undefined, text, `stale message: link to ${index}`);
+      this.count('forwarded message', text);
     }
   }
 
@@ -97,7 +176,7 @@ export class Referee {
     const local = JSON.stringify([model.drafts, model.outbox]);
     const posted = this.node.conversations.flatMap(({ messages }) => messages.filter(({ user }) => user === READER));
     for (const [word, where] of this.words) {
-      const found = posted.filter(({ text }) => text.includes(word));
+      const found = posted.filter(({ firstText }) => firstText.includes(word));
       assert.ok(found.length <= 1, `posted twice: ${word}`);
       assert.ok(!found.length || !where || found[0].where === where, `wrong room: ${word}`);
       assert.ok(found.length || local.includes(word), `text lost: ${word}`);
@@ -110,6 +189,7 @@ export class Referee {
     for (const chat of Object.values(model.chats).filter(({ gone }) => !gone)) {
       const where = chat.kind === 'direct' ? this.node.direct : this.node.named(chat.name);
       assert.ok(where?.readable, `stale room: ${chat.key}`);
+      if (!where.joined && chat.key !== main.chat) continue;
       const inRoom = where.messages.filter(({ root, alsoInRoom }) => !root || alsoInRoom);
       this.checkPart(model, chat.key, chat, inRoom, chat.key === main.chat && main);
       const thread = chat.key === main.chat && openThread(model);
@@ -118,8 +198,10 @@ export class Referee {
       this.checkPart(model, `thread ${thread.id}`, thread, root.replies, thread);
       assert.deepEqual(looks(model, thread.root), looks(null, this.node.line(root)), `stale message: root ${root.id}`);
     }
+    assert.equal(model.link.phase, 'live', 'stuck: not connected');
     assert.equal(model.fallback, null, 'stuck: in the offline copy');
-    const waiting = model.outbox.filter(({ state }) => state !== 'rejected');
+    // A reaction that changes nothing has no event, so it stays until the next one.
+    const waiting = model.outbox.filter(({ state, index }) => state !== 'rejected' && !(index > model.cursor));
     assert.deepEqual(waiting, [], 'stuck: the outbox');
   }
 
@@ -130,29 +212,41 @@ export class Referee {
     if (!lines.length && older) return;
     const [from, to] = [older ? lines[0].index : 0, live ? Infinity : lines.at(-1)?.index];
     const expected = all.filter(({ index }) => index >= from && index <= to).map((one) => this.node.line(one));
-    const present = (list) => list.filter(({ deleted }) => !deleted);
+    const present = (list) =>
+      list.filter(({ deleted, index }) => !deleted || this.node.summary(this.node.messageAt(index)).replies);
     assert.deepEqual(
       present(lines).map((line) => looks(model, line)),
       present(expected).map((line) => looks(null, line)),
       `stale message: in ${name}`,
     );
+    for (const line of lines.filter((one) => summaryOf(model, one).replies)) {
+      const root = this.node.messageAt(line.index);
+      if (root.following && isFollowing(model, line))
+        assert.equal(
+          hasNew(model, line),
+          this.node.unread().threads.some(({ id }) => id === root.id),
+          `wrong badges: thread ${root.id}`,
+        );
+    }
   }
 
   /** The offline copy has the reader's conversations with their latest messages, and nothing that a node wouldn't state. */
   checkCopy({ chats }) {
-    const rooms = chats.filter(({ kind }) => kind === 'room').map(({ name }) => name);
-    const readable = this.node.listed().map(({ name }) => name);
+    const kept = chats.filter(({ joined }) => joined !== false);
+    const rooms = kept.filter(({ kind }) => kind === 'room').map(({ name }) => name);
+    const readable = this.node.readable().flatMap(({ name, joined }) => (name && joined ? name : []));
     assert.deepEqual(rooms.sort(), readable.sort(), 'stale copy: the rooms');
-    for (const { kind, key, name, lines } of chats) {
+    for (const { kind, key, name, lines } of kept) {
       const { messages } = kind === 'direct' ? this.node.direct : this.node.named(name);
-      const stated = (index) => messages.filter((one) => one.index === index).map((one) => this.node.line(one))[0];
-      const texts = (line) => ({ ...looks(null, line ?? {}), root: line?.root?.text });
+
+      const stated = (index) => this.node.line(this.node.messageAt(index));
+      const texts = (line) => looks(null, line);
       for (const line of lines) {
         if (!line.deleted) assert.deepEqual(texts(line), texts(stated(line.index)), `stale copy: in ${key}`);
         else assert.ok(!line.text && stated(line.index).deleted, `stale copy: deleted in ${key}`);
       }
-      const latest = messages.slice(-this.node.pageSize).filter(({ deleted }) => !deleted);
-      for (const { index } of latest.slice(-MAX_LINES))
+      const latest = messages.slice(-Math.min(this.node.pageSize, MAX_LINES)).filter(({ deleted }) => !deleted);
+      for (const { index } of latest)
         assert.ok(
           lines.some((line) => line.index === index),
           `incomplete copy: ${key} lacks ${index}`,
@@ -180,26 +274,92 @@ export class Referee {
     assert.deepEqual(model.chats[chat]?.lines, stored, 'copy not shown: its messages');
   }
 
-  checkBadges(model, fresh) {
-    this.check(() => assert.deepEqual(badges(model), badges(fresh), 'wrong badges'));
-    const numbered = Object.values(model.chats).reduce((sum, chat) => sum + numberOf(model, chat), 0);
-    assert.equal(numbered, calls(model), 'title without a conversation');
+  checkBadges(model) {
+    const { threads, activity, pausedUntil, quietHours } = this.node.unread();
+    let title = 0;
+    for (const where of this.node
+      .readable()
+      .filter(({ direct, messages }) => !direct || messages.some(({ deleted }) => !deleted)))
+      title += this.checkConversation(
+        model,
+        where,
+        threads.filter(({ room }) => room === where.name),
+      );
+    const sorted = (list) => list.map(({ root, unread, mentions }) => `${root} ${unread} ${mentions}`).sort();
+    assert.deepEqual(
+      [calls(model), mentionsInAll(model), sorted(model.unreadThreads)],
+      [title, activity, sorted(threads)],
+      'wrong badges: title, Activity or threads',
+    );
+    assert.deepEqual([model.pausedUntil, model.quietHours], [pausedUntil, quietHours], 'wrong settings');
+    this.count('unread thread', threads.length);
+  }
+
+  /** Returns the number that the conversation has to show. */
+  checkConversation(model, where, threads) {
+    const { direct, level, joined, topic } = where;
+    const key = keyOf(where);
+    const chat = model.chats[key];
+    assert.ok(chat && !chat.gone, `missing room: ${key}`);
+    assert.deepEqual(
+      [levelOf(model, chat), chat.joined !== false, chat.topic],
+      [level, joined, topic],
+      `wrong settings: of ${key}`,
+    );
+    const { mentions, firstMention } = this.node.counts(where);
+    const unread = joined ? this.node.news(where).length : 0;
+    const loud = level === 'muted' || level === 'nothing' ? 0 : unread;
+    const number = threads.reduce(
+      (sum, thread) => sum + (direct ? thread.unread : thread.mentions),
+      Math.max(mentions, direct ? loud : 0),
+    );
+    assert.deepEqual(
+      [numberOf(model, chat), isBold(model, chat), mentions && chat.firstMention],
+      [number, number + loud > 0, firstMention ?? 0],
+      `wrong badges: of ${key}`,
+    );
+    // For a room, nodes only say whether something is unread.
+    if (joined) assert.equal(chat.unread > 0, unread > 0, `wrong count: in ${key}`);
+    if (joined) assert.ok(chat.unread <= unread, `wrong count: too high in ${key}`);
+    const { rooms, directs } = conversations(model);
+    assert.ok(!(joined || number) || [...rooms, ...directs].includes(chat), `missing room: ${key} isn't listed`);
+    this.count('badge', number);
+    this.count('muted and unread', unread > loud);
+    this.count('mention in an unjoined room', !joined, number);
+    return number;
   }
 }
 
 function looks(model, line) {
-  const { index, text, quote, reactions = {} } = line;
-  const { replies = 0 } = model ? summaryOf(model, line) : line;
-  return { index, text, replies, quote: quote?.text, reactions: [...(reactions['👍'] ?? [])].sort() };
-}
-
-function badges(model) {
-  const { rooms, directs } = conversations(model);
-  const listed = [...rooms, ...directs].filter((chat) => !chat.gone && (chat.kind === 'room' || isBold(model, chat)));
-  return {
-    conversations: listed.map((chat) => `${chat.key} ${numberOf(model, chat)} ${isBold(model, chat)}`),
-    title: calls(model),
-    activity: mentionsInAll(model),
-    threads: model.unreadThreads.map(({ root, unread }) => `${root} ${unread}`).sort(),
-  };
+  const {
+    index,
+    from,
+    user = from,
+    text,
+    quote,
+    root,
+    reactions = {},
+    deleted,
+    editedAt,
+    pinned,
+    files = [],
+    cause,
+  } = line;
+  const { replies = 0, lastReply } = model ? summaryOf(model, line) : line;
+  const flags = [deleted, editedAt, pinned, cause === 'mention'].map(Boolean);
+  const emoji = Object.entries(reactions)
+    .map(([one, names]) => one + [...names].sort())
+    .sort();
+  return JSON.stringify([
+    index,
+    user,
+    text,
+    replies,
+    lastReply,
+    quote?.text,
+    root?.text,
+    emoji,
+    flags,
+    files.map(({ id }) => id),
+  ]);
 }

@@ -7,45 +7,60 @@
 
 import { COPY } from '../offline/copier.js';
 import { presented } from '../offline/reading.js';
-import { firstModel } from '../state/model.js';
 import { MAIN } from '../state/panes.js';
-import { update } from '../state/update.js';
 import { Dice, seedsIn } from './dice.js';
+import { runErrand } from './errands.js';
 import { Network, URLS, settle } from './network.js';
-import { READER } from './node.js';
-import { randomChange, randomReminder } from './others.js';
+import { randomChange, randomJoin, randomReminder, shortPause } from './others.js';
 import { Page, Profile } from './page.js';
 import { act } from './reader.js';
 import { Referee } from './referee.js';
 
 const STEPS = 400;
 
+/** What the invariants are about. With --complete, the seeds must reach each of these. */
+const SITUATIONS = `badge, unread thread, muted and unread, mention in an unjoined room, message read, mention read,
+  notification, notification for a mention, notification for an edit, notification for a reminder, silent by level,
+  silent by pause, silent by quiet hours, post with replyTo, post with files, post with alsoInRoom, edit, delete, react,
+  unreact, forwarded message, repeated request, rejection, retry, drop, rewrite, draft reloaded, outbox reloaded,
+  opened at unread, thread opened at unread, link followed, marked unread, older page, flood`.split(/,\s+/);
+const reached = {};
+
 /** Returns the violated invariants. */
 async function simulate(seed, trace) {
-  const dice = new Dice(seed);
+  const dice = new Dice(seed, 0.6);
   const network = new Network(dice);
-  const referee = new Referee(network.leader);
+  const referee = new Referee(network.leader, reached);
   network.install();
   network.onChange = (request) => referee.beforeChange(request);
   console.error = (error) => referee.problems.push(error);
   let page;
+  let hasJoined = false;
   const onShown = ({ index }) => referee.shown.add(index);
 
-  function onUpdate(message, commands) {
+  function onUpdate(message, commands, before, after) {
     trace(message, commands);
-    referee.checkNotifications(commands);
+    referee.check(() => referee.checkUpdate(message, commands, before, after));
+  }
+
+  async function upload(nodes, file) {
+    const ok = await network.upload();
+    referee.deliveries.upload(file.id, ok);
+    return ok ? { ok } : { ok, status: 507, reason: 'The disk is full.' };
   }
 
   function load(profile, current) {
     network.forgetPage();
-    page = new Page({ profile, current, origin: dice.pick(URLS), onShown, trace: onUpdate });
+    page = new Page({ profile, current, origin: dice.pick(URLS), onShown, trace: onUpdate, upload });
   }
 
   /** The page has to show what it has stored before a node answers. */
   async function reload() {
+    const before = page.model;
     page.close();
     const copy = storedCopy();
     await step(() => load(page.profile, page.model.panes[MAIN].chat));
+    referee.check(() => referee.checkReload(before, page.model));
     referee.check(() => referee.checkStart(presented(page.model), copy));
   }
 
@@ -65,6 +80,12 @@ async function simulate(seed, trace) {
     if (request) trace(request, network.commit(request));
   }
 
+  /** A page can't notice that another device has left a room and joined it again between two of its counts. */
+  function join() {
+    if (!hasJoined) change(randomJoin);
+    hasJoined = true;
+  }
+
   async function step(action) {
     const before = storedCopy();
     await action();
@@ -76,50 +97,60 @@ async function simulate(seed, trace) {
   /** Delivers everything until even the slowest timer has run. */
   async function calmDown() {
     network.offline = false;
-    for (let round = 0, quiet = 0; quiet < 10; round++) {
+    network.isCalm = true;
+    for (let round = 0, quiet = 0; quiet < 5; round++) {
       if (round > 300) throw new Error('endless requests');
       quiet = network.inFlight.length ? 0 : quiet + 1;
       network.replicate(Infinity);
       await step(() => network.push(Infinity));
       for (let left = network.inFlight.length; left > 0; left--) await step(() => network.deliver());
-      await step(() => network.pass(2000));
+      await step(() => network.pass(quiet ? 4500 : 500));
     }
+    network.isCalm = false;
+    hasJoined = false;
   }
 
-  for (let left = dice.below(150); left > 0; left--) change();
+  function compare() {
+    referee.check(() => referee.checkWords(page.model));
+    referee.check(() => referee.deliveries.checkAtRest(page.model));
+    referee.check(() => referee.checkMessages(page.model));
+    referee.check(() => referee.checkBadges(page.model));
+    referee.check(() => referee.checkScreen(page));
+    referee.check(() => referee.checkCopy(storedCopy()));
+  }
+
+  for (let left = dice.below(250); left > 0; left--) change();
   load(new Profile(), '#general');
   // Each seed has its own mix, so that some have a slow stream and others slow responses.
   const often = () => dice.pick([5, 15, 40]);
   const actions = [
     [often(), change],
     [often(), use],
-    [often(), () => network.deliver(dice.chance(0.03))],
+    [often(), () => network.deliver(network.fails('losses', 0.08))],
     [often(), () => network.push(dice.pick([1, 1, 3, 20]))],
     [15, () => network.pass(dice.pick([20, 200, 900]))],
     [5, () => network.replicate(network.follower.index + dice.below(20))],
-    [1, () => network.breakStreams()],
-    [1, () => (network.offline = !network.offline && dice.chance(0.5)) && network.breakStreams()],
-    [1, reload],
-    [0.3, reloadOffline],
-    [seed % 3 ? 0 : 2, () => change(randomReminder)],
+    [1, () => network.breakStreams(), 'broken streams'],
+    [1, () => (network.offline = !network.offline && dice.chance(0.5)) && network.breakStreams(), 'outages'],
+    [0.5, () => page.connection.restart(), 'snapshots'],
+    [1, reload, 'reloads'],
+    [0.3, reloadOffline, 'reloads'],
+    [0.5, () => change(randomReminder), 'reminders'],
+    [0.4, () => change(shortPause), 'pauses'],
+    [1, join, 'joins'],
   ];
-  for (let done = 1; done <= STEPS; done++) {
+  // Frequent rests reveal mistakes before something repairs them. Rare ones allow long races.
+  const betweenRests = dice.pick([20, 25, 40, 80, 200]);
+  for (let done = 1; done <= STEPS && !referee.problems.length; done++) {
     await step(dice.weighted(actions));
-    if (done % 200) continue;
+    if (done % betweenRests) continue;
     await calmDown();
-    referee.check(() => referee.checkWords(page.model));
-    referee.check(() => referee.checkMessages(page.model));
-    referee.check(() => referee.checkBadges(page.model, freshModel(network.leader)));
-    referee.check(() => referee.checkCopy(storedCopy()));
-    if (referee.problems.length) break;
+    compare();
+    if (referee.problems.length || dice.chance(0.5)) continue;
+    await runErrand({ page, network, referee, dice, calmDown });
+    compare();
   }
   return referee.problems;
-}
-
-/** Returns the model of a page that has just started, and has read nothing. */
-function freshModel(node) {
-  const first = firstModel({ now: 0, me: { name: READER, token: 'token' }, current: '#general', cluster: 'c1' });
-  return update(first, { type: 'events', events: [node.snapshot()] })[0];
 }
 
 const seeds = seedsIn(process.argv[2]);
@@ -134,4 +165,7 @@ for (const seed of seeds) {
   }
 }
 console.log(`${failed} of ${seeds.length} seeds failed`);
-process.exitCode = failed ? 1 : 0;
+const missed = process.argv[3] === '--complete' ? SITUATIONS.filter((situation) => !reached[situation]) : [];
+console.log(`reached: ${SITUATIONS.map((situation) => `${situation} ${reached[situation] ?? 0}`).join(', ')}`);
+if (missed.length) console.log(`never reached: ${missed.join(', ')}`);
+process.exitCode = failed || missed.length ? 1 : 0;

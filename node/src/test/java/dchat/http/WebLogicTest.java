@@ -58,7 +58,14 @@ class WebLogicTest extends HttpTest {
   @Tag("search")
   @Test
   void the_simulated_page_keeps_its_invariants() throws Exception {
-    simulate(System.getProperty("dchat.web.seeds", "1-200"));
+    copyScripts(TESTS);
+    copyPackage("preact", "dist/preact.module.js", "preact.js");
+    String seeds = System.getProperty("dchat.web.seeds");
+    assertThat(
+            seeds == null
+                ? node("simulation/run.js", "1-200", "--complete")
+                : node("simulation/run.js", seeds))
+        .contains("seeds failed");
   }
 
   @Test
@@ -73,12 +80,6 @@ class WebLogicTest extends HttpTest {
     String seed = System.getProperty("dchat.web.seeds", "1");
     assertThat(node("simulation/comparison.js", url, seed, tokens.toString()))
         .contains("The answers are the same");
-  }
-
-  private void simulate(String seeds) throws Exception {
-    copyScripts(TESTS);
-    copyPackage("preact", "dist/preact.module.js", "preact.js");
-    assertThat(node("simulation/run.js", seeds)).contains("seeds failed");
   }
 
   /** Checks the scripts that begin with {@code // @ts-check}. */

@@ -1,0 +1,166 @@
+/** Short tasks at a quiet moment. Nothing interferes, so each has one right result. */
+
+import assert from 'node:assert/strict';
+import { isObsolete } from '../notifications/shown.js';
+import { MAIN, openThread } from '../state/panes.js';
+import { READER, breaksThrough, keyOf } from './node.js';
+import { pathOf } from './others.js';
+
+/** @param {{page: object, network: object, referee: object, dice: object, calmDown: () => Promise<void>}} world */
+export async function runErrand({ page, network, referee, dice, calmDown }) {
+  const node = network.leader;
+  const joined = node.readable().filter((one) => one.joined && page.model.chats[keyOf(one)]);
+  const here = joined.find((one) => keyOf(one) === page.model.panes[MAIN].chat);
+  const commit = (user, method, where, path, body) =>
+    network.commit({ user, method, path: pathOf(where, user) + path, body }).data.index;
+  const post = (where, body) => commit('bob', 'PUT', where, `/messages/m${node.index}`, { text: 'hello', ...body });
+  const perform = (message, tell = page.dispatch) => {
+    tell(message);
+    return calmDown();
+  };
+
+  async function openUnread() {
+    const where = dice.pick(
+      joined.filter((one) => one !== here && node.news(one).length && !node.counts(one).mentions),
+    );
+    if (!referee.count('opened at unread', where)) return;
+    const [first] = node.news(where);
+    await perform({ type: 'open', chat: keyOf(where) });
+    assert.ok(where.marker >= first.index, 'wrong start: not at the first unread message');
+    const { lines, newAfter } = page.model.chats[keyOf(where)];
+    const below = lines.find(
+      ({ index, user, deleted }) => index > (newAfter ?? Infinity) && user !== READER && !deleted,
+    );
+    assert.equal(below?.index, first.index, 'wrong start: the line above new messages');
+  }
+
+  async function openUnreadThread() {
+    const root = dice.pick(
+      node.threads().filter((one) => node.unreadIn(one).length && one.id !== openThread(page.model)?.id),
+    );
+    if (!referee.count('thread opened at unread', root)) return;
+    const [first] = node.unreadIn(root);
+    await perform({ type: 'open', chat: keyOf(root.where), thread: root.id });
+    assert.ok(root.marker >= first.index, 'wrong start: not at the first unread reply');
+  }
+
+  async function followLink() {
+    const message = dice.pick(dice.pick(joined).messages.filter(({ deleted }) => !deleted));
+    if (!referee.count('link followed', message)) return;
+    await perform({ type: 'link', index: message.index });
+    const shown = page.views().flatMap(({ screen }) => screen.lines ?? []);
+    assert.ok(
+      shown.some(({ id }) => id === message.id),
+      'wrong start: not at the linked message',
+    );
+  }
+
+  async function markUnread() {
+    const { screen, chat, pane, tell } = dice.pick(page.views());
+    const isMain = pane.id === MAIN;
+    const fits = ({ user, deleted, thread, alsoInRoom }) =>
+      user !== READER && !deleted && !alsoInRoom && isMain === !thread;
+    const line = here && !chat.unread && dice.pick(screen.lines?.filter(fits) ?? []);
+    if (!referee.count('marked unread', line)) return;
+    if (isMain && dice.chance(0.5)) commit(READER, 'PUT', here, '/unread', { index: line.index });
+    else tell({ type: 'mark-unread', chat: chat.key, line });
+    await calmDown();
+    assert.equal((node.messageAt(line.index).root ?? here).marker, line.index - 1, 'not unread: the marked message');
+  }
+
+  async function markRead() {
+    const all = dice.chance(0.4);
+    const chosen = all ? joined : [dice.pick(joined)];
+    for (const where of chosen) referee.dismissedTo.set(where, node.index);
+    referee.readsAll = all;
+    await perform({ type: all ? 'mark-all-read' : 'mark-read', chat: keyOf(chosen[0]) });
+    referee.readsAll = false;
+    for (const where of chosen)
+      assert.equal(node.news(where).length + node.counts(where).mentions, 0, 'not read: on request');
+  }
+
+  async function setLevel() {
+    const where = dice.pick(joined);
+    const level = dice.pick(['all', 'mentions', 'muted', 'nothing']);
+    const mutes = level === 'muted' && where.level !== 'nothing';
+    await perform({ chat: keyOf(where), ...(mutes ? { type: 'mute', muted: true } : { type: 'level', level }) });
+    assert.equal(where.level, level, 'wrong settings: on the node');
+  }
+
+  async function follow() {
+    const root = here && node.messageAt(openThread(page.model)?.root?.index);
+    if (!root?.replies.length || root.deleted || root.where !== here) return;
+    const following = !root.following;
+    await perform({ type: 'follow', following }, page.views()[1].tell);
+    assert.equal(root.following, following, 'wrong settings: of a thread');
+  }
+
+  async function scrollBack() {
+    const long = dice.pick(joined.filter((one) => page.model.chats[keyOf(one)].older));
+    if (long && !page.views()[1]?.chat.older) await perform({ type: 'open', chat: keyOf(long) });
+    const view = page.views().at(-1);
+    if (view.chat.gone || !referee.count('older page', view.chat.older && view.chat.lines.length)) return;
+    page.scroll(view, -1000);
+    await calmDown();
+    const { older, lines } = page.views().find(({ pane }) => pane.id === view.pane.id).chat;
+    assert.ok(!older || lines[0].index < view.chat.lines[0].index, 'stuck: no older messages');
+  }
+
+  /** The page drops old messages above 120 in the background, and above 600 in the open conversation. */
+  async function flood() {
+    const isOpen = here && dice.chance(0.1);
+    const complete = joined.filter((one) => one !== here && !page.model.chats[keyOf(one)].older);
+    const where = isOpen ? here : dice.pick(complete.length ? complete : joined);
+    referee.count('flood', complete.includes(where));
+    const thread = isOpen ? openThread(page.model)?.id : undefined;
+    for (let left = isOpen ? 605 : 125; left > 0; left--) post(where, { thread });
+    await calmDown();
+  }
+
+  async function stayAway() {
+    const where = dice.pick(joined);
+    const id = `m${node.index}`;
+    page.setVisible(false);
+    post(where);
+    await calmDown();
+    const isWanted = where.level !== 'nothing' && (!node.hasQuietHours || breaksThrough(where));
+    if (Date.parse(node.pausedUntil) > Date.now()) return;
+    const expectNote = async (what, text, change) => {
+      page.notifications.length = 0;
+      const index = change();
+      await calmDown();
+      assert.deepEqual(page.notifications, text ? [text] : [], `wrong notification: for ${what}`);
+      referee.count(`notification for ${what}`, text);
+      return index;
+    };
+    const edit = (text) => () => commit('bob', 'PATCH', where, `/messages/${id}`, { text });
+    await expectNote('an edit', isWanted && '@ann', edit('@ann'));
+    await expectNote('a second edit', false, edit('@ann!'));
+    if (dice.chance(0.5))
+      return expectNote('a reminder', '@ann!', () => commit(READER, 'PUT', where, `/messages/${id}/due`));
+    const thread = dice.pick([id, undefined]);
+    const index = await expectNote('a mention', isWanted && '@ann?', () => post(where, { text: '@ann?', thread }));
+    const isClosed = () => isObsolete(page.model, { chat: keyOf(where), line: node.messageAt(index), thread });
+    assert.ok(!isClosed(), 'wrong notification: closed while unread');
+    commit(READER, 'PUT', where, `${thread ? `/messages/${id}` : ''}/read-marker`, { index });
+    await calmDown();
+    assert.ok(isClosed(), 'wrong notification: open although read');
+  }
+
+  if (!page.isVisible) {
+    page.setVisible(true);
+    await calmDown();
+  }
+  await dice.weighted([
+    [3, openUnread],
+    [3, openUnreadThread],
+    [2, followLink],
+    [3, markUnread],
+    [2, markRead],
+    [1, setLevel],
+    [2, follow],
+    [2, scrollBack],
+    [0.7, flood],
+    [1.5, stayAway],
+  ])();
+}
