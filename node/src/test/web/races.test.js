@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Nodes } from './api/nodes.js';
-import { MEMBER, after, line, opened } from './sample.js';
+import { MEMBER, after, line, opened, receive } from './sample.js';
 import { effects } from './state/effects.js';
 import { visitedRooms, withChat } from './state/model.js';
 import { withThread } from './state/panes.js';
@@ -32,4 +32,11 @@ test('a new stream includes a room until a node has stored that the reader joins
   const joining = after(visiting, { type: 'join', chat: '#ops' });
   assert.deepEqual(visitedRooms(joining), ['ops']);
   assert.deepEqual(visitedRooms(after(joining, { type: 'preferred', chat: '#ops', index: 3 })), []);
+});
+
+test('a room is counted again if the loaded messages do not show that something is still unread', () => {
+  const past = { live: false, unread: 1, seenTo: 1, lines: [line(1), line(2, { user: 'ann' })] };
+  const model = withChat(opened({ me: MEMBER }), '#ops', { ...past, marker: 0 });
+  const [, commands] = receive(model, ['read', { index: 9, room: 'ops', marker: 1 }]);
+  assert.deepEqual(commands, [{ do: 'unread', own: true }]);
 });

@@ -215,7 +215,8 @@ export function withMarker(model, key, { marker, back }) {
     return [withChat(model, key, { marker, seenTo }), [RECOUNT]];
   }
   // Without the messages after this page's own marker, their number was only a guess.
-  const wasCounted = marker === readTo(chat) && !chat.live && covers(chat, marker);
+  const wasCounted =
+    marker === readTo(chat) && !chat.live && covers(chat, marker) && between(model, chat, marker).length > 0;
   const isKnown = marker < readTo(chat) || wasCounted || !chat.unread;
   const isExact = chat.live && covers(chat, marker);
   const change = !isKnown && isExact ? countedHere(model, chat, marker) : { marker };
