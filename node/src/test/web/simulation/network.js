@@ -126,14 +126,13 @@ export class Network {
   stream(node, path, headers, signal) {
     const query = new URLSearchParams(path.split('?')[1]);
     const after = Number(headers['Last-Event-ID'] ?? query.get('after'));
-    const also = (query.get('also') ?? '')
-      .split(',')
-      .map(this.leader.named)
-      .map((room) => room?.id);
+    const names = (query.get('also') ?? '').split(',');
+    const also = names.map((name) => this.leader.named(name)?.id);
     const carries = ({ type, where, joined, data }) =>
       joined !== false ||
       where.joined ||
       also.includes(where.id) ||
+      names.includes(where.name) ||
       data.cause ||
       /^(room_|read|message_delete)/.test(type);
     const waiting = after ? node.missed(after).filter(carries) : [node.snapshot(also)];

@@ -28,6 +28,8 @@ export class SimulatedNode {
   conversations = [];
   /** The reader's events. */
   events = [];
+  /** The events of private rooms without the reader. A resumed stream has them once the reader was added. */
+  hidden = [];
   /** The reader's reminders that have fired, by message. */
   reminders = new Map();
   byIndex = new Map();
@@ -77,7 +79,7 @@ export class SimulatedNode {
     if (!part && method === 'GET') return ok(this.about(where));
     if (!part) return method === 'DELETE' ? this.remove(where, user) : this.rename(where, user, body.name);
     if (part === 'members' && id === 'me') return this.join(where, method === 'PUT');
-    if (part === 'notifications') return this.prefer(where, body);
+    if (part === 'notifications') return this.prefer(where, { ...body, hasLevel: true });
     if (part === 'topic')
       return this.emit('room_topic', Object.assign(where, body), { ...this.place(where, user), ...body });
     if (part === 'unread') return this.markUnread(this.messageAt(body.index));
@@ -103,8 +105,8 @@ export class SimulatedNode {
   /** Notes an event, if the reader gets it, and returns the answer to its request. */
   emit(type, where, data, message) {
     const { index } = this;
-    if (!where || where.readable)
-      this.events.push({ id: index, type, where, message, joined: where?.joined, data: { index, type, ...data } });
+    const events = !where || where.readable ? this.events : this.hidden;
+    events.push({ id: index, type, where, message, joined: where?.joined, data: { index, type, ...data } });
     return ok({ index });
   }
 
@@ -180,7 +182,6 @@ export class SimulatedNode {
     if (!admitted) this.emit('room_delete', room, data);
     room.readable = admitted;
     if (!admitted) return ok({ index: this.index });
-    room.since = this.index;
     room.items = [...room.items.filter(({ cause }) => cause !== 'added'), { index: this.index, cause: 'added' }];
     return this.emit('room_add', room, { ...data, conversationId: room.id });
   }
@@ -421,7 +422,8 @@ export class SimulatedNode {
 
   /** Returns what a resumed stream gets: today's texts, only of readable rooms, and only the latest markers. */
   missed(after) {
-    const events = this.events.filter(({ id }) => id > after);
+    const revealed = this.hidden.filter(({ where }) => where.readable && !where.deleted);
+    const events = [...this.events, ...revealed].filter(({ id }) => id > after).sort((a, b) => a.id - b.id);
     return events.flatMap((event) => {
       const { type, where, message, data } = event;
       if (type === 'read' || type === 'preferences') {

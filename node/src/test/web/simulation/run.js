@@ -35,7 +35,7 @@ async function simulate(seed, trace) {
   network.onChange = (request) => referee.beforeChange(request);
   console.error = (error) => referee.problems.push(error);
   let page;
-  let hasJoined = false;
+
   const onShown = ({ index }) => referee.shown.add(index);
 
   function onUpdate(message, commands, before, after) {
@@ -80,10 +80,10 @@ async function simulate(seed, trace) {
     if (request) trace(request, network.commit(request));
   }
 
-  /** A page can't notice that another device has left a room and joined it again between two of its counts. */
+  /** A page misses messages if another device leaves a room and it is joined again within seconds. */
   function join() {
-    if (!hasJoined) change(randomJoin);
-    hasJoined = true;
+    change(randomJoin);
+    return calmDown();
   }
 
   async function step(action) {
@@ -107,7 +107,6 @@ async function simulate(seed, trace) {
       await step(() => network.pass(quiet ? 4500 : 500));
     }
     network.isCalm = false;
-    hasJoined = false;
   }
 
   function compare() {
@@ -137,7 +136,7 @@ async function simulate(seed, trace) {
     [0.3, reloadOffline, 'reloads'],
     [0.5, () => change(randomReminder), 'reminders'],
     [0.4, () => change(shortPause), 'pauses'],
-    [1, join, 'joins'],
+    [0.5, join, 'joins'],
   ];
   // Frequent rests reveal mistakes before something repairs them. Rare ones allow long races.
   const betweenRests = dice.pick([20, 25, 40, 80, 200]);
