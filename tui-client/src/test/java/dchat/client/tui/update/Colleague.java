@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -39,7 +40,11 @@ final class Colleague {
   private final String reader;
   private final String suffix;
   private final List<Where> places = new ArrayList<>();
+  private final Set<Ingredient> ingredients;
   private int ids;
+
+  /** Where the last message was written. Races need several actions in one place. */
+  private int busy;
 
   private static final class Where {
     private final List<Command.Say> messages = new ArrayList<>();
@@ -54,7 +59,8 @@ final class Colleague {
   /**
    * @param suffix keeps names and ids apart from those of other runs in the same cluster
    */
-  Colleague(SimulationCluster cluster, Random random, String suffix) {
+  Colleague(SimulationCluster cluster, Random random, String suffix, Set<Ingredient> ingredients) {
+    this.ingredients = ingredients;
     this.cluster = cluster;
     this.random = random;
     this.suffix = suffix;
@@ -84,12 +90,41 @@ final class Colleague {
     return "m" + ++ids + suffix;
   }
 
+  /** Notes a message of the reader, so that it gets replies and reactions, too. */
+  void notice(Command.Say say) {
+    for (int i = 0; i < places.size(); i++) {
+      if (seenBy(reader, places.get(i)).equals(say.conversation())) {
+        places.get(i).messages.add(say);
+        busy = i;
+      }
+    }
+  }
+
+  /** Returns the indexes of two new messages, or none in a room that the reader has created. */
+  List<Long> postTwice(ConversationId id) {
+    int first = indexes.size();
+    for (Where where : places) {
+      for (int i = 0; i < 2 && seenBy(reader, where).equals(id); i++) {
+        cluster
+            .send(new Command.Say(newId(), name, where.id, text("m", false)))
+            .answer()
+            .ifPresent(reply -> indexes.add(reply.index()));
+      }
+    }
+    return List.copyOf(indexes.subList(first, indexes.size()));
+  }
+
+  private ConversationId seenBy(String user, Where where) {
+    return where.id.isDirect() && user.equals(reader) ? ConversationId.direct(name) : where.id;
+  }
+
   void act() {
-    Where where = places.get(random.nextInt(places.size()));
-    int dice = random.nextInt(24);
-    if (dice < 2) {
+    busy = random.nextBoolean() ? busy : random.nextInt(places.size());
+    Where where = places.get(busy);
+    int dice = random.nextInt(28);
+    if (dice < 2 && ingredients.contains(Ingredient.ROOM_CHANGES)) {
       changeRoom(2 + random.nextInt(places.size() - 2));
-    } else if (dice < 5) {
+    } else if (dice == 2 || dice == 3) {
       burst(where, Optional.empty());
     } else if (dice < 10 || where.messages.isEmpty()) {
       post(where, Optional.empty(), Optional.empty());
@@ -100,7 +135,9 @@ final class Colleague {
   }
 
   private void burst(Where where, Optional<ThreadRef> thread) {
-    for (int i = random.nextInt(25); i >= 0; i--) {
+    // A conversation in the background drops old messages when it has more than 120.
+    int length = random.nextInt(25) == 0 ? 125 : random.nextInt(25);
+    for (int i = ingredients.contains(Ingredient.BURSTS) ? length : 1; i >= 0; i--) {
       post(where, thread, Optional.empty());
     }
   }
@@ -109,8 +146,11 @@ final class Colleague {
     String id = earlier.id();
     Optional<ThreadRef> thread =
         Optional.of(
-            new ThreadRef(earlier.thread().map(ThreadRef::id).orElse(id), random.nextInt(6) == 0));
-    switch (random.nextInt(10)) {
+                new ThreadRef(
+                    earlier.thread().map(ThreadRef::id).orElse(id), random.nextInt(6) == 0))
+            .filter(any -> ingredients.contains(Ingredient.THREADS));
+    String author = earlier.user();
+    switch (random.nextInt(13)) {
       case 0 -> burst(where, thread);
       case 1, 2, 3 -> post(where, thread, Optional.empty());
       case 4 -> post(where, earlier.thread(), Optional.of(id));
@@ -118,9 +158,20 @@ final class Colleague {
         // A thread's marker reads all its earlier items, so a client can't protect a mention that
         // an edit adds to a reply.
         String text = text(id, earlier.thread().isEmpty() && random.nextInt(3) == 0);
-        note(text, cluster.send(Command.Change.edit(newId(), name, where.id, id, text)));
+        if (ingredients.contains(Ingredient.EDITS)) {
+          note(
+              text,
+              cluster.send(Command.Change.edit(newId(), author, seenBy(author, where), id, text)));
+        }
       }
-      case 7 -> cluster.send(Command.Change.delete(newId(), name, where.id, id));
+      case 7, 8 -> {
+        if (ingredients.contains(Ingredient.DELETIONS)) {
+          cluster.send(Command.Change.delete(newId(), author, seenBy(author, where), id));
+        }
+      }
+      case 9 ->
+          cluster.change(
+              name, Call.of(random.nextInt(3) > 0 ? "PUT" : "DELETE", where.id.path(id) + "/pin"));
       default ->
           cluster.send(
               Command.Change.react(
@@ -128,15 +179,18 @@ final class Colleague {
                   name,
                   where.id,
                   id,
-                  Mode.Picking.REACTIONS.getFirst(),
+                  Mode.Picking.REACTIONS.get(random.nextInt(2)),
                   random.nextInt(3) > 0));
     }
   }
 
   private void post(Where where, Optional<ThreadRef> thread, Optional<String> quoted) {
     String id = newId();
+    String author =
+        ingredients.contains(Ingredient.OTHER_DEVICE) && random.nextInt(8) == 0 ? reader : name;
     Command.Say say =
-        new Command.Say(id, name, where.id, text(id, random.nextInt(8) == 0), quoted).in(thread);
+        new Command.Say(id, author, seenBy(author, where), text(id, random.nextInt(6) == 0), quoted)
+            .in(thread);
     Outcome<Reply> outcome = cluster.send(say);
     note(say.text(), outcome);
     outcome

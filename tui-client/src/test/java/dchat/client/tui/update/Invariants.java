@@ -2,21 +2,13 @@ package dchat.client.tui.update;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dchat.client.api.Call;
 import dchat.client.api.ConversationId;
-import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
-import dchat.client.api.events.StreamEvent;
-import dchat.client.api.messages.Cause;
-import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.api.messages.MessageLink;
-import dchat.client.api.rooms.Activity;
-import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Unread;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Choices;
-import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Drafts;
 import dchat.client.tui.model.Entry;
 import dchat.client.tui.model.Line;
@@ -29,17 +21,12 @@ import dchat.client.tui.outbox.Outbox;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.text.Frame;
 import dchat.client.tui.view.Timeline;
-import dchat.client.tui.view.Viewport;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -48,11 +35,12 @@ import java.util.stream.Collectors;
  *
  * <ol>
  *   <li>Text goes to the conversation in which it was typed, once. A filter goes nowhere.
- *   <li>When the network is quiet, the client shows what a fresh one would.
- *   <li>A mention is read only after it was on the screen, and what was read stays read.
+ *   <li>When the network is quiet, the client shows what the leader has.
+ *   <li>A message is read exactly if it was on the screen, and what was read stays read.
  *   <li>The message that is being read stays in place.
  *   <li>Drafts survive the end of the client.
- *   <li>During quiet hours only the chosen rooms ring, whatever they are called.
+ *   <li>The bell rings for what concerns the user, unless something silences it.
+ *   <li>The outbox sends what the user meant, in order, and forgets nothing.
  * </ol>
  */
 final class Invariants {
@@ -71,10 +59,11 @@ final class Invariants {
   private final Set<String> posted = new HashSet<>();
   private final Set<String> committed = new HashSet<>();
 
-  /** Every state that was on the screen. Drawing is slow, so it waits until a check needs it. */
-  private final List<Model> screens = new ArrayList<>();
+  private final BellCheck bell;
 
-  private long givenUp;
+  /** Words that were taken out of the outbox. The client warns that they may have been sent. */
+  private final Set<String> withdrawn = new HashSet<>();
+
   private boolean awaitsMove;
   private int steps;
 
@@ -90,6 +79,7 @@ final class Invariants {
   Invariants(Simulation simulation) {
     this.simulation = simulation;
     c = simulation.c;
+    bell = new BellCheck(simulation);
   }
 
   void checkStep(Model before, Msg msg) {
@@ -103,12 +93,10 @@ final class Invariants {
     if (!simulation.isWild) {
       checkKeyboard(before, msg);
       checkList(before, msg);
-      if (msg instanceof Msg.Streamed(StreamEvent.Happened(ChatEvent event))
-          && simulation.cluster.silences(event.index())) {
-        assertThat(c.commands).as("6: quiet hours are quiet").doesNotContain(new Cmd.Bell());
-      }
+      bell.check(before, msg);
+      new OutboxCheck(simulation, before, c.model).check(msg);
       new StaysInPlace(c.view, before, c.model).check(msg);
-      screens.add(c.model);
+      simulation.reading.checkStep(before, msg);
     }
   }
 
@@ -184,14 +172,18 @@ final class Invariants {
 
   void checkCommitted(Command command, Reply reply) {
     committed.add(command.id());
+    simulation.count(Situation.REPEATED, reply.replayed());
     if (command instanceof Command.Say say && !reply.replayed() && !simulation.isWild) {
       String topic =
           say.conversation().isDirect()
               ? ""
               : read(new Request.OneRoom(say.conversation())).topic();
+      simulation.colleague.notice(say);
       for (String word : words(say.text())) {
-        assertThat(posted.add(word)).as("1: %s is posted once", word).isTrue();
-        if (!typed.get(word).topicOrName().isEmpty()) {
+        assertThat(posted.add(word) || withdrawn.contains(word))
+            .as("1: %s is posted once", word)
+            .isTrue();
+        if (typed.containsKey(word) && !typed.get(word).topicOrName().isEmpty()) {
           assertThat(Target.of(Place.of(say), topic))
               .as("1: %s goes where it was typed", word)
               .isEqualTo(typed.get(word));
@@ -208,61 +200,20 @@ final class Invariants {
     return simulation.cluster.ask(0, request).answer().orElseThrow();
   }
 
-  /**
-   * Returns whether a message was on the screen with a text that it had at a log index, or later.
-   */
-  private boolean wasSeen(ChatEvent message, long since) {
-    Predicate<Line> isIt = line -> line.id().equals(message.id()) && version(line.text()) >= since;
-    return screens.reversed().stream()
-        .filter(model -> !Keys.isPage(model.pane().mode()))
-        .flatMap(model -> model.visible().stream().map(pane -> model.focus(pane.place())))
-        .filter(model -> model.chat().shown().lines().stream().anyMatch(isIt))
-        .anyMatch(model -> Viewport.of(c.view.timeline(), model).shown().stream().anyMatch(isIt));
-  }
-
-  private long version(String text) {
-    return simulation.colleague.versions.getOrDefault(text.split(" ", 2)[0], 0L);
-  }
-
-  /** Notes that the user is about to mark a conversation as read. */
-  void markedAsRead() {
-    givenUp = c.model.chat().lastIndex();
-  }
-
-  /** Sends a request, and checks the mentions that it marks as read. */
-  <T> Outcome<T> checkReading(Request<T> request, Supplier<Outcome<T>> send) {
-    boolean isRead =
-        request instanceof Request.Marker
-            || request instanceof Request.Api<T>(Call<T> call) && call.path().endsWith("/read");
-    if (simulation.isWild || !isRead) {
-      return send.get();
+  /** Notes that the user has taken a command out of the outbox. */
+  void withdrawn(Command command, boolean isDropped) {
+    List<String> words = words(Timeline.text(command));
+    withdrawn.addAll(words);
+    if (isDropped) {
+      words.forEach(typed::remove);
     }
-    List<Activity.Item> before = unreadMentions();
-    Outcome<T> response = send.get();
-    Set<Long> left =
-        unreadMentions().stream().map(Activity.Item::index).collect(Collectors.toSet());
-    for (Activity.Item item : before) {
-      if (!left.contains(item.index()) && item.message().index() > givenUp) {
-        assertThat(wasSeen(item.message(), item.index()))
-            .as("3: %s was on the screen before %s", item.message().text(), request)
-            .isTrue();
-      }
-    }
-    return response;
-  }
-
-  private List<Activity.Item> unreadMentions() {
-    Reply reply = read(new Request.Api<>(AttentionCalls.activity(true, OptionalLong.empty())));
-    return Activity.of(reply.body(), simulation.session.name()).items().stream()
-        .filter(item -> item.cause() == Cause.MENTION)
-        .toList();
   }
 
   void checkStaysRead() {
     if (simulation.isWild || !c.model.link().isConnected()) {
       return;
     }
-    Unread unread = Unread.of(read(new Request.Api<>(AttentionCalls.unread())).body());
+    Unread unread = simulation.counts();
     unread
         .entries()
         .forEach(
@@ -304,6 +255,8 @@ final class Invariants {
   void checkDraftsSurvive(Model before) {
     if (!simulation.isWild) {
       assertThat(drafts(c.model)).as("5: drafts survive").isEqualTo(drafts(before));
+      simulation.count(Situation.DRAFT_RECALLED, !drafts(before).isEmpty());
+      new OutboxCheck(simulation, before, c.model).checkRecalled();
     }
   }
 
@@ -334,6 +287,10 @@ final class Invariants {
     outbox.pending().forEach(pending -> kept.addAll(words(Timeline.text(pending.command()))));
     Drafts.of(c.model.chat()).values().forEach(draft -> kept.addAll(words(draft.editor().text())));
     assertThat(kept).as("1: no text is lost").containsAll(typed.keySet());
-    new SameAsFresh(simulation).check();
+    assertThat(outbox.inFlight()).as("nothing is being sent").isEmpty();
+    new SameAsNode(simulation).check();
+    if (!simulation.isWild) {
+      simulation.reading.checkAtRest();
+    }
   }
 }

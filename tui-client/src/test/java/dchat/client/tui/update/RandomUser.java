@@ -1,21 +1,35 @@
 package dchat.client.tui.update;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Session;
 import dchat.client.api.accounts.Accounts;
+import dchat.client.api.accounts.ProfileCalls;
 import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.Command;
+import dchat.client.api.rooms.AttentionCalls;
+import dchat.client.api.rooms.Level;
+import dchat.client.api.threads.ThreadRef;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
+import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Request;
+import dchat.client.tui.outbox.Pending;
 import dchat.client.unicode.Sanitizer;
 import java.net.URI;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The person at the keyboard during a {@link Simulation}. */
 final class RandomUser {
@@ -36,6 +50,23 @@ final class RandomUser {
           Key.control('n'),
           Key.control('t'),
           Key.alt("u"));
+
+  private static final List<Ingredient> WEIGHTED =
+      Stream.of(
+              Collections.nCopies(6, Ingredient.KEYS),
+              Collections.nCopies(4, Ingredient.WRITING),
+              Collections.nCopies(4, Ingredient.PICKING),
+              Collections.nCopies(3, Ingredient.COMMANDS),
+              List.of(
+                  Ingredient.LISTS,
+                  Ingredient.REMINDERS,
+                  Ingredient.RESIZING,
+                  Ingredient.OTHER_DEVICE,
+                  Ingredient.ABSENCE,
+                  Ingredient.SETTINGS,
+                  Ingredient.REJECTIONS))
+          .flatMap(List::stream)
+          .toList();
 
   private static final List<String> WILD_TEXTS =
       List.of("hello", "y", "x\u0301", "😀🏽", "你好", "a b c", " ", "+", "-", "@bob ", "u", "e");
@@ -67,35 +98,130 @@ final class RandomUser {
       actWildly();
       return;
     }
-    if (simulation.filters && random.nextInt(isInList() ? 2 : 10) == 0) {
+    if (isInList() && random.nextBoolean()) {
       useList();
       return;
     }
-    if (simulation.reminds && random.nextInt(10) == 0) {
-      remind();
-      return;
-    }
-    switch (random.nextInt(20)) {
-      case 0, 1, 2 -> type();
-      case 3, 4 -> {
-        type();
-        press(Key.of(Key.Name.ENTER));
-      }
-      case 5, 6, 7 -> command();
-      case 8, 9 -> pick();
-      case 10 -> simulation.send(new Msg.Resized(60 + random.nextInt(90), 12 + random.nextInt(20)));
-      case 11 -> readElsewhere();
+    List<Ingredient> choices = WEIGHTED.stream().filter(simulation::has).toList();
+    switch (choices.isEmpty() ? Ingredient.KEYS : any(choices)) {
+      case LISTS -> useList();
+      case REMINDERS -> remind();
+      case WRITING -> write();
+      case COMMANDS -> command();
+      case PICKING -> pick();
+      case RESIZING ->
+          simulation.send(new Msg.Resized(60 + random.nextInt(90), 12 + random.nextInt(20)));
+      case OTHER_DEVICE -> readElsewhere();
+      case ABSENCE -> simulation.send(new Msg.Focused(random.nextInt(3) == 0));
+      case SETTINGS -> changeSetting();
+      case REJECTIONS -> tidyOutbox();
       default -> press(any(KEYS));
     }
   }
 
-  private <T> T any(List<T> choices) {
+  <T> T any(List<T> choices) {
     return choices.get(random.nextInt(choices.size()));
   }
 
-  private void press(Key key) {
-    boolean leaves = !simulation.filters && isInList() && (key.control() || key.alt());
-    simulation.send(new Msg.Pressed(leaves ? Key.of(Key.Name.ESCAPE) : key));
+  void press(Key key) {
+    simulation.send(new Msg.Pressed(key));
+  }
+
+  void closeThread() {
+    leaveList();
+    press(Key.of(Key.Name.ESCAPE));
+    press(Key.of(Key.Name.ESCAPE));
+  }
+
+  private void leaveList() {
+    if (!(c.model.pane().mode() instanceof Mode.Typing)) {
+      press(Key.of(Key.Name.ESCAPE));
+    }
+  }
+
+  private void write() {
+    for (int i = random.nextInt(4) == 0 ? 3 : 1; i > 0; i--) {
+      type();
+      if (random.nextInt(4) > 0) {
+        post(c.model.pane().about().map(about -> about.line().id()));
+      }
+    }
+  }
+
+  private void post(Optional<String> quoted) {
+    Place place = c.model.chat().place();
+    boolean toggles = place.isThread() && random.nextInt(3) == 0;
+    boolean also = c.model.pane().alsoInRoom() ^ toggles;
+    if (toggles) {
+      press(Key.alt("s"));
+    }
+    String text = c.model.pane().editor().text();
+    OptionalLong permanentId = c.model.chat().permanentId(place.conversation());
+    if (submit(
+        Key.of(Key.Name.ENTER),
+        id ->
+            new Command.Say(
+                id,
+                simulation.session.name(),
+                place.conversation(),
+                text,
+                quoted,
+                List.of(),
+                place.thread().map(root -> new ThreadRef(root, also)),
+                permanentId))) {
+      assertThat(c.model.pane().draft().isEmpty() && !c.model.pane().alsoInRoom())
+          .as("7: the next message starts afresh")
+          .isTrue();
+      simulation.count(Situation.QUOTED, quoted.isPresent());
+      simulation.count(Situation.ALSO_IN_ROOM, also);
+    }
+  }
+
+  /** Presses a key that adds a command to the outbox. Returns whether that could be checked. */
+  private boolean submit(Key key, Function<String, Command> meant) {
+    int waiting = c.model.outbox().pending().size();
+    boolean isCertain = !simulation.isWild && c.model.chat().currentRoom().gone().isEmpty();
+    press(key);
+    if (isCertain) {
+      assertThat(c.model.outbox().pending()).as("7: the command is queued").hasSize(waiting + 1);
+      Command queued = c.model.outbox().pending().getLast().command();
+      assertThat(queued)
+          .as("7: the command is what the user meant")
+          .isEqualTo(meant.apply(queued.id()));
+    }
+    return isCertain;
+  }
+
+  private void tidyOutbox() {
+    List<Pending> pending = c.model.outbox().pending();
+    if (pending.isEmpty() || !c.model.pane().draft().isEmpty()) {
+      return;
+    }
+    leaveList();
+    // /edit would move another draft to the history.
+    boolean mayEdit =
+        pending.stream()
+            .allMatch(
+                one ->
+                    one.command() instanceof Command.Say say
+                        && Place.of(say).equals(c.model.chat().place()));
+    enter(any(List.of("/retry", "/retry all", "/drop", mayEdit ? "/edit" : "/retry")));
+  }
+
+  private void changeSetting() {
+    ConversationId id = any(c.model.chat().ids());
+    if (random.nextInt(5) == 0 && c.model.pane().draft().isEmpty()) {
+      leaveList();
+      enter("/set notify " + any(List.of("all", "all", "mentions", "mentions", "none")));
+    } else if (id.isValid()) {
+      simulation.cluster.change(
+          simulation.session.name(),
+          switch (random.nextInt(7)) {
+            case 0 -> ProfileCalls.pause(c.model.now().plusSeconds(40));
+            case 1 -> AttentionCalls.setStarred(id, random.nextBoolean());
+            default -> AttentionCalls.setLevel(id, any(List.of(Level.values())));
+          });
+    }
   }
 
   private boolean isInList() {
@@ -122,13 +248,13 @@ final class RandomUser {
     }
   }
 
-  private void enter(String text) {
+  void enter(String text) {
     press(Key.ofChar(text));
     press(Key.of(Key.Name.ENTER));
   }
 
   private void type() {
-    if (isInList() && simulation.filters) {
+    if (isInList()) {
       enter(Invariants.FILTER);
     }
     if (isInList()) {
@@ -160,10 +286,9 @@ final class RandomUser {
                 "/threads 1",
                 "/create new" + ++words + colleague.name,
                 "/leave",
-                "/read",
-                "/retry"));
+                "/read"));
     if ("/read".equals(command)) {
-      simulation.invariants.markedAsRead();
+      simulation.reading.markedAsRead();
     }
     enter(command);
   }
@@ -174,13 +299,70 @@ final class RandomUser {
     }
   }
 
-  private void pick() {
+  /** Selects one of the nearest messages that fit, or returns to the input. */
+  Optional<Line> select(Predicate<Line> fits) {
+    leaveList();
     press(Key.control('x'));
-    for (int i = random.nextInt(4); i > 0 && c.model.pane().mode() instanceof Mode.Picking; i--) {
+    for (int i = 0; i < 6 && c.model.pane().mode() instanceof Mode.Picking(long index); i++) {
+      Optional<Line> chosen =
+          c.model.chat().shown().lines().stream()
+              .filter(line -> line.index() == index && !line.isTakenBack())
+              .filter(fits)
+              .findFirst();
+      if (chosen.isPresent() && random.nextInt(3) > 0) {
+        return chosen;
+      }
       press(Key.of(Key.Name.UP));
     }
-    if (c.model.pane().mode() instanceof Mode.Picking) {
-      press(Key.ofChar(any(List.of("r", "t", "t", "1", "q"))));
+    leaveList();
+    return Optional.empty();
+  }
+
+  private void pick() {
+    String letter = any(List.of("r", "t", "t", "t", "1", "1", "e", "d"));
+    select(line -> !"ed".contains(letter) || line.user().equals(simulation.session.name()))
+        .ifPresent(line -> actOn(line, letter));
+  }
+
+  private void actOn(Line line, String letter) {
+    String me = simulation.session.name();
+    ConversationId here = c.model.chat().current();
+    String draft = c.model.pane().editor().text();
+    if ("1".equals(letter)) {
+      String emoji = Mode.Picking.REACTIONS.getFirst();
+      boolean adds = !line.details().reactions().getOrDefault(emoji, List.of()).contains(me);
+      simulation.count(
+          Situation.REACTED,
+          submit(
+              Key.ofChar(letter),
+              id -> Command.Change.react(id, me, here, line.id(), emoji, adds)));
+      return;
+    }
+    press(Key.ofChar(letter));
+    if (simulation.isWild
+        || c.model.chat().currentRoom().gone().isPresent()
+        || "t".equals(letter)) {
+      return;
+    }
+    if ("e".equals(letter) && random.nextInt(4) == 0) {
+      press(Key.of(Key.Name.ESCAPE));
+    } else if ("e".equals(letter)) {
+      press(Key.ofChar("x"));
+      simulation.count(
+          Situation.EDITED,
+          submit(
+              Key.of(Key.Name.ENTER),
+              id -> Command.Change.edit(id, me, here, line.id(), line.text() + "x")));
+    } else if ("d".equals(letter)) {
+      press(Key.ofChar("y"));
+      simulation.count(
+          Situation.DELETED,
+          submit(Key.of(Key.Name.ENTER), id -> Command.Change.delete(id, me, here, line.id())));
+    }
+    assertThat(c.model.pane().editor().text()).as("5: the draft stays").isEqualTo(draft);
+    if ("r".equals(letter) && random.nextBoolean()) {
+      type();
+      post(Optional.of(line.id()));
     }
   }
 

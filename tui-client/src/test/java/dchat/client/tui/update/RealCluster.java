@@ -112,6 +112,12 @@ final class RealCluster implements SimulationCluster, AutoCloseable {
     return client.http().sendAsync(request, HttpResponse.BodyHandlers.ofString()).join().body();
   }
 
+  /** Reminders and pauses need the node's clock to agree with the client's. */
+  @Override
+  public boolean supports(Ingredient ingredient) {
+    return ingredient != Ingredient.REMINDERS && ingredient != Ingredient.SETTINGS;
+  }
+
   @Override
   public void catchUp(int number, long index) {}
 

@@ -8,7 +8,6 @@ import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessagePage;
 import dchat.client.api.messages.Part;
-import dchat.client.api.rooms.Level;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
 import dchat.client.api.threads.ThreadPage;
@@ -47,10 +46,10 @@ record SimulatedAnswers(SimulatedNode node) {
   }
 
   Outcome<ObjectNode> room(ConversationId id) {
-    return node.readable(id).map(SimulatedAnswers::room);
+    return node.readable(id).map(this::room);
   }
 
-  private static ObjectNode room(Conv conv) {
+  private ObjectNode room(Conv conv) {
     ObjectNode room =
         Json.object()
             .put("name", conv.id.name())
@@ -62,8 +61,8 @@ record SimulatedAnswers(SimulatedNode node) {
     return room;
   }
 
-  private static String time(long index) {
-    return TestClient.START.plusMillis(index).toString();
+  private String time(long index) {
+    return node.times.get((int) index).toString();
   }
 
   Outcome<MessagePage> page(ConversationId id, Part part) {
@@ -141,7 +140,8 @@ record SimulatedAnswers(SimulatedNode node) {
             .put("id", post.say.id())
             .put("text", post.text)
             .put("at", time(post.index))
-            .put("cause", post.cause);
+            .put("cause", post.cause)
+            .put("pinned", post.isPinned);
     if (post.isEdited) {
       json.put("editedAt", time(post.index));
     }
@@ -184,7 +184,7 @@ record SimulatedAnswers(SimulatedNode node) {
 
   private static long newReplies(Post root) {
     return root.replies.stream()
-        .filter(reply -> reply.index > root.marker && !reply.cause.isEmpty())
+        .filter(reply -> reply.index > root.marker && reply.reachesFollower)
         .count();
   }
 
@@ -199,7 +199,10 @@ record SimulatedAnswers(SimulatedNode node) {
         .filter(conv -> conv.isReadable && !(conv.id.isDirect() && conv.posts.isEmpty()))
         .forEach(conv -> count(conv, body));
     ObjectNode quiet = body.putObject("quietHours").put("timeZone", "UTC");
-    quiet.withArray("periods").addObject().put("from", 0).put("to", 7 * 24 * 60);
+    if (node.hasQuietHours) {
+      quiet.withArray("periods").addObject().put("from", 0).put("to", 7 * 24 * 60);
+    }
+    node.pausedUntil.ifPresent(end -> body.put("pausedUntil", end));
     node.conversations.stream()
         .filter(conv -> conv.isReadable && conv.breaksThrough())
         .forEach(
@@ -210,7 +213,10 @@ record SimulatedAnswers(SimulatedNode node) {
                     .put("room", conv.id.name())
                     .put("conversationId", conv.created));
     long activity = node.posts.values().stream().filter(Post::isUnreadItem).count();
-    for (Post root : followed().toList()) {
+    for (Post root :
+        node.posts.values().stream()
+            .filter(post -> post.conv.isReadable && !post.replies.isEmpty())
+            .toList()) {
       long mentions =
           root.replies.stream().filter(reply -> reply.isUnreadItem() && !reply.isInRoom()).count();
       if (newReplies(root) > 0 || mentions > 0) {
@@ -240,7 +246,7 @@ record SimulatedAnswers(SimulatedNode node) {
                         && !post.text.isEmpty()
                         && !post.say.user().equals(node.reader))
             .toList();
-    if (conv.isJoined || !items.isEmpty()) {
+    if (conv.isJoined || !items.isEmpty() || conv.isStarred || !"mentions".equals(conv.level)) {
       boolean isDirect = conv.id.isDirect();
       long read =
           !unread.isEmpty()
@@ -252,7 +258,8 @@ record SimulatedAnswers(SimulatedNode node) {
               .put(isDirect ? "user" : "room", conv.id.name())
               .put("conversationId", conv.created)
               .put("joined", conv.isJoined)
-              .put("level", Level.usual(conv.id).wireName())
+              .put("level", conv.level)
+              .put("starred", conv.isStarred)
               .put("unread", isDirect ? unread.size() : Math.min(1, unread.size()))
               .put("marker", isDirect ? conv.marker : Math.max(conv.marker, read))
               .put("mentions", items.size());
@@ -371,6 +378,13 @@ record SimulatedAnswers(SimulatedNode node) {
     }
     Post post = entry.post().get();
     json.put("message", post.say.id()).set("emoji", fields.path("emoji"));
+    if (fields.has("changes")) {
+      json.remove("pinned");
+      json.set("changes", fields.get("changes"));
+    }
+    if (!"chat".equals(type) && !"message_edit".equals(type)) {
+      json.remove("cause");
+    }
     if (!"chat".equals(type) && !"message_delete".equals(type)) {
       json.remove("thread");
     }

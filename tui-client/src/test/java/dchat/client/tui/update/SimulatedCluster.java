@@ -12,11 +12,14 @@ import dchat.client.api.messages.SearchResults;
 import dchat.client.api.transport.Json;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Request;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Replicas that apply the same changes in the same order, each at its own pace. */
@@ -24,19 +27,49 @@ final class SimulatedCluster implements SimulationCluster {
   private final List<SimulatedNode> nodes;
   private final List<Function<SimulatedNode, Outcome<Reply>>> log = new ArrayList<>();
 
-  SimulatedCluster(String reader) {
-    nodes = Stream.generate(() -> new SimulatedNode(reader)).limit(NODES).toList();
+  private Instant now = TestClient.START;
+
+  SimulatedCluster(String reader, boolean hasQuietHours) {
+    nodes = Stream.generate(() -> new SimulatedNode(reader, hasQuietHours)).limit(NODES).toList();
   }
 
   private Outcome<Reply> commit(Function<SimulatedNode, Outcome<Reply>> entry) {
-    log.add(entry);
-    return nodes.getFirst().apply(entry);
+    Instant at = now;
+    log.add(
+        node -> {
+          node.times.add(at.plusMillis(node.index()));
+          return entry.apply(node);
+        });
+    return nodes.getFirst().apply(log.getLast());
+  }
+
+  @Override
+  public void setClock(Instant time) {
+    now = time;
+  }
+
+  @Override
+  public Map<Long, String> unreadMessages() {
+    SimulatedNode leader = nodes.getFirst();
+    return leader.posts.values().stream()
+        .filter(
+            post ->
+                post.conv.isReadable
+                    && !post.text.isEmpty()
+                    && !post.say.user().equals(leader.reader))
+        .filter(
+            post ->
+                post.isInRoom()
+                    ? post.conv.isJoined && post.index > post.conv.marker
+                    : post.reachesFollower && post.index > post.root.orElseThrow().marker)
+        .collect(Collectors.toMap(post -> post.index, post -> post.say.id()));
   }
 
   @Override
   public boolean silences(long index) {
-    return nodes.getFirst().entries.stream()
-        .anyMatch(entry -> entry.index() == index && !entry.conv().breaksThrough());
+    return nodes.getFirst().hasQuietHours
+        && nodes.getFirst().entries.stream()
+            .anyMatch(entry -> entry.index() == index && !entry.conv().breaksThrough());
   }
 
   @Override

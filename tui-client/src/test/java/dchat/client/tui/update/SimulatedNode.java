@@ -13,6 +13,7 @@ import dchat.client.fake.Examples;
 import dchat.client.tui.model.Place;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,6 +33,9 @@ import java.util.stream.Stream;
  */
 final class SimulatedNode {
   final String reader;
+  final boolean hasQuietHours;
+  final List<Instant> times = new ArrayList<>(List.of(TestClient.START));
+  Optional<String> pausedUntil = Optional.empty();
   final List<Conv> conversations = new ArrayList<>();
   final Map<String, Post> posts = new LinkedHashMap<>();
   final List<Entry> entries = new ArrayList<>();
@@ -49,9 +53,11 @@ final class SimulatedNode {
     boolean isReadable = true;
     boolean isDeleted;
     boolean isJoined = true;
+    boolean isStarred;
+    String level;
     long marker;
 
-    /** The reader always has quiet hours, and has chosen every other room. */
+    /** Every other room notifies during quiet hours. */
     boolean breaksThrough() {
       return !id.isDirect() && created % 2 == 0;
     }
@@ -67,6 +73,8 @@ final class SimulatedNode {
     String text;
     Optional<Post> root = Optional.empty();
     boolean isEdited;
+    boolean isPinned;
+    boolean reachesFollower;
     String cause = "";
     long item;
     boolean isRead;
@@ -95,7 +103,8 @@ final class SimulatedNode {
   /** An event of the log, with the fields that it had at its time. */
   record Entry(long index, Conv conv, Optional<Post> post, ObjectNode fields) {}
 
-  SimulatedNode(String reader) {
+  SimulatedNode(String reader, boolean hasQuietHours) {
+    this.hasQuietHours = hasQuietHours;
     this.reader = reader;
     add(ConversationId.GENERAL);
   }
@@ -142,6 +151,7 @@ final class SimulatedNode {
     // Replicas create direct conversations when they are first read, so at different indexes.
     conv.created = id.isDirect() ? Integer.toUnsignedLong(id.key().hashCode()) : index;
     conv.id = id;
+    conv.level = id.isDirect() ? "all" : "mentions";
     conversations.forEach(other -> other.formerNames.remove(id.key()));
     conversations.add(conv);
     return conv;
@@ -221,24 +231,59 @@ final class SimulatedNode {
   private void reply(Post root, Post reply) {
     root.replies.add(reply);
     root.version = index;
-    root.isFollowed |= reply.isFollowed || reply.item > 0;
-    if (root.isFollowed && reply.cause.isEmpty() && !reply.say.user().equals(reader)) {
-      reply.cause = "thread";
+    boolean isOwn = reply.say.user().equals(reader);
+    if (!root.isFollowed && (isOwn || reply.item > 0)) {
+      root.isFollowed = true;
+      root.marker = isOwn ? index : index - 1;
     }
+    reply.reachesFollower = root.isFollowed && !isOwn;
+    resolve(reply);
   }
 
   /** Adds or removes the reader's item of Activity. */
   private void resolve(Post post) {
-    if (!post.text.contains("@" + reader)
+    boolean mentions = post.text.contains("@" + reader);
+    boolean quotes =
+        post.say
+            .replyTo()
+            .map(posts::get)
+            .filter(quoted -> quoted.say.user().equals(reader))
+            .isPresent();
+    if (!mentions && !quotes
+        || post.text.isEmpty()
         || post.say.user().equals(reader)
         || !post.conv.isReadable) {
       post.item = 0;
-      post.cause = "";
+      post.cause = post.reachesFollower && !post.text.isEmpty() ? "thread" : "";
     } else if (post.item == 0) {
       post.item = index;
       post.isRead = false;
-      post.cause = "mention";
+      post.cause = mentions ? "mention" : "reply";
     }
+  }
+
+  private Outcome<Reply> follow(Post root, boolean follows) {
+    if (root.isFollowed != follows) {
+      root.isFollowed = follows;
+      root.marker = index;
+      for (Post reply : root.replies) {
+        reply.reachesFollower = false;
+        reply.cause = reply.item > 0 ? reply.cause : "";
+      }
+    }
+    return preferences();
+  }
+
+  private Outcome<Reply> markAllRead(long upTo) {
+    conversations.stream()
+        .filter(conv -> conv.isReadable && !conv.posts.isEmpty())
+        .forEach(conv -> markRoom(conv, upTo));
+    for (Post post : posts.values()) {
+      post.marker = post.isFollowed ? Math.max(post.marker, upTo) : post.marker;
+      post.isRead |= post.item <= upTo;
+      post.isReminderRead |= post.reminder <= upTo;
+    }
+    return preferences();
   }
 
   Outcome<Reply> change(String user, Call<?> call) {
@@ -264,6 +309,11 @@ final class SimulatedNode {
           find(user, ConversationId.direct(path.get(1)))
               .flatMap(
                   conv -> change(conv, user, call.method(), path.subList(2, path.size()), body));
+      case "read-markers" -> markAllRead(body.path("index").asLong());
+      case "accounts" -> {
+        pausedUntil = Json.optional(body, "until");
+        yield preferences();
+      }
       case "activity" -> {
         posts.values().forEach(post -> post.isRead |= post.item == Long.parseLong(path.get(1)));
         posts
@@ -285,15 +335,24 @@ final class SimulatedNode {
         conv.topic = body.path("topic").asText();
         yield log(conv, event("room_topic", user).put("topic", conv.topic));
       }
+      case "notifications" -> {
+        conv.level = body.path("level").asText();
+        yield preferences();
+      }
+      case "star" -> {
+        conv.isStarred = "PUT".equals(method);
+        yield preferences();
+      }
       case "members" -> member(conv, user, "PUT".equals(method));
       case "unread" -> {
         conv.marker = body.path("index").asLong() - 1;
-        conv.posts.forEach(post -> post.isRead &= post.index <= conv.marker);
+        conv.posts.forEach(post -> post.isRead &= post.index <= conv.marker || !post.isInRoom());
         yield log(conv, event("read", user).put("marker", conv.marker).put("back", true));
       }
       case "messages" ->
           Optional.ofNullable(posts.get(path.get(1)))
-              .filter(post -> post.conv == conv && !post.text.isEmpty())
+              .filter(
+                  post -> post.conv == conv && (!post.text.isEmpty() || path.contains("follow")))
               .map(post -> change(post, user, method, path.subList(2, path.size()), body))
               .orElseGet(() -> rejected("unknown-message"));
       default -> rejected("not-simulated");
@@ -318,6 +377,15 @@ final class SimulatedNode {
       post.reminder = index;
       post.isReminderRead = false;
       return log(post, event("reminder", user));
+    }
+    if (path.contains("follow")) {
+      return follow(post, "PUT".equals(method));
+    }
+    if (path.contains("pin")) {
+      post.isPinned = "PUT".equals(method);
+      return log(
+          post,
+          event("message_change", user).set("changes", Json.object().put("pinned", post.isPinned)));
     }
     if (!path.isEmpty()) {
       return rejected("not-simulated");

@@ -10,6 +10,8 @@ import dchat.client.api.Reply;
 import dchat.client.api.Session;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Command;
+import dchat.client.api.rooms.AttentionCalls;
+import dchat.client.api.rooms.Unread;
 import dchat.client.tui.files.OutboxJson;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Drafts;
@@ -23,9 +25,12 @@ import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.update.SimulationCluster.Numbered;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +39,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Runs the real update function between a random user and a cluster. Each response is computed when
@@ -54,11 +60,11 @@ final class Simulation {
   /** Whether the user presses arbitrary keys, so that no check can know what they intended. */
   final boolean isWild;
 
-  /** Whether the user filters lists. A seed gives another run with that than without. */
-  boolean filters = true;
-
-  /** Whether the user sets reminders. The same holds for this. */
-  boolean reminds;
+  final ReadingCheck reading;
+  private final Set<Ingredient> ingredients = EnumSet.noneOf(Ingredient.class);
+  private final Map<Situation, Integer> reached = new EnumMap<>(Situation.class);
+  private Instant touched = TestClient.START;
+  private long countedTo;
 
   private final RandomUser user;
   private final List<Msg> responses = new ArrayList<>();
@@ -81,36 +87,87 @@ final class Simulation {
     }
     // Consecutive seeds give Random nearly the same first numbers.
     random = new Random(new Random(seed).nextLong());
-    colleague = new Colleague(cluster, random, suffix);
+    Stream.of(Ingredient.values())
+        .filter(any -> random.nextInt(5) < 3)
+        .filter(cluster::supports)
+        .forEach(ingredients::add);
+    colleague = new Colleague(cluster, random, suffix, ingredients);
     session = new Session("ann" + suffix, "token");
     c = new TestClient(Optional.of(session.name()), 80, 24, suffix);
     if (!isWild || random.nextBoolean()) {
       c.model = c.model.identity(new Identity.Member(session, TestClient.START));
     }
     invariants = new Invariants(this);
+    reading = new ReadingCheck(this);
     user = new RandomUser(this);
   }
 
-  void run() {
+  boolean has(Ingredient ingredient) {
+    return ingredients.contains(ingredient);
+  }
+
+  /** Counts a situation if it has occurred, and returns whether it has. */
+  boolean count(Situation situation, boolean hasOccurred) {
+    reached.merge(situation, hasOccurred ? 1 : 0, Integer::sum);
+    return hasOccurred;
+  }
+
+  /** Returns whether the user was active in the last minute, and nothing covers the messages. */
+  boolean isLookingAt(Model model) {
+    return model.now().isBefore(touched.plusSeconds(60)) && !Keys.isPage(model.pane().mode());
+  }
+
+  /** Returns the highest log index that the client has received counts for. */
+  long countedTo() {
+    return countedTo;
+  }
+
+  Reply read(Call<Reply> call) {
+    return cluster.ask(0, new Request.Api<>(call)).answer().orElseThrow();
+  }
+
+  Unread counts() {
+    return Unread.of(read(AttentionCalls.unread()).body());
+  }
+
+  /** Returns how often each situation has occurred. */
+  Map<Situation, Integer> run() {
     IntStream.range(0, random.nextInt(30)).forEach(i -> colleague.act());
     connect();
+    // Frequent rests reveal mistakes before something repairs them. Rare ones allow long races.
+    int betweenRests = user.any(List.of(4, 10, 10, 30, 80));
     for (int i = 0; i < STEPS; i++) {
       step();
+      if (!isWild && random.nextInt(betweenRests) == 0) {
+        rest();
+      }
     }
     hasFaults = false;
     if (isWild) {
       respondToAll();
       user.signInAgain();
+      connect();
     }
+    rest();
+    return reached;
+  }
+
+  private void rest() {
+    hasFaults = false;
     settle();
     invariants.checkAtRest();
+    if (!isWild && random.nextInt(4) == 0) {
+      new Errands(this, user).runOne();
+      invariants.checkAtRest();
+    }
+    hasFaults = true;
   }
 
   private void step() {
     int dice = random.nextInt(100);
     if (dice < 30) {
       user.act();
-    } else if (dice < 45) {
+    } else if (dice < 50) {
       colleague.act();
     } else if (dice < 65) {
       respond();
@@ -119,9 +176,9 @@ final class Simulation {
       receive(random.nextInt(30));
     } else if (dice < 93) {
       pass(Duration.ofMillis(random.nextInt(random.nextInt(20) == 0 ? 90_000 : 2_000)));
-    } else if (dice < 99) {
+    } else if (dice < 99 && has(Ingredient.RECONNECTS)) {
       changeConnection();
-    } else {
+    } else if (dice == 99 && has(Ingredient.RESTARTS)) {
       restart(random.nextBoolean());
     }
     fetch();
@@ -132,6 +189,17 @@ final class Simulation {
     Model before = c.model;
     c.commands.clear();
     c.send(msg);
+    switch (msg) {
+      case Msg.Pressed key -> touched = before.now();
+      case Msg.Pasted text -> touched = before.now();
+      case Msg.Recalled start -> touched = before.now();
+      case Msg.Focused(boolean here) -> touched = here ? before.now() : Instant.EPOCH;
+      case Msg.Tick(Instant now) -> cluster.setClock(now);
+      case Msg.Replied replied
+          when replied.outcome().answer().orElse(null) instanceof Reply reply ->
+          countedTo = Math.max(countedTo, reply.body().path("cursor").asLong());
+      default -> {}
+    }
     if (Drafts.areDue(before, c.model)) {
       store();
     }
@@ -164,7 +232,7 @@ final class Simulation {
 
   private void submit(Command command) {
     invariants.checkSending(command, responses);
-    int dice = hasFaults ? random.nextInt(10) : Integer.MAX_VALUE;
+    int dice = hasFaults && has(Ingredient.FAILURES) ? random.nextInt(7) : Integer.MAX_VALUE;
     Outcome<Reply> outcome;
     if (dice == 0 || hasFaults && !isConnected) {
       outcome =
@@ -175,6 +243,11 @@ final class Simulation {
       outcome =
           new Outcome.Rejected<>(
               List.of("no", "session-ended", "name-registered").get(random.nextInt(3)), "no");
+    } else if (hasFaults
+        && has(Ingredient.REJECTIONS)
+        && random.nextInt(6) == 0
+        && !invariants.isCommitted(command.id())) {
+      outcome = new Outcome.Rejected<>("muted", "muted");
     } else {
       Outcome<Reply> real = cluster.send(command);
       real.answer().ifPresent(reply -> invariants.checkCommitted(command, reply));
@@ -201,13 +274,13 @@ final class Simulation {
   }
 
   private <T> Outcome<T> ask(Request<T> request) {
-    if (hasFaults && random.nextInt(isConnected ? 12 : 2) == 0) {
+    if (hasFaults && has(Ingredient.FAILURES) && random.nextInt(isConnected ? 12 : 2) == 0) {
       return new Outcome.Unavailable<>("no node");
     }
     int node = random.nextInt(SimulationCluster.NODES);
     // This is the effect of X-DChat-Min-Index.
     cluster.catchUp(node, Math.max(written, received.orElse(0)));
-    return invariants.checkReading(request, () -> cluster.ask(node, request));
+    return reading.check(request, () -> cluster.ask(node, request));
   }
 
   private void respond() {
@@ -314,10 +387,7 @@ final class Simulation {
       markers.removeIf(
           marker ->
               Marks.canSend(c.model)
-                  && invariants
-                      .checkReading(marker, () -> cluster.ask(0, marker))
-                      .answer()
-                      .isPresent());
+                  && reading.check(marker, () -> cluster.ask(0, marker)).answer().isPresent());
       invariants.checkStaysRead();
     }
     final Model before = c.model;
@@ -334,10 +404,12 @@ final class Simulation {
   }
 
   /** Delivers everything, and lets time pass, until the client has nothing left to do. */
-  private void settle() {
-    connect();
+  void settle() {
+    if (!isConnected) {
+      connect();
+    }
     int quiet = 0;
-    for (int round = 0; quiet < 3; round++) {
+    for (int round = 0; quiet < 2; round++) {
       assertThat(round).as("the client comes to rest").isLessThan(500);
       IntStream.range(0, SimulationCluster.NODES)
           .forEach(node -> cluster.catchUp(node, Long.MAX_VALUE));
@@ -345,7 +417,10 @@ final class Simulation {
       quiet = stream.isEmpty() && responses.isEmpty() ? quiet + 1 : 0;
       receive(Integer.MAX_VALUE);
       respond();
-      pass(Duration.ofSeconds(quiet > 0 ? 31 : 1));
+      if (quiet == 1) {
+        pass(Duration.ofSeconds(Marks.unsent(c.model).isEmpty() ? 4 : 16));
+        quiet = Marks.unsent(c.model).isEmpty() ? 1 : 0;
+      }
     }
   }
 }

@@ -7,7 +7,9 @@ import dchat.client.api.Reply;
 import dchat.client.api.events.StreamEvent;
 import dchat.client.api.messages.Command;
 import dchat.client.tui.model.Request;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -38,6 +40,18 @@ interface SimulationCluster {
   /** Returns whether the reader's quiet hours silence the event at this index. */
   default boolean silences(long index) {
     return false;
+  }
+
+  /** Returns the ids of the reader's unread messages by their indexes, as far as they are known. */
+  default Map<Long, String> unreadMessages() {
+    return Map.of();
+  }
+
+  /** Sets the time of the next entries, if the cluster's clock is simulated. */
+  default void setClock(Instant now) {}
+
+  default boolean supports(Ingredient ingredient) {
+    return true;
   }
 
   /** Lets a node apply the log up to an index, or up to its end. */

@@ -1,7 +1,11 @@
 package dchat.client.tui.update;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -17,28 +21,22 @@ class SimulationTest {
   @Tag("search")
   @Test
   void the_invariants_hold() {
-    run(seeds("0-3"), SimulationTest::simulate);
+    run(seeds("0-1"), SimulationTest::simulate);
   }
 
   @Tag("gate")
   @Test
-  void they_hold_for_seeds_that_once_failed() {
+  void they_hold_for_more_seeds_which_reach_every_situation() {
+    Map<Situation, Integer> reached = new EnumMap<>(Situation.class);
     run(
-        LongStream.of(
-            810, 870, 876, 988, 1050, 1145, 1182, 1352, 1382, 1572, 1768, 1998, 2006, 2121, 3069,
-            3458, 3752, 3770, 4121, 4142, 4917),
-        seed -> {
-          // They were found before lists had filters.
-          Simulation simulation = simulation(seed);
-          simulation.filters = false;
-          simulation.run();
-        });
-  }
-
-  @Tag("gate")
-  @Test
-  void they_hold_for_more_seeds() {
-    run(LongStream.range(4, 100), SimulationTest::simulate);
+        LongStream.range(2, 160),
+        seed ->
+            simulate(seed)
+                .forEach((situation, count) -> reached.merge(situation, count, Integer::sum)));
+    System.out.println("reached: " + reached);
+    assertThat(Situation.values())
+        .as("situations that the seeds reach")
+        .allMatch(situation -> reached.getOrDefault(situation, 0) > 0);
   }
 
   static LongStream seeds(String usual) {
@@ -50,14 +48,9 @@ class SimulationTest {
                     Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1])));
   }
 
-  private static void simulate(long seed) {
-    Simulation simulation = simulation(seed);
-    simulation.reminds = seed % 4 == 2;
-    simulation.run();
-  }
-
-  private static Simulation simulation(long seed) {
-    return new Simulation(new SimulatedCluster("ann"), seed, "", seed % 4 == 3);
+  private static Map<Situation, Integer> simulate(long seed) {
+    return new Simulation(new SimulatedCluster("ann", seed % 5 == 2), seed, "", seed % 8 == 3)
+        .run();
   }
 
   static void run(LongStream seeds, LongConsumer simulate) {
@@ -67,8 +60,10 @@ class SimulationTest {
         simulate.accept(seed);
       } catch (AssertionError | RuntimeException e) {
         failures.add(new AssertionError("seed " + seed + ": " + e, e));
+
         // A long run shows its failures while it goes on.
-        System.out.println("failed: seed " + seed);
+        System.out.println(
+            "failed: seed %d: %.400s".formatted(seed, e.toString().replaceAll("\\s+", " ")));
       }
     }
     if (!failures.isEmpty()) {

@@ -1,0 +1,163 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.Cause;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.rooms.Level;
+import dchat.client.api.rooms.QuietHours;
+import dchat.client.api.threads.ThreadRoot;
+import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Conversation;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Request;
+import dchat.client.tui.model.Settings;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+
+/**
+ * Checks that the bell rings exactly when the manual says so. The client learns of settings late,
+ * so this uses its copy of them, which {@link SameAsNode} compares with the node's.
+ */
+final class BellCheck {
+  private final Simulation simulation;
+  private Instant rang = Instant.EPOCH;
+
+  /** Later events are live. Empty until the connection's first heartbeat. */
+  private OptionalLong backlogEnd = OptionalLong.empty();
+
+  /** The requests for messages whose reminders are due. */
+  private final Set<Request<?>> reminders = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  BellCheck(Simulation simulation) {
+    this.simulation = simulation;
+  }
+
+  void check(Model before, Msg msg) {
+    TestClient c = simulation.c;
+    boolean rings = c.commands.contains(new Cmd.Bell());
+    switch (msg) {
+      case Msg.Recalled restart -> rang = Instant.EPOCH;
+      case Msg.Streamed(StreamEvent.Live live) -> backlogEnd = OptionalLong.empty();
+      case Msg.Streamed(StreamEvent.Heartbeat beat) ->
+          backlogEnd = OptionalLong.of(backlogEnd.orElse(beat.appliedIndex()));
+      case Msg.Streamed(StreamEvent.Reminded due) -> {
+        assertThat(c.requests(Request.Message.class)).as("6: a reminder is announced").hasSize(1);
+        reminders.addAll(c.requests(Request.Message.class));
+      }
+      case Msg.Replied reply when reminders.contains(reply.request()) -> {
+        assertThat(rings)
+            .as("6: the bell for a reminder")
+            .isEqualTo(
+                reply.outcome().answer().isPresent()
+                    && !isPaused(before)
+                    && before.ui().settings().ringing() != Settings.Ringing.NONE);
+        simulation.count(Situation.BELL_FOR_REMINDER, rings);
+      }
+      case Msg.Streamed(StreamEvent.Happened(ChatEvent event)) -> {
+        assertThat(rings)
+            .as("6: the bell for %s %d", event.type(), event.index())
+            .isEqualTo(concernsReader(before, event) && !isSilenced(before, event));
+        assertThat(c.requested(Cmd.Notify.class))
+            .hasSize(rings ? 1 : 0)
+            .allMatch(note -> note.toString().contains(event.text().split(" ")[0]));
+        simulation.count(isEdit(event) ? Situation.BELL_FOR_EDIT : Situation.BELL, rings);
+      }
+      default -> {}
+    }
+    rang = rings ? before.now() : rang;
+  }
+
+  private static boolean isEdit(ChatEvent event) {
+    return event.type() == ChatEvent.Type.MESSAGE_EDIT;
+  }
+
+  static boolean isMention(Optional<Cause> cause) {
+    return cause.isPresent() && cause.get() != Cause.THREAD;
+  }
+
+  private static Optional<Conversation> room(Model model, ChatEvent event) {
+    return Optional.of(event.conversation()).filter(model.chat()::has).map(model.chat()::room);
+  }
+
+  private static Level level(Model model, ChatEvent event) {
+    return room(model, event)
+        .flatMap(room -> room.subscription().level())
+        .orElse(event.conversation().isDirect() ? Level.ALL : Level.MENTIONS);
+  }
+
+  private boolean concernsReader(Model model, ChatEvent event) {
+    if (event.user().equals(simulation.session.name())) {
+      return false;
+    }
+    if (isEdit(event)) {
+      return isMention(event.cause())
+          && room(model, event).stream()
+              .flatMap(room -> room.places().values().stream())
+              .flatMap(place -> place.message(event.id()).stream())
+              .noneMatch(line -> isMention(line.cause()));
+    }
+    Level level = level(model, event);
+    boolean wantsAll =
+        level == Level.ALL
+            || level == Level.MENTIONS && model.ui().settings().ringing() == Settings.Ringing.ALL;
+    return event.type() == ChatEvent.Type.CHAT
+        && !event.isTakenBack()
+        && (event.cause().isPresent()
+            || wantsAll
+                && !event.isOnlyInThread()
+                && room(model, event).map(Conversation::isJoined).orElse(true));
+  }
+
+  private boolean isSilenced(Model model, ChatEvent event) {
+    boolean isOld =
+        event.index() <= backlogEnd.orElse(Long.MAX_VALUE)
+            && model.chat().presence().age(event.at(), model.now()).toSeconds() >= 60;
+    boolean isRead =
+        !event.isOnlyInThread()
+            && room(model, event).filter(room -> room.main().isMarked(event.index())).isPresent();
+    QuietHours quiet = model.chat().attention().quietHours();
+    boolean isQuiet =
+        simulation.cluster.silences(event.index())
+            || quiet.include(model.now())
+                && !quiet.allow(
+                    event.conversation(), model.chat().permanentId(event.conversation()));
+    return isRead
+        || model.ui().settings().ringing() == Settings.Ringing.NONE
+        || model.now().isBefore(rang.plusSeconds(1))
+        || simulation.count(Situation.SILENT_WHEN_OLD, isOld)
+        || simulation.count(Situation.SILENT_BY_LEVEL, level(model, event) == Level.NOTHING)
+        || simulation.count(Situation.SILENT_BY_PAUSE, isPaused(model))
+        || simulation.count(Situation.SILENT_BY_QUIET_HOURS, isQuiet)
+        || simulation.count(Situation.SILENT_ON_SCREEN, isOnScreen(model, event));
+  }
+
+  private static boolean isPaused(Model model) {
+    return model.chat().attention().pausedUntil().orElse(Instant.EPOCH).isAfter(model.now());
+  }
+
+  private boolean isOnScreen(Model model, ChatEvent event) {
+    return simulation.isLookingAt(model)
+        && model.visible().stream()
+            .filter(pane -> pane.anchor().isEmpty())
+            .map(Pane::place)
+            .filter(
+                place ->
+                    place.conversation().equals(event.conversation())
+                        && model.chat().in(place).loaded().live())
+            .anyMatch(
+                place ->
+                    isEdit(event)
+                        ? model.chat().in(place).message(event.id()).isPresent()
+                        : place.isThread()
+                            ? place.thread().equals(event.root().map(ThreadRoot::id))
+                            : !event.isOnlyInThread());
+  }
+}

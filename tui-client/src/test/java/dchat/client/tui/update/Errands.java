@@ -1,0 +1,192 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.ConversationId;
+import dchat.client.api.rooms.AttentionCalls;
+import dchat.client.api.rooms.Unread;
+import dchat.client.api.threads.UnreadThread;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Lines;
+import dchat.client.tui.model.Listing;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Place;
+import dchat.client.tui.model.Request;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Short tasks at a quiet moment of a {@link Simulation}. Nothing interferes, so each has one right
+ * result.
+ */
+record Errands(Simulation simulation, RandomUser user) {
+  void runOne() {
+    user.closeThread();
+    simulation.settle();
+    if (!model().pane().draft().isEmpty()) {
+      return;
+    }
+    switch (simulation.random.nextInt(12)) {
+      case 0, 1, 2 -> openUnread();
+      case 3, 4 -> openThread();
+      case 5 -> read();
+      case 6, 7 -> markUnread();
+      case 9, 10 -> stayAway();
+      case 8 -> nextUnread();
+      default -> scrollToStart();
+    }
+    simulation.settle();
+  }
+
+  private Model model() {
+    return simulation.c.model;
+  }
+
+  private Unread.Entry counts(ConversationId id) {
+    return simulation.counts().entries().getOrDefault(id, Unread.Entry.UNJOINED);
+  }
+
+  private void enter(String command) {
+    user.enter(command);
+    simulation.settle();
+  }
+
+  private void openUnread() {
+    List<ConversationId> unread =
+        model().listing().unread().stream()
+            .filter(id -> !model().chat().isOpen(id) && counts(id).joined())
+            .toList();
+    if (unread.isEmpty()) {
+      return;
+    }
+    ConversationId id = user.any(unread);
+    Unread.Entry old = counts(id);
+    List<Long> news = new SameAsNode(simulation).unreadIn(id, old);
+    enter((id.isDirect() ? "/dm " : "/room ") + id.name());
+    if (simulation.count(
+        Situation.OPENED_AT_UNREAD,
+        !news.isEmpty() && news.getFirst() <= old.firstMention().orElse(Long.MAX_VALUE))) {
+      assertThat(counts(id).marker())
+          .as("3: %s opens at its first unread message", id)
+          .isGreaterThanOrEqualTo(news.getFirst());
+      assertThat(model().chat().shown().newSince())
+          .as("3: the line above new messages")
+          .hasValue(news.getFirst());
+    }
+  }
+
+  private void nextUnread() {
+    Listing old = model().listing();
+    List<ConversationId> called =
+        model().chat().ids().stream()
+            .filter(id -> old.badge(id) > 0 && !model().chat().isOpen(id))
+            .toList();
+    user.press(Key.of(Key.Name.F4));
+    if (!called.isEmpty()) {
+      assertThat(model().chat().current()).as("F4 goes to a badge first").isIn(called);
+    }
+  }
+
+  private void openThread() {
+    List<UnreadThread> threads = simulation.counts().threads();
+    if (threads.isEmpty()) {
+      return;
+    }
+    UnreadThread thread = user.any(threads);
+    if (simulation.random.nextInt(4) == 0) {
+      // Another device reads it.
+      simulation.cluster.ask(
+          0,
+          new Request.Marker(
+              Place.of(thread.conversation(), thread.id()),
+              model().chat().lastIndex(),
+              OptionalLong.empty()));
+      return;
+    }
+    enter("/thread " + thread.root());
+    if (!model().chat().place().isThread()) {
+      return;
+    }
+    assertThat(simulation.counts().threads())
+        .as("3: a thread opens at its first unread reply")
+        .noneMatch(one -> one.equals(thread) && one.mentions() == 0);
+    if (model().pane().draft().isEmpty() && simulation.random.nextInt(3) == 0) {
+      enter("/unfollow");
+      assertThat(simulation.counts().threads())
+          .as("an unfollowed thread isn't unread")
+          .noneMatch(one -> one.id().equals(thread.id()) && one.mentions() == 0);
+    }
+  }
+
+  private void stayAway() {
+    ConversationId id = model().chat().current();
+    if (!counts(id).joined() || counts(id).unread() > 0) {
+      return;
+    }
+    simulation.send(new Msg.Focused(false));
+    List<Long> missed = simulation.colleague.postTwice(id);
+    simulation.settle();
+    if (simulation.count(Situation.MISSED, !missed.isEmpty())) {
+      assertThat(model().chat().shown().newSince())
+          .as("3: the line above missed messages")
+          .hasValue(missed.getFirst());
+      assertThat(counts(id).marker())
+          .as("3: missed messages stay unread")
+          .isLessThan(missed.getFirst());
+    }
+    simulation.send(new Msg.Focused(true));
+  }
+
+  private void read() {
+    boolean all = simulation.random.nextBoolean();
+    simulation.reading.markedAsRead();
+    enter(all ? "/read all" : "/read");
+    simulation.count(Situation.ALL_READ, all);
+    assertThat(all ? model().chat().ids() : List.of(model().chat().current()))
+        .as("3: /read leaves nothing unread")
+        .allMatch(id -> !counts(id).joined() || counts(id).unread() == 0);
+  }
+
+  private void markUnread() {
+    ConversationId id = model().chat().current();
+    if (!counts(id).joined() || counts(id).unread() > 0) {
+      return;
+    }
+    Optional<Line> chosen = user.select(line -> line.user().equals(simulation.colleague.name));
+    if (chosen.isEmpty()) {
+      return;
+    }
+    long index = chosen.get().index();
+    boolean isHere = simulation.random.nextBoolean();
+    user.press(Key.ofChar(isHere ? "u" : "q"));
+    if (!isHere) {
+      simulation.settle();
+      simulation.cluster.change(simulation.session.name(), AttentionCalls.markUnread(id, index));
+    }
+    simulation.settle();
+    simulation.count(Situation.MARKED_UNREAD, true);
+    assertThat(counts(id).marker()).as("3: message %d stays unread", index).isEqualTo(index - 1);
+    assertThat(model().chat().shown().newSince())
+        .as("3: the line above new messages")
+        .hasValue(index);
+  }
+
+  private void scrollToStart() {
+    for (int i = 0;
+        i < 3
+            && model().chat().shown().loaded().older()
+            && model().chat().currentRoom().gone().isEmpty();
+        i++) {
+      Lines old = model().chat().shown().loaded();
+      user.press(Key.of(Key.Name.HOME));
+      simulation.settle();
+      assertThat(model().chat().shown().loaded())
+          .as("2: older messages are loaded")
+          .isNotEqualTo(old);
+      simulation.count(Situation.SCROLLED_TO_START, !model().chat().shown().loaded().older());
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package dchat.client.tui.update;
+
+/**
+ * What may happen in a {@link Simulation}. Each seed uses a random subset (swarm testing), because
+ * frequent actions hide the effects of rare ones: a reconnect, for example, repairs wrong counts.
+ */
+enum Ingredient {
+  LISTS,
+  COMMANDS,
+  KEYS,
+  WRITING,
+  PICKING,
+  RESIZING,
+  ABSENCE,
+  OTHER_DEVICE,
+  SETTINGS,
+  REMINDERS,
+  ROOM_CHANGES,
+  BURSTS,
+  THREADS,
+  EDITS,
+  DELETIONS,
+  FAILURES,
+  REJECTIONS,
+  RECONNECTS,
+  RESTARTS
+}

@@ -1,0 +1,232 @@
+package dchat.client.tui.update;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dchat.client.api.Call;
+import dchat.client.api.ConversationId;
+import dchat.client.api.Outcome;
+import dchat.client.api.Reply;
+import dchat.client.api.events.StreamEvent;
+import dchat.client.api.messages.Cause;
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.api.messages.MessageDetails;
+import dchat.client.api.rooms.Activity;
+import dchat.client.api.rooms.AttentionCalls;
+import dchat.client.api.threads.ThreadRoot;
+import dchat.client.tui.input.Key;
+import dchat.client.tui.model.Attention;
+import dchat.client.tui.model.Chat;
+import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Msg;
+import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Place;
+import dchat.client.tui.model.PlaceState;
+import dchat.client.tui.model.Reading;
+import dchat.client.tui.model.Request;
+import dchat.client.tui.view.Viewport;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Checks that a message becomes read if it was on the screen, and only then. */
+final class ReadingCheck {
+  private final Simulation simulation;
+  private final TestClient c;
+
+  /** The states that the user has looked at. Layout is slow, so it waits until a check needs it. */
+  private final List<Model> screens = new ArrayList<>();
+
+  /** The latest version of each message in the screens that were laid out. */
+  private final Map<String, Long> seen = new HashMap<>();
+
+  private long givenUp;
+
+  /** Up to here, the user may have skipped messages on purpose, but no mentions. */
+  private long skipped;
+
+  /**
+   * @param since the log index of the text that has to be seen
+   */
+  private record News(String id, long index, long since, boolean isMention) {}
+
+  ReadingCheck(Simulation simulation) {
+    this.simulation = simulation;
+    c = simulation.c;
+  }
+
+  void checkStep(Model before, Msg msg) {
+    if (simulation.isLookingAt(c.model)) {
+      screens.add(c.model);
+    }
+    boolean skips =
+        msg instanceof Msg.Pressed(Key key)
+            && (key.name() == Key.Name.END
+                || key.name() == Key.Name.ENTER
+                    && before.pane().editor().text().startsWith("w")
+                    && before.pane().anchor().isEmpty());
+    if (skips
+        || before.chat().currentRoom().places().values().stream()
+            .anyMatch(place -> place.reading().phase() == Reading.Phase.SKIPPING)) {
+      skipped = Math.max(skipped, c.model.chat().lastIndex());
+    }
+    if (msg instanceof Msg.Streamed(StreamEvent.Happened(ChatEvent event))
+        && event.type() == ChatEvent.Type.CHAT) {
+      checkCounted(before.chat(), event);
+      event.root().ifPresent(root -> checkRoot(before.chat(), root, event));
+    }
+    if (msg instanceof Msg.Streamed(StreamEvent.Live live) && c.model.hasOwnRooms()) {
+      Attention.Refresh counts = c.model.chat().attention().refresh();
+      assertThat(counts.stale() || counts.isAsking())
+          .as("2: a reconnect leads to new counts")
+          .isTrue();
+    }
+  }
+
+  private void checkRoot(Chat before, ThreadRoot root, ChatEvent reply) {
+    Function<Chat, Optional<Line>> find =
+        chat -> chat.find(Place.of(reply.conversation())).flatMap(room -> room.message(root.id()));
+    Optional<MessageDetails> old =
+        find.apply(before)
+            .filter(line -> line.summary().version() < root.summary().version())
+            .map(Line::details);
+    Optional<MessageDetails> now = find.apply(c.model.chat()).map(Line::details);
+    if (old.isPresent() && now.isPresent() && !reply.isTakenBack()) {
+      boolean isOwn = reply.user().equals(simulation.session.name());
+      assertThat(
+              List.of(
+                  now.get().is(MessageDetails.NEW_REPLIES), now.get().is(MessageDetails.FOLLOWING)))
+          .as("2: whether %s is new and followed", root.id())
+          .isEqualTo(
+              List.of(
+                  !isOwn || old.get().is(MessageDetails.NEW_REPLIES),
+                  isOwn || reply.cause().isPresent() || old.get().is(MessageDetails.FOLLOWING)));
+    }
+  }
+
+  /** The next counts from a node would hide a mistake here. */
+  private void checkCounted(Chat before, ChatEvent message) {
+    ConversationId id = message.conversation();
+    if (!before.has(id)
+        || before.room(id).gone().isPresent()
+        || message.index() <= simulation.countedTo()
+        || before.isOpen(id) && simulation.isLookingAt(c.model)) {
+      return;
+    }
+    PlaceState old = before.room(id).main();
+    PlaceState now = c.model.chat().room(id).main();
+    boolean isNews =
+        message.user().equals(simulation.colleague.name)
+            && !message.isOnlyInThread()
+            && !message.isTakenBack()
+            && message.index() > old.reading().seen();
+    simulation.count(Situation.COUNTED, isNews);
+    assertThat(List.of(now.unread() - old.unread(), now.mentions() - old.mentions()))
+        .as("2: what message %d adds to unread messages and mentions", message.index())
+        .isEqualTo(
+            List.of(
+                isNews && before.room(id).isJoined() ? 1 : 0,
+                isNews && BellCheck.isMention(message.cause()) ? 1 : 0));
+  }
+
+  /** Notes that the user is about to mark a conversation as read. */
+  void markedAsRead() {
+    givenUp = Math.max(givenUp, c.model.chat().lastIndex());
+  }
+
+  /** Sends a request, and checks the messages that it marks as read. */
+  <T> Outcome<T> check(Request<T> request, Supplier<Outcome<T>> send) {
+    boolean isRead =
+        request instanceof Request.Marker
+            || request instanceof Request.Api<T>(Call<T> call) && call.path().endsWith("/read");
+    if (simulation.isWild || !isRead) {
+      return send.get();
+    }
+    Set<News> passed = unread();
+    Outcome<T> response = send.get();
+    passed.removeAll(unread());
+    for (News news : passed) {
+      if (news.index() > givenUp && (news.isMention() || news.index() > skipped)) {
+        simulation.count(news.isMention() ? Situation.MENTION_READ : Situation.MESSAGE_READ, true);
+        assertThat(wasSeen(news)).as("3: %s was on the screen before %s", news, request).isTrue();
+      }
+    }
+    return response;
+  }
+
+  private Set<News> unread() {
+    Set<News> all = new LinkedHashSet<>();
+    Reply reply = simulation.read(AttentionCalls.activity(true, OptionalLong.empty()));
+    Activity.of(reply.body(), simulation.session.name()).items().stream()
+        .filter(item -> item.cause() == Cause.MENTION)
+        .forEach(
+            item ->
+                all.add(new News(item.message().id(), item.message().index(), item.index(), true)));
+    simulation
+        .cluster
+        .unreadMessages()
+        .forEach((index, id) -> all.add(new News(id, index, 0, false)));
+    return all;
+  }
+
+  private boolean wasSeen(News news) {
+    for (int i = screens.size() - 1;
+        i >= 0 && seen.getOrDefault(news.id(), -1L) < news.since();
+        i--) {
+      Model model = screens.get(i);
+      if (model.chat().currentRoom().places().values().stream()
+          .anyMatch(place -> place.loaded().has(news.index()))) {
+        screens.remove(i);
+        model.visible().stream()
+            .flatMap(pane -> shown(model, pane.place()).stream())
+            .forEach(line -> seen.merge(line.id(), version(line), Math::max));
+      }
+    }
+    return seen.getOrDefault(news.id(), -1L) >= news.since();
+  }
+
+  private long version(Line line) {
+    return simulation.colleague.versions.getOrDefault(line.text().split(" ", 2)[0], 0L);
+  }
+
+  List<Line> shown(Model model, Place place) {
+    return Viewport.of(c.view.timeline(), model.focus(place)).shown();
+  }
+
+  /** Neither a mention nor the first unread message stays unread while the user looks at it. */
+  void checkAtRest() {
+    Chat chat = c.model.chat();
+    if (!simulation.isLookingAt(c.model)
+        || chat.currentRoom().gone().isPresent()
+        || chat.currentRoom().places().values().stream()
+            .anyMatch(place -> place.reading().phase() == Reading.Phase.HELD)) {
+      return;
+    }
+    Set<News> unread = unread();
+    for (Pane pane : c.model.visible()) {
+      List<Long> shown =
+          shown(c.model, pane.place()).stream()
+              .filter(line -> line.isOnlyInThread() == pane.place().isThread())
+              .map(Line::index)
+              .toList();
+      assertThat(unread)
+          .as("3: mentions on the screen are read")
+          .noneMatch(news -> news.isMention() && shown.contains(news.index()));
+      PlaceState state = chat.in(pane.place());
+      if (state.unread() > 0
+          && state.mentions() == 0
+          && state.loaded().covers(state.reading().seen() + 1)) {
+        assertThat(shown)
+            .as("3: the screen is read")
+            .doesNotContain(state.firstUnread(c.model.reader()).orElse(0));
+      }
+    }
+  }
+}

@@ -1,0 +1,36 @@
+package dchat.client.tui.update;
+
+/** What the checks of a {@link Simulation} are about. The gate's seeds must reach each of these. */
+enum Situation {
+  BADGE,
+  UNREAD_ROOM,
+  UNREAD_THREAD,
+  MUTED_ROOM,
+  COUNTED,
+  BELL,
+  BELL_FOR_EDIT,
+  BELL_FOR_REMINDER,
+  SILENT_BY_LEVEL,
+  SILENT_BY_PAUSE,
+  SILENT_BY_QUIET_HOURS,
+  SILENT_ON_SCREEN,
+  SILENT_WHEN_OLD,
+  MESSAGE_READ,
+  MENTION_READ,
+  OPENED_AT_UNREAD,
+  MARKED_UNREAD,
+  ALL_READ,
+  MISSED,
+  SCROLLED_TO_START,
+  QUOTED,
+  EDITED,
+  DELETED,
+  REACTED,
+  ALSO_IN_ROOM,
+  REPEATED,
+  REJECTED,
+  RETRIED,
+  QUEUED,
+  OUTBOX_RECALLED,
+  DRAFT_RECALLED
+}
