@@ -144,3 +144,22 @@ test('no file gets a type that runs as a page or script', async ({ mock: { timer
     assert.equal(playableType({ name: 'page.MOV', type }), 'video/mp4');
   }
 });
+
+test('a half-finished download waits for a load balancer to drop a dead node', async ({ mock: { timers } }) => {
+  timers.enable({ apis: ['setTimeout'] });
+  const { senders, nodes } = balancer({ ranges: true });
+  const content = download(nodes, { id: 'balanced' });
+  await pass(timers, 2);
+  senders[0].enqueue(bytes('video'));
+  await turn();
+  const healthy = fetch;
+  globalThis.fetch = async () => new Response('', { status: 502 });
+  senders[0].error(new TypeError('network error'));
+  await pass(timers, 8);
+  globalThis.fetch = healthy;
+  await pass(timers, 2);
+
+  assert.equal(senders.length, 2);
+  senders[1].close();
+  assert.equal(await (await content).text(), 'video');
+});

@@ -42,3 +42,18 @@ test('a file that a browser refuses as a Blob is sent from its bytes after a rel
 
   assert.deepEqual([outcome.ok, sent], [true, ['the prices']]);
 });
+
+test('a preview that gets no response delays its message by one timeout', async ({ mock }) => {
+  const { prepared, upload } = await import('./files/files.js');
+  const file = { ...(await prepared(new File(['a photo'], 'photo'))), preview: true };
+  let now = 0;
+  mock.method(Date, 'now', () => now);
+  async function attempt(method, path, { longest }) {
+    if (!path.endsWith('/preview')) return { status: 201, data: {} };
+    now += longest;
+    return { status: 0, data: null };
+  }
+  const outcome = await upload({ all: ['node'], after: () => 'node', attempt }, file, () => 'token', Boolean);
+
+  assert.deepEqual([outcome.ok, now], [true, 20_000]);
+});

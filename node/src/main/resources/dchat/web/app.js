@@ -232,7 +232,9 @@ const shared = {
   content: (file, options) => download(nodes, file, model.me?.token, options),
   /** Continues after the reader has left the conversation. @param {import('./files/files.js').SharedFile} file @param {(bytes: number) => void} [onProgress] */
   async save(file, onProgress) {
+    const who = whoOf(model.me);
     const content = await actions.content(file, { onProgress });
+    if (who !== whoOf(model.me)) return;
     if (!content) return actions.set({ problem: `${file.name} can’t be read at the moment, or its message was deleted.` });
     const link = document.createElement('a');
     link.href = URL.createObjectURL(content);

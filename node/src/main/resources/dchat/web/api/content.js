@@ -18,7 +18,9 @@ export async function readContent(nodes, { path }, token, cancelled, onProgress)
   /** @type {BlobPart[]} */ let chunks = [];
   let received = 0;
   let furthest = 0;
-  for (let tries = 0, failures = 0; failures < 3 * nodes.all.length && !cancelled.aborted; tries++) {
+  // A load balancer needs seconds to notice that a node has died.
+  const maxFailures = () => 3 * nodes.all.length + (received ? 15 : 0);
+  for (let tries = 0, failures = 0; failures < maxFailures() && !cancelled.aborted; tries++) {
     const node = nodes.after(nodes.current, tries % nodes.all.length);
     const { signal, stop, end } = nodes.watch(node);
     cancelled.addEventListener('abort', stop);

@@ -24,6 +24,7 @@ const SLICE = 4 * 128 * 1024;
 
 /** How long a slice may take over a slow connection. */
 const LONGEST = 60_000;
+const PREVIEW_TIMEOUT = 20_000;
 
 const DAY = 24 * 3600_000;
 
@@ -143,11 +144,12 @@ export async function upload(nodes, file, token, report) {
     else await pause(Math.max(answer.wait, paceOf(tries++, nodes.all.length)));
   }
   const preview = file.preview && (await contentOf(previewKey(file.id)));
+  if (!preview) return localOutcome(200);
   // These attempts outlast an election. If they fail, the file is sent without a preview.
-  for (let tries = 0; preview && token() && tries < nodes.all.length + 6; tries++) {
+  for (let tries = 0, began = Date.now(); token() && tries < nodes.all.length + 6; tries++) {
     const node = nodes.after(nodes.current, tries % nodes.all.length);
-    const { passing, code } = await sendOnce(nodes, api.putPreview(file.id), { token: token(), node, content: preview, longest: LONGEST });
-    if (!passing || code === 'upgrade-under-way') break;
+    const { passing, code } = await sendOnce(nodes, api.putPreview(file.id), { token: token(), node, content: preview, longest: PREVIEW_TIMEOUT });
+    if (!passing || code === 'upgrade-under-way' || Date.now() - began >= PREVIEW_TIMEOUT) break;
     await pause(paceOf(tries, nodes.all.length));
   }
   return localOutcome(200);

@@ -119,6 +119,7 @@ export class Viewer extends Component {
     this.frame?.addEventListener('touchmove', this.pinch, { passive: false });
     this.frame?.addEventListener('touchstart', this.swipe);
     this.frame?.addEventListener('touchend', this.swipe);
+    this.frame?.addEventListener('click', ({ target }) => target === this.frame && this.props.actions.dialog(null));
     document.addEventListener('keydown', this.key);
   }
 

@@ -151,6 +151,8 @@ class BrowserMediaIT {
     bob.keyboard().press("ArrowLeft");
     assertThat(bob.locator(".viewer img")).hasAttribute("alt", "first.jpg");
     screenshots(bob, "viewer-laptop");
+    bob.locator(".viewer").click(new Locator.ClickOptions().setPosition(20, 100));
+    assertThat(bob.locator(".viewer")).isHidden();
   }
 
   @Test
