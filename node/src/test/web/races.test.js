@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Nodes } from './api/nodes.js';
+import { scrolledTo } from './reading/screen.js';
 import { MEMBER, after, line, opened, receive } from './sample.js';
 import { effects } from './state/effects.js';
 import { visitedRooms, withChat } from './state/model.js';
@@ -39,4 +40,9 @@ test('a room is counted again if the loaded messages do not show that something 
   const model = withChat(opened({ me: MEMBER }), '#ops', { ...past, marker: 0 });
   const [, commands] = receive(model, ['read', { index: 9, room: 'ops', marker: 1 }]);
   assert.deepEqual(commands, [{ do: 'unread', own: true }]);
+});
+
+test('messages that a flood has pushed out of memory were not on the screen', () => {
+  const shown = { from: 200, to: 201 };
+  assert.deepEqual(scrolledTo({ screen: { from: 1, to: 6 } }, { shown }, [line(200), line(201)]).screen, shown);
 });

@@ -107,7 +107,9 @@ export function scrolledTo(old, { atEnd = old.atEnd, shown, moved, started }, li
   const { from = 0, to = 0 } = old.screen ?? {};
   const isSkipped = (/** @type {{index: number}} */ { index }) =>
     (index > to && index < shown.from) || (index > shown.to && index < from);
-  const before = moved || (shown && lines.some(isSkipped)) ? null : old.screen;
+  // A flood of messages can push out those between the two positions.
+  const isDropped = shown?.from > to && lines[0]?.index > to;
+  const before = moved || isDropped || (shown && lines.some(isSkipped)) ? null : old.screen;
   const { from: top, to: bottom } = shown ?? {};
   const screen =
     shown && before ? { from: Math.min(shown.from, before.from), to: Math.max(shown.to, before.to) } : (shown ?? null);
