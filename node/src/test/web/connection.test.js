@@ -19,7 +19,11 @@ function failOver(t, state, { link = { phase: 'live' }, silence = 0, standby = '
   t.mock.method(globalThis, 'setInterval', () => {});
   t.mock.method(globalThis, 'setTimeout', (task, millis) => pauses.push(millis) && task());
   const frame = `event: cluster\ndata: ${JSON.stringify(state)}\n\n`;
-  t.mock.method(globalThis, 'fetch', async (url) => new Response(url.startsWith(first) ? frame : new ReadableStream(), { headers }));
+  t.mock.method(
+    globalThis,
+    'fetch',
+    async (url) => new Response(url.startsWith(first) ? frame : new ReadableStream(), { headers }),
+  );
   const nodes = new Nodes(first, [second, third]);
   nodes.standby.node = standby;
   const model = () => ({ cursor: 1, chats: {}, panes: {}, link });
@@ -58,7 +62,10 @@ test('the time that a page has waited for a leader counts as its pause', async (
 });
 
 test('a page in a crowd moves to its standby at once, with a URL whose preflight is cached', async (t) => {
-  assert.deepEqual(await failOver(t, { reconnectSpreadMillis: 2000 }, { standby: second }), { pauses: [], node: second });
+  assert.deepEqual(await failOver(t, { reconnectSpreadMillis: 2000 }, { standby: second }), {
+    pauses: [],
+    node: second,
+  });
   const [url, { headers, cache }] = fetch.mock.calls.at(-1).arguments;
   assert.deepEqual([url, headers, cache], [`${second}/v1/events`, { 'Last-Event-ID': '1' }, 'default']);
 });
