@@ -47,7 +47,7 @@ function browser() {
     async ask(method, path) {
       const messages = device.lines.filter(({ room }) => path.includes(`/${room}/`));
       device.reads++;
-      return { status: device.status, data: { messages, more: false } };
+      return { status: device.status, data: { messages, more: false, conversationId: device.conversationId } };
     },
   };
 
@@ -139,6 +139,14 @@ test('short visits keep all conversations, and take turns in refreshing them', a
     await page.tell({ type: 'cut' });
   }
   assert.deepEqual(device.stored(), ['line 2', 'line 3']);
+});
+
+test('a room keeps its messages if a node that is ahead answers for another room of that name', async () => {
+  const { device } = await visited();
+  device.conversationId = 12;
+  await returned(device);
+  await device.pass(1000, 5);
+  assert.deepEqual(device.stored(), ['line 1', 'line 2', 'line 3', 'line 4']);
 });
 
 test('messages that no visit has refreshed for two weeks leave the copy', async () => {

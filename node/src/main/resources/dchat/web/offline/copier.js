@@ -12,6 +12,7 @@
 
 import { api } from '../api/calls.js';
 import { isInRoom } from '../state/lines.js';
+import { isOther } from '../state/model.js';
 import { inLines, pageReader } from '../state/pages.js';
 import { isOpen } from '../state/panes.js';
 import { recall } from '../storage/storage.js';
@@ -147,7 +148,8 @@ export class Copier {
   }
 
   /** @param {Chat} chat */
-  async read({ key, conversationId }) {
+  async read(chat) {
+    const { key, kind, conversationId } = chat;
     const { parts } = this;
     const readAt = Date.now();
     const page = (more = {}) => this.readPage(api.messages(key, { limit: MAX_LINES, ...more }));
@@ -158,9 +160,10 @@ export class Copier {
     const fresh = { since: all.since, readAt, at: readAt, isStale: false };
     if (inRoom.ok) {
       const lines = bounded(inLines([...inRoom.data.messages, ...all.data.messages]));
-      // A name may pass to another room between the two reads.
-      const isOne = all.data.conversationId === inRoom.data.conversationId;
-      if (isOne) parts.set(key, { lines, conversationId: all.data.conversationId, ...fresh });
+      // A name may pass to another room before either read.
+      const id = all.data.conversationId;
+      const isOne = id === inRoom.data.conversationId && !(kind === 'room' && isOther(chat, all.data));
+      if (isOne) parts.set(key, { lines, conversationId: id, ...fresh });
     } else if (!inRoom.passing) {
       parts.set(key, { lines: [], conversationId, ...fresh, isRefused: true });
     }
