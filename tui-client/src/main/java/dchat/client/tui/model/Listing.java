@@ -93,14 +93,17 @@ public record Listing(Chat chat, Settings settings) {
 
   /** Returns the threads with something unread, except those that the reader has just read. */
   public List<UnreadThread> threads() {
+    boolean isKept = chat.attention().threads().isKept();
     return chat.attention().threads().all().stream()
         .filter(
             one ->
                 chat.has(one.conversation())
                     ? chat.find(Place.of(one.conversation(), one.id()))
                         .filter(PlaceState::isRead)
+                        // Unfollowing moves the marker past mentions that stay unread.
+                        .filter(read -> !isKept || one.mentions() == 0 || read.isWorthMarking())
                         .isEmpty()
-                    : chat.attention().threads().isKept())
+                    : isKept)
         .toList();
   }
 

@@ -140,7 +140,7 @@ public record PlaceState(
   }
 
   /** Returns whether the reader has seen everything, although the nodes may not know yet. */
-  boolean isRead() {
+  public boolean isRead() {
     return isCounted && unread() == 0;
   }
 

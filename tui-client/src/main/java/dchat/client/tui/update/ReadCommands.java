@@ -28,12 +28,13 @@ final class ReadCommands {
     Optional<ConversationId> next = model.listing().nextUnread();
     Conversation here = model.chat().currentRoom();
     boolean isCalled = next.filter(id -> model.listing().badge(id) > 0).isPresent();
-    List<UnreadThread> threads = model.listing().threads();
-    if (!isCalled && !threads.isEmpty()) {
-      ThreadTarget target = ThreadTarget.of(threads.getFirst());
-      return target.place().equals(model.chat().place())
-          ? Step.of(more(model))
-          : ThreadPanes.open(model, target, picker);
+    for (UnreadThread thread : isCalled ? List.<UnreadThread>of() : model.listing().threads()) {
+      ThreadTarget target = ThreadTarget.of(thread);
+      if (!target.place().equals(model.chat().place())) {
+        return ThreadPanes.open(model, target, picker);
+      } else if (!model.chat().shown().isRead()) {
+        return Step.of(more(model));
+      }
     }
     if (next.isEmpty()) {
       return Step.of(model);

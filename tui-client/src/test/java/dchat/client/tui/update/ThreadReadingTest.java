@@ -14,6 +14,7 @@ import dchat.client.api.messages.SearchResults;
 import dchat.client.api.threads.ThreadPage;
 import dchat.client.api.threads.ThreadRef;
 import dchat.client.api.threads.ThreadSummary;
+import dchat.client.api.threads.UnreadThread;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
@@ -22,6 +23,7 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Request;
+import dchat.client.tui.model.UnreadThreads;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -302,6 +304,19 @@ class ThreadReadingTest {
                 TestClient.START)));
     c.answerLast(Request.Replies.class, new Outcome.Done<>(old));
     assertThat(c.screen()).contains("meet at 5", "1 reply").doesNotContain("hunter2", "meet at 3");
+  }
+
+  @Test
+  void an_open_thread_stays_listed_for_a_mention_before_its_marker_and_f4_goes_on() {
+    node.reply(root, "@ann look");
+    // Unfollowing moves the marker, but reads no mention.
+    node.markers.put(root, node.event(replies(60).getLast()).index());
+    node.connect().press(THREAD).post("ops", "news");
+    var thread = new UnreadThread(node.event(root).index(), root, ConversationId.GENERAL, 1, 1);
+    c.model = c.model.attention(old -> old.threads(new UnreadThreads(true, List.of(thread), 1)));
+    assertThat(c.model.listing().threads()).containsExactly(thread);
+    c.press(Key.Name.F4);
+    assertThat(c.model.chat().current()).isEqualTo(ConversationId.room("ops"));
   }
 
   @Test
