@@ -25,7 +25,7 @@ function failOver(t, state, { link = { phase: 'live' }, silence = 0, standby = '
     async (url) => new Response(url.startsWith(first) ? frame : new ReadableStream(), { headers }),
   );
   const nodes = new Nodes(first, [second, third]);
-  nodes.standby.node = standby;
+  if (standby) Object.assign(nodes.standby, { node: standby, answeredAt: 1 });
   const model = () => ({ cursor: 1, chats: {}, panes: {}, link });
   return new Promise((resolve) => {
     const connection = new Connection({ nodes, model, dispatch }, (complete) => {

@@ -6,7 +6,7 @@ const urls = ['a', 'b', 'c'].map((name) => `https://${name}.test.example`);
 const common = 'https://test.example';
 
 /** Lets a page follow node a for 100 seconds. Returns its standby, and where it has sent requests. */
-async function follow(t, { origin = urls[0], named = false, hidden = false, phone = false, random = 0 }) {
+async function follow(t, { origin = urls[0], named = false, hidden = false, phone = false, random = 0, ready = true }) {
   let now = 0;
   t.mock.method(Date, 'now', () => now);
   t.mock.method(Math, 'random', () => random);
@@ -14,7 +14,7 @@ async function follow(t, { origin = urls[0], named = false, hidden = false, phon
   const asked = [];
   t.mock.method(globalThis, 'fetch', async (url) => {
     asked.push(url);
-    return new Response('', { headers: { 'X-DChat-Node': new URL(url).host[0] } });
+    return new Response('', { headers: ready ? { 'X-DChat-Node': new URL(url).host[0] } : {} });
   });
   const { standby } = Object.assign(new Nodes(origin, urls), { named });
   for (; now < 100_000; now += 2000) await standby.refresh(() => '', { node: 'a', urls });
@@ -23,6 +23,10 @@ async function follow(t, { origin = urls[0], named = false, hidden = false, phon
 
 test('a hidden tab keeps one random node warm', async (t) => {
   assert.deepEqual(await follow(t, { hidden: true, random: 0.9 }), { node: urls[2], asked: [urls[2], urls[2]] });
+});
+
+test('a node that is catching up is not a standby', async (t) => {
+  assert.equal((await follow(t, { ready: false })).node, undefined);
 });
 
 test('a hidden phone has no standby', async (t) => {

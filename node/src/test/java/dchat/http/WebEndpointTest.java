@@ -79,6 +79,7 @@ class WebEndpointTest extends HttpTest {
     assertThat(messages.header("Access-Control-Allow-Origin")).hasValue(origin);
     HttpFixture.Reply preflight = preflight(origin);
     assertThat(preflight.status()).isEqualTo(204);
+    assertThat(preflight.header("X-DChat-Node")).hasValue("node0");
     assertThat(preflight.header("Access-Control-Allow-Origin")).hasValue(origin);
     assertThat(preflight.header("Access-Control-Allow-Headers").orElseThrow())
         .contains("Authorization", "X-DChat-Min-Index", " Range", "If-Range");

@@ -107,14 +107,18 @@ public final class WebEndpoint {
    * The page also sends {@code OPTIONS} itself, to keep its standby connection open.
    */
   private HttpResponse permission() {
+    // A page accepts only a node that names itself as its standby.
+    RaftStatus now = status.get();
+    boolean isCurrent = now.leader().isPresent() && !now.isCatchingUp();
     return HttpResponse.create()
+        .addHeaders(
+            isCurrent ? List.of(RawHeader.create("X-DChat-Node", now.self().value())) : List.of())
         .withStatus(StatusCodes.NO_CONTENT)
         .addHeaders(
             List.of(
                 RawHeader.create(
                     "Access-Control-Allow-Methods", "GET, POST, PUT, PATCH, DELETE, HEAD, OPTIONS"),
                 RawHeader.create("Access-Control-Allow-Headers", ALLOWED_HEADERS),
-                RawHeader.create("X-DChat-Node", status.get().self().value()),
                 RawHeader.create("Access-Control-Max-Age", "7200")));
   }
 

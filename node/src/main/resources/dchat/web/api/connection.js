@@ -51,7 +51,7 @@ export class Connection {
     this.askAgainAt = 0;
     this.checkedAt = 0;
     this.leftAt = 0;
-    /** How long this page lets others go first if its node fails and it has no standby. */
+    /** How long this page lets others go first if its node fails and it has never had a standby. */
     this.wait = 0;
     /** Whether the page was online before this stream, so that its other data is current. */
     this.wasOnline = false;
@@ -110,7 +110,9 @@ export class Connection {
       if (Date.now() - began > LASTING) failures = 0;
       if (failures < 0 || (this.stream.signal.aborted && nodes.current === node)) continue;
       if (nodes.current === node) nodes.moveOn(node);
-      if (this.wait && !nodes.standby.isAt(nodes.current)) await this.awaitTurn();
+      nodes.standby.suspects.add(node);
+      // Where standbys work, too few pages lack one to form a crowd.
+      if (this.wait && !nodes.standby.answeredAt) await this.awaitTurn();
       if (failures >= nodes.all.length - 1) {
         this.dispatch({ type: 'cut' });
         await pause(Math.min(2000, 100 * 1.5 ** failures));

@@ -102,6 +102,7 @@ export class Nodes {
     const at = Math.max(0, this.all.indexOf(node));
     const others = [...this.all.slice(at + 1), ...this.all.slice(0, at)];
     if (this.backwards) others.reverse();
+    others.sort((a, b) => Number(this.standby.suspects.has(a)) - Number(this.standby.suspects.has(b)));
     others.sort((a, b) => Number(this.standby.isAt(b)) - Number(this.standby.isAt(a)));
     others.sort((a, b) => Number(this.probes.isSuspect(a)) - Number(this.probes.isSuspect(b)));
     return [this.all[at], ...others][steps % this.all.length];

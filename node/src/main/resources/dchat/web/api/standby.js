@@ -17,6 +17,7 @@ export class Standby {
   node = '';
   answeredAt = 0;
   dueAt = 0;
+  /** Nodes that have failed, and may still be starting. @type {Set<string>} */ suspects = new Set();
 
   /** @param {import('./nodes.js').Nodes} nodes */
   constructor(nodes) {
@@ -48,9 +49,15 @@ export class Standby {
     if (!node) return;
     const signal = AbortSignal.timeout(TIMEOUT);
     const response = await fetch(node + path(), { method: 'OPTIONS', credentials: 'omit', signal }).catch(() => null);
+    const id = response?.headers.get('X-DChat-Node');
     // The chat's common name and a node's own may lead to the same server.
-    if (!response?.ok || response.headers.get('X-DChat-Node') === link.node) this.reset();
-    else Object.assign(this, { node, answeredAt: Date.now() });
+    if (response?.ok && id && id !== link.node) {
+      Object.assign(this, { node, answeredAt: Date.now() });
+      this.suspects.delete(node);
+    } else {
+      this.suspects.add(node);
+      this.reset();
+    }
   }
 
   /** Behind a load balancer, the members' URLs aren't meant for this browser. @param {string[]} urls */

@@ -173,6 +173,7 @@ final class EventStreams implements AutoCloseable {
     private void resume() {
       Optional<StandbyWire.Idle> warm = standby.take();
       if (warm.isPresent()) {
+        standby.suspect(node);
         standby.postpone();
         node = warm.get().node();
         reader.movesTo(node);
@@ -184,7 +185,7 @@ final class EventStreams implements AutoCloseable {
     }
 
     private void moveOn() {
-      node = (node + step) % nodes.size();
+      node = standby.after(node, step);
       reader.movesTo(node);
     }
 
@@ -192,7 +193,7 @@ final class EventStreams implements AutoCloseable {
     private void drawTurn() {
       Matcher spread = SPREAD.matcher(state);
       var random = ThreadLocalRandom.current();
-      boolean isCrowded = spread.find();
+      boolean isCrowded = !standby.hasWorked() && spread.find();
       waitedMillis =
           ReconnectPause.draw(isCrowded ? Long.parseLong(spread.group(1)) : 0, random).toMillis();
       step = isCrowded && random.nextBoolean() ? nodes.size() - 1 : 1;

@@ -67,7 +67,6 @@ public final class EventStream implements AutoCloseable {
   private final Addresses addresses;
   private final Settings settings;
   private final EventDecoder decoder;
-  private final Standby standby;
   private final Consumer<StreamEvent> listener;
   private final Backoff backoff;
   private final Thread thread;
@@ -101,7 +100,6 @@ public final class EventStream implements AutoCloseable {
     this.settings = settings;
     this.scope = scope;
     this.decoder = new EventDecoder(after, records, listener, cluster::hasSeen);
-    this.standby = new Standby(cluster, System::nanoTime, Thread::startVirtualThread);
     this.listener = listener;
     this.backoff =
         new Backoff(settings.firstPause(), settings.longestPause(), RandomGenerator.getDefault());
@@ -177,9 +175,7 @@ public final class EventStream implements AutoCloseable {
         }
         failures.add(new StreamEvent.Failure(node, reason));
         cluster.routes().doubt(node);
-        Optional<URI> warm = standby.take().filter(round::remove);
-        warm.ifPresent(round::addFirst);
-        if (warm.isEmpty() && turn.isPositive() && wakeUps.availablePermits() == 0) {
+        if (turn.isPositive() && wakeUps.availablePermits() == 0) {
           awaitTurn(round, node);
         }
         turn = Duration.ZERO;
@@ -198,12 +194,17 @@ public final class EventStream implements AutoCloseable {
     List<URI> others = new ArrayList<>(round);
     boolean isRetried = others.remove(failed);
     Collections.shuffle(others);
+    Optional<URI> standby = others.stream().filter(addresses::isConnected).findFirst();
+    standby.filter(others::remove).ifPresent(others::addFirst);
     round.clear();
     round.addAll(others);
     if (isRetried) {
       round.add(failed);
     }
-    wakeUps.tryAcquire(turn.toMillis(), TimeUnit.MILLISECONDS);
+    // The terminal's status polls keep connections open, so moving to one costs no handshake.
+    if (standby.isEmpty()) {
+      wakeUps.tryAcquire(turn.toMillis(), TimeUnit.MILLISECONDS);
+    }
   }
 
   /** Returns whether the last connection lasted. A refusal can take long, too. */
@@ -250,7 +251,7 @@ public final class EventStream implements AutoCloseable {
         String name = reader.map(Session::name).orElse("");
         SseParser parser =
             new SseParser(
-                frame -> decoder.decode(frame, name, scope, data -> onCluster(data, node, watch)));
+                frame -> decoder.decode(frame, name, scope, data -> onCluster(data, watch)));
         while (true) {
           watch.isWaiting(true);
           List<ByteBuffer> arrived = body.next(settings.longestSilence());
@@ -332,7 +333,7 @@ public final class EventStream implements AutoCloseable {
     return new IOException("answered " + status);
   }
 
-  private void onCluster(JsonNode data, URI node, StreamWatch watch) {
+  private void onCluster(JsonNode data, StreamWatch watch) {
     List<URI> nodes = Json.nodes(data);
     // Remember the members, so that the stream can continue on one of them if this node fails.
     if (!nodes.isEmpty()) {
@@ -341,18 +342,6 @@ public final class EventStream implements AutoCloseable {
     long spread = data.path("reconnectSpreadMillis").asLong();
     turn = ReconnectPause.draw(spread, ThreadLocalRandom.current());
     watch.letsOthersGoFirst(turn);
-    StreamEvent.Heartbeat heartbeat = Json.heartbeat(data);
-    watch.hasLeader(heartbeat.leader().isPresent());
-    // Behind a load balancer, the members' own URLs aren't meant for this client.
-    List<URI> members =
-        nodes.stream().map(Addresses::origin).anyMatch(node::equals)
-            ? nodes
-            : Json.publicNodes(data);
-    standby.refresh(
-        heartbeat.node(),
-        members.stream()
-            .map(Addresses::origin)
-            .filter(other -> addresses.knows(other) && !other.equals(node))
-            .toList());
+    watch.hasLeader(Json.heartbeat(data).leader().isPresent());
   }
 }

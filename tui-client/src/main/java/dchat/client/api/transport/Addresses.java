@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,11 +24,15 @@ import java.util.stream.Stream;
  * unknown server, and never from https to http.
  */
 public final class Addresses {
+  /** Java closes a pooled connection after this idle time. */
+  private static final long POOLED_NANOS = 30_000_000_000L;
+
   private final List<URI> seeds;
   private final Optional<URI> publicAddress;
   private final boolean encrypted;
   private final AtomicReference<List<URI>> members = new AtomicReference<>(List.of());
   private final AtomicReference<Optional<URI>> leader = new AtomicReference<>(Optional.empty());
+  private final Map<URI, Long> reachedNanos = new ConcurrentHashMap<>();
   private final Set<URI> unreachable = ConcurrentHashMap.newKeySet();
 
   public Addresses(List<URI> seeds, Optional<URI> publicAddress) {
@@ -143,6 +148,13 @@ public final class Addresses {
 
   public void hasReached(URI node) {
     unreachable.remove(origin(node));
+    reachedNanos.put(origin(node), System.nanoTime());
+  }
+
+  /** Returns whether a node has answered so recently that its connection should still be open. */
+  public boolean isConnected(URI node) {
+    Long reached = reachedNanos.get(origin(node));
+    return reached != null && System.nanoTime() - reached < POOLED_NANOS;
   }
 
   boolean isUnreachable(URI node) {

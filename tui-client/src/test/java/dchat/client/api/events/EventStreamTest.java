@@ -24,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 class EventStreamTest {
@@ -48,10 +49,14 @@ class EventStreamTest {
   }
 
   private void open(OptionalLong after, List<URI> known) {
+    open(after, new Addresses(known, Optional.empty()));
+  }
+
+  private void open(OptionalLong after, Addresses known) {
     stream =
         new EventStream(
             client,
-            new Addresses(known, Optional.empty()),
+            known,
             new EventStream.Settings(
                 TIMEOUT,
                 longestSilence,
@@ -173,6 +178,17 @@ class EventStreamTest {
     await(text("four"));
     assertThat(indexes).isEqualTo(cluster.log().stream().map(ChatEvent::index).toList());
     assertThat(cluster.node(1).resumedAfter()).first().isEqualTo("1");
+  }
+
+  @RepeatedTest(5)
+  void in_a_crowd_it_prefers_a_node_with_an_open_connection() throws Exception {
+    cluster.node(0).spreadReconnects(20);
+    client.refresh(cluster.node(2).url());
+    open(OptionalLong.empty(), client.addresses());
+    await(StreamEvent.Heartbeat.class::isInstance);
+    cluster.node(0).stop();
+    assertThat(await(StreamEvent.Connecting.class::isInstance))
+        .isEqualTo(new StreamEvent.Connecting(cluster.node(2).url()));
   }
 
   /** With 18 other nodes, a random order equals the usual one once in 18! times. */
