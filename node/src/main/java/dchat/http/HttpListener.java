@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLEngine;
@@ -100,19 +99,17 @@ final class HttpListener {
 
   CompletionStage<Tcp.ServerBinding> bind(String host, int port) {
     boolean halfClose = true;
-    var backlog = new Backlog(settings.getBacklog(), nanoTime);
-    List<Inet.SocketOption> options = new ArrayList<>(List.of(backlog));
+    List<Inet.SocketOption> options = new ArrayList<>();
     settings.getSocketOptions().forEach(options::add);
     return Tcp.get(ClientSockets.of(system))
         .bind(host, port, settings.getBacklog(), options, halfClose, Optional.empty())
-        .mapAsyncUnordered(settings.getMaxConnections(), socket -> serve(socket, backlog))
+        .mapAsyncUnordered(settings.getMaxConnections(), this::serve)
         .to(Sink.ignore())
         .run(system);
   }
 
   /** Completes when the connection takes no more requests, and never fails. */
-  private CompletionStage<Done> serve(Tcp.IncomingConnection socket, Backlog backlog) {
-    backlog.onAccepted();
+  private CompletionStage<Done> serve(Tcp.IncomingConnection socket) {
     var connection = new Connection(new CompletableFuture<>(), new CompletableFuture<>());
     connections.add(connection);
     connection.responded().thenRun(() -> connections.remove(connection));
@@ -121,18 +118,10 @@ final class HttpListener {
     }
     Duration idleTimeout = Duration.ofNanos(settings.getTimeouts().idleTimeout().toNanos());
     InetSocketAddress client = socket.remoteAddress();
-    var answered = new AtomicBoolean();
-    Runnable onClosed =
-        () -> {
-          // The node ends a connection itself after a bad request, or if an address has too many.
-          if (!answered.get() && !connection.responded().isDone()) {
-            backlog.onLeft();
-          }
-        };
     return handler
         .watchTermination(Keep.right())
         .join(
-            BidiFlow.fromGraph(new LastResponse(connection.closing(), answered))
+            BidiFlow.fromGraph(new LastResponse(connection.closing()))
                 .atop(http)
                 .atop(watching(connection))
                 .atop(tls)
@@ -141,7 +130,7 @@ final class HttpListener {
                         new OrderlyClose(
                             idleTimeout, nanoTime, connection.closing(), connection.responded()))))
         .addAttributes(Attributes.apply(new HttpAttributes.RemoteAddress(client)))
-        .join(whenEnded(socket.flow(), onClosed))
+        .join(socket.flow())
         .run(system)
         .exceptionally(failure -> Done.getInstance());
   }

@@ -1,7 +1,6 @@
 package dchat.http;
 
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.Done;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
@@ -25,14 +24,9 @@ final class LastResponse
       BidiShape.of(fromHandler, toClient, fromClient, toHandler);
 
   private final CompletionStage<Done> closing;
-  private final AtomicBoolean answered;
 
-  /**
-   * @param answered is set by this stage at the first response
-   */
-  LastResponse(CompletionStage<Done> closing, AtomicBoolean answered) {
+  LastResponse(CompletionStage<Done> closing) {
     this.closing = closing;
-    this.answered = answered;
   }
 
   @Override
@@ -79,7 +73,6 @@ final class LastResponse
             public void onPush() {
               HttpResponse response = grab(fromHandler);
               inProgress = false;
-              answered.set(true);
               push(toClient, isLast ? response.addHeader(Connection.create("close")) : response);
             }
 

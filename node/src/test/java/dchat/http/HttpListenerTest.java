@@ -35,12 +35,9 @@ import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.stream.javadsl.Tcp;
 import org.apache.pekko.util.ByteString;
-import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import scala.concurrent.duration.FiniteDuration;
 
 /** How connections end. Reading from a socket that was reset throws an exception. */
@@ -55,7 +52,7 @@ class HttpListenerTest extends HttpTest {
   /** Stands still, so that a connection neither becomes idle nor stops lingering by itself. */
   private final AtomicLong nanoTime = new AtomicLong();
 
-  private ServerSettings usual = ServerSettings.create(KIT.system().classicSystem());
+  private final ServerSettings usual = ServerSettings.create(KIT.system().classicSystem());
   private HttpListener listener;
   private Tcp.ServerBinding binding;
   private Socket socket;
@@ -185,50 +182,6 @@ class HttpListenerTest extends HttpTest {
       socket.getOutputStream().write(new byte[10_000]);
     }
     assertThat(rest(socket)).isEmpty();
-  }
-
-  @Test
-  void a_server_whose_clients_have_left_its_queue_closes_the_rest() throws Exception {
-    try (Socket last = queueBehind(Socket::close)) {
-      assertThatThrownBy(() -> rest(last)).isExactlyInstanceOf(SocketException.class);
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource({"Connection: close, 200", "Content-Length: none, 400"})
-  void a_server_whose_clients_wait_for_their_answers_serves_them_all(String header, int status)
-      throws Exception {
-    List<Socket> others = new ArrayList<>();
-    try (Socket last = queueBehind(others::add)) {
-      for (Socket other : others) {
-        try (other) {
-          get(other, "/", header + "\r\n");
-          assertThat(rest(other)).startsWith("HTTP/1.1 " + status);
-        }
-      }
-      assertThat(rest(last)).endsWith("over http");
-    }
-  }
-
-  /** Queues a request behind 30 others, at a server whose clock races. */
-  private Socket queueBehind(ThrowingConsumer<Socket> other) throws Exception {
-    usual = usual.withMaxConnections(1);
-    connect(LONG, Optional.empty(), () -> nanoTime.addAndGet(Duration.ofSeconds(1).toNanos()));
-    get(socket, "/", "");
-    assertThat(socket.getInputStream().read()).isEqualTo('H');
-    for (int i = 0; i < 30; i++) {
-      other.accept(connectAgain());
-    }
-    Socket last = connectAgain();
-    get(last, "/", "Connection: close\r\n");
-    socket.close();
-    return last;
-  }
-
-  private Socket connectAgain() throws IOException {
-    var next = new Socket(socket.getInetAddress(), socket.getPort());
-    next.setSoTimeout((int) LONG.toMillis());
-    return next;
   }
 
   @Test
