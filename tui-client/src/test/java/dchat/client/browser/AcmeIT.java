@@ -129,11 +129,15 @@ class AcmeIT {
       servers.awaitReady(root, url(i, 443));
     }
     eventually(TIMEOUT, () -> assertThat(warnings(root)).isEmpty());
-    assertThat(health(root).findValuesAsText("certificateExpires"))
-        .as("the expiry of the public certificates")
-        .isNotEmpty()
-        .map(Instant::parse)
-        .allMatch(Instant.now().plus(Duration.ofDays(1))::isAfter);
+    // Health shows the reports of its last round.
+    eventually(
+        TIMEOUT,
+        () ->
+            assertThat(health(root).findValuesAsText("certificateExpires"))
+                .as("the expiry of the public certificates")
+                .isNotEmpty()
+                .map(Instant::parse)
+                .allMatch(Instant.now().plus(Duration.ofDays(1))::isAfter));
   }
 
   private void portEightyRedirects() throws IOException, InterruptedException {
