@@ -71,7 +71,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MigratedReplicasAgreeTest {
   @RegisterExtension static final Postgres POSTGRES = new Postgres();
 
-  private static final int USUAL_SEEDS = 12;
+  private static final int USUAL_SEEDS = 24;
 
   /** The average number of entries between two migrations. With 1, every index gets one. */
   private static final int MIGRATE_EVERY = Integer.getInteger("dchat.agreement.migrate-every", 60);
