@@ -43,6 +43,15 @@ class EventsTest extends HttpTest {
   }
 
   @Test
+  void a_node_that_may_install_a_snapshot_promises_no_complete_replay() throws Exception {
+    node.apply(say("id", "general", "line"));
+    String path = "/v1/events?follow=false&after=1";
+    assertThat(node.get(path).header("X-DChat-Replay")).hasValue("complete");
+    node.status.set(HttpFixture.lagging(RaftStatus.Progress.RECEIVING_SNAPSHOT, 999));
+    assertThat(node.get(path).header("X-DChat-Replay")).isEmpty();
+  }
+
+  @Test
   void a_new_stream_begins_with_a_snapshot_and_continues_without_gaps() throws Exception {
     node.apply(add("1", "ops"));
     for (int i = 2; i <= 6; i++) {

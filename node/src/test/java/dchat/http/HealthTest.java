@@ -3,6 +3,7 @@ package dchat.http;
 import static dchat.http.HttpFixture.NODE0;
 import static dchat.http.HttpFixture.NODE1;
 import static dchat.http.HttpFixture.following;
+import static dchat.http.HttpFixture.lagging;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.http.HttpFixture.Reply;
@@ -190,24 +191,6 @@ class HealthTest extends HttpTest {
     assertProblem(reply, 503, "not-ready");
     assertThat(reply.json().path("detail").asText()).contains(reason);
     assertThat(reply.header("Retry-After")).hasValue("1");
-  }
-
-  private static RaftStatus lagging(Progress progress, long lag) {
-    long applied = 1_000 - lag;
-    return new RaftStatus(
-        NODE0.id(),
-        Role.FOLLOWER,
-        1,
-        Optional.of(NODE1),
-        applied,
-        applied,
-        1_000,
-        applied,
-        Membership.of(NODE0, NODE1),
-        true,
-        false,
-        Optional.empty(),
-        progress);
   }
 
   private static RaftStatus failing(Role role, String trouble) {

@@ -424,6 +424,24 @@ final class HttpFixture implements AutoCloseable {
     return status(RaftStatus.Role.LEADER, term, Optional.of(NODE0), index, index);
   }
 
+  static RaftStatus lagging(RaftStatus.Progress progress, long lag) {
+    long applied = 1_000 - lag;
+    return new RaftStatus(
+        NODE0.id(),
+        RaftStatus.Role.FOLLOWER,
+        1,
+        Optional.of(NODE1),
+        applied,
+        applied,
+        1_000,
+        applied,
+        Membership.of(NODE0, NODE1),
+        true,
+        false,
+        Optional.empty(),
+        progress);
+  }
+
   static RaftStatus following(long term, Optional<Member> leader) {
     return status(RaftStatus.Role.FOLLOWER, term, leader, 0, 0);
   }

@@ -99,10 +99,12 @@ public final class EventsEndpoint {
     QueryParameters parameters = request.parameters("after", "follow", "scope", "also");
     EventStream.Range range = range(request, parameters);
     HttpResponse response = response(stream(range, scope(parameters, reader), reader, address));
+    // A node that catches up may install a snapshot, which skips the events that aren't stored.
+    boolean isComplete =
+        !services.consensus().status().isCatchingUp()
+            && range.after().stream().anyMatch(feed::hasAllAfter);
     return CompletableFuture.completedFuture(
-        range.after().stream().anyMatch(feed::hasAllAfter)
-            ? response.addHeader(RawHeader.create("X-DChat-Replay", "complete"))
-            : response);
+        isComplete ? response.addHeader(RawHeader.create("X-DChat-Replay", "complete")) : response);
   }
 
   private EventStream stream(
