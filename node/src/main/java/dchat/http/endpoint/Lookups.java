@@ -9,7 +9,6 @@ import dchat.http.message.Valid;
 import dchat.service.Services;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
@@ -31,12 +30,6 @@ public final class Lookups {
     Valid.name("name", name);
     return inMemory(
         () -> services.accounts().named(name), () -> Rejections.of(Reason.UNKNOWN_ACCOUNT, name));
-  }
-
-  /** Returns the account if there is a name. */
-  public CompletionStage<Optional<Account>> account(Optional<String> name) {
-    return name.map(given -> account(given).thenApply(Optional::of))
-        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
   }
 
   /**
