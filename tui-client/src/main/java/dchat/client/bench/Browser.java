@@ -96,8 +96,14 @@ final class Browser implements AutoCloseable {
             ? ""
             : "Prefer: dchat-not-leader=forward\r\nIdempotency-Key: " + UUID.randomUUID() + "\r\n";
     long deadline = System.nanoTime() + PATIENCE.toNanos();
-    for (int tries = 0; ; tries++) {
-      Target target = nodes.get((node + tries) % nodes.size());
+    int first = node;
+    for (int tries = 0, steps = 0; ; tries++, steps++) {
+      // A retry follows the stream if that has moved meanwhile.
+      if (first != node) {
+        first = node;
+        steps = 0;
+      }
+      Target target = nodes.get((first + steps) % nodes.size());
       long begun = System.nanoTime();
       String reason;
       boolean passing = true;
