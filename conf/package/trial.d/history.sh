@@ -63,6 +63,7 @@ upgrade() {
   for i in 3 2 1; do
     manual operate/upgrade "$i" 'sudo apt install ./dchat_NEWER_*.deb' 'dchat_NEWER_*' share/new
     answers 200 fetch "$i" "$CHAT/ready"
+    check_native_tls "$i"
     post "$i" "server$i is upgraded"
   done
   check_everything 2 1 3
