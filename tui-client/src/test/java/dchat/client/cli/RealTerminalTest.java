@@ -142,7 +142,7 @@ class RealTerminalTest {
     assertThat(posted()).isEmpty();
 
     try (Tmux again = start(Files.createDirectory(state.resolve("again")))) {
-      again.awaitText("2 lines from last time aren't committed yet");
+      again.awaitText("2 unsent messages from last time");
       again.awaitPattern("\\? you +first").awaitPattern("you +second");
       cluster.lead(1);
       eventually(TIMEOUT, () -> assertThat(posted()).containsExactly("first", "second"));
@@ -168,7 +168,7 @@ class RealTerminalTest {
     terminal.awaitText("ELECTING").type("first").press("Enter").awaitPattern("you +first");
     terminal.type("/quit").press("Enter").awaitText("exit 0");
     assertThat(terminal.screen())
-        .contains("1 line isn't committed yet; stored, and sent when you return as ann");
+        .contains("1 message isn't committed yet; stored, and sent when you return as ann");
   }
 
   @Test

@@ -44,6 +44,6 @@ final class Leaving {
     if (lost == 0) {
       return Outgoing.farewell(model).map(kept -> kept + "; ").orElse("") + loss;
     }
-    return lost + (lost == 1 ? " line isn't" : " lines aren't") + " committed yet; " + loss;
+    return lost + (lost == 1 ? " message isn't" : " messages aren't") + " committed yet; " + loss;
   }
 }

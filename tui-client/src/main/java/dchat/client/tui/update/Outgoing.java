@@ -103,9 +103,7 @@ public final class Outgoing {
     }
     int lines = recalled.lines().size();
     if (lines > 0) {
-      String which =
-          lines == 1 ? "1 line from last time isn't" : lines + " lines from last time aren't";
-      with = with.note(which + " committed yet");
+      with = with.note(lines + " unsent message" + (lines == 1 ? "" : "s") + " from last time");
     }
     // Before the first snapshot, that snapshot tells what has become of the rooms.
     boolean started = model.chat().lastIndex() != Line.LOCAL;
@@ -127,7 +125,7 @@ public final class Outgoing {
     return waiting == 0
         ? Optional.empty()
         : Optional.of(
-            (waiting == 1 ? "1 line isn't" : waiting + " lines aren't")
+            (waiting == 1 ? "1 message isn't" : waiting + " messages aren't")
                 + " committed yet; stored, and sent when you return as "
                 + names(model));
   }

@@ -249,7 +249,7 @@ class OutboxTest {
   void quitting_with_uncommitted_messages_needs_confirmation() {
     c.enter("one").enter("/quit");
     assertThat(c.commands).doesNotContain(new Cmd.Quit());
-    assertThat(c.lastNote()).startsWith("1 line isn't committed yet");
+    assertThat(c.lastNote()).startsWith("1 message isn't committed yet");
     c.enter("/quit");
     assertThat(c.commands).contains(new Cmd.Quit());
   }
@@ -271,7 +271,7 @@ class OutboxTest {
     c.send(recalled()).enter("one").enter("two").enter("/quit");
     assertThat(c.commands).contains(new Cmd.Quit());
     assertThat(Outgoing.farewell(c.model))
-        .contains("2 lines aren't committed yet; stored, and sent when you return as ann");
+        .contains("2 messages aren't committed yet; stored, and sent when you return as ann");
   }
 
   @Test
@@ -288,7 +288,7 @@ class OutboxTest {
     assertThat(fresh.screen())
         .containsPattern("\\? you +first")
         .containsPattern("~ you +second")
-        .contains("2 lines from last time aren't committed yet");
+        .contains("2 unsent messages from last time");
     assertThat(fresh.sent()).isEmpty();
     fresh.connect();
     fresh.answered("old-1?", Examples.committed(7, false));
@@ -326,7 +326,7 @@ class OutboxTest {
     assertThat(c.texts("general"))
         .containsExactly(
             "today",
-            "1 line from last time isn't committed yet",
+            "1 unsent message from last time",
             "committed before, as entry 1: first");
   }
 
