@@ -403,3 +403,13 @@ test('stored hours show their gap after Sunday', () => {
   ].map(([from, to]) => ({ from: from * 60, to: to * 60 }));
   assert.equal(windowsWords(windowsOf(periods)), 'You are notified Mon 00:00–18:00; Tue, Wed, Thu, Fri 09:00–18:00.');
 });
+
+test('a new room is not marked as read until the counts say whether the reader is in it', () => {
+  const created = ['room_add', { index: 1001, id: 'c1', room: 'plans', user: 'bob', member: true }];
+  const inPlans = (index) => ['chat', line(index, { room: 'plans' })];
+  const [missed] = receive({ ...signedIn(), visible: true }, created, inPlans(1002));
+  const [model, onArrival] = receive(after(missed, open('#plans')), inPlans(1003));
+  const [, onShown] = update(model, shown(1003, 1003));
+  const markers = [...onArrival, ...onShown].filter((command) => command.do === 'mark-read');
+  assert.deepEqual(markers, []);
+});

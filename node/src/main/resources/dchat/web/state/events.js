@@ -55,7 +55,7 @@ const HANDLERS = {
     const chat = {
       ...(isSame ? known : newChat(key)),
       conversationId,
-      ...(model.personal && { joined: own || (known.joined ?? false), added: !isNew || index <= model.countedAt }),
+      ...(model.personal && { joined: own || (known.joined ?? false), added: !own || index <= model.countedAt }),
       ...(isNew && { owner: member ? user : `~${user}` }),
     };
     const [freed, earlier] = withNameFreed(model, room);

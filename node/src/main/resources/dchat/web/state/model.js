@@ -46,7 +46,7 @@
  * @prop {number} seenTo          the same on this page, which may be ahead
  * @prop {boolean} estimated      the page has lowered the mentions without a node's answer
  * @prop {{at: number, line: Line}} [edit]   notifies if the next counts show that it has added a mention
- * @prop {boolean} [added]       the room has appeared, and the next counts may bring mentions of earlier times
+ * @prop {boolean} [added]       the room has appeared, and the next counts may bring earlier mentions or unread messages
  * @prop {boolean} [joined]
  * @prop {boolean} [starred]
  * @prop {string} [level]         of notifications
