@@ -322,3 +322,12 @@ test('the copy is bounded', async () => {
   await (await device.open()).receive(snapshot({ rooms, lines: many(600, (at) => line(at, { room: `r${at}` })) }));
   assert.deepEqual([device.copy.chats.length, device.stored().length], [MAX_LISTED, MAX_WITH_MESSAGES]);
 });
+
+test('a room is read again if the reader was out of it for a moment', async () => {
+  const { device, page } = await visited();
+  const counts = (cursor, joined) => ({ type: 'unread', cursor, rooms: [{ room: 'ops', joined }], dms: [] });
+  device.lines = [...device.lines, line(6, { room: 'ops' })];
+  await page.tell(counts(5, false), counts(7, true));
+  await device.pass(1000, 10);
+  assert.ok(device.stored().includes('line 6'));
+});

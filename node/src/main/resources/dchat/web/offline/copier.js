@@ -93,6 +93,7 @@ export class Copier {
     const token = this.world.model().me?.token;
     if (token !== this.token) this.enter(token);
     this.isChanged ||= events.some(isLogged) || type === 'unread' || type === 'rooms' || Boolean(change?.data);
+    if (type === 'unread') this.invalidateUnjoined();
     if (type === 'events') {
       if (Date.now() - this.heardAt > LONG_ABSENCE) this.backAt = Date.now();
       this.heardAt = Date.now();
@@ -105,6 +106,13 @@ export class Copier {
     if (!snapshot) return;
     this.hasSnapshot = false;
     this.restored.then(() => token && token === this.token && this.begin(snapshot.data));
+  }
+
+  /** The stream leaves out these rooms, and the reader may join one again before the next save drops its part. */
+  invalidateUnjoined() {
+    const { chats } = this.world.model();
+    for (const [key, part] of this.parts)
+      if (chats[key]?.joined === false) this.parts.set(key, { ...part, isStale: true });
   }
 
   /** @param {Parameters<typeof carried>[2]} snapshot */
