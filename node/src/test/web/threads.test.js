@@ -384,3 +384,19 @@ test('who types in a thread is shown only there, until the reply arrives', () =>
   assert.deepEqual([shownIn(model), model.chats['#general'].typing], [{ bob: 7 }, {}]);
   assert.deepEqual(shownIn(receive(model, ['chat', reply(3)])[0]), { bob: 0 });
 });
+
+test('a thread returns to its end if the reader replies while earlier replies are loading', () => {
+  const far = reading(member(), page(400, { lines: replies(301, 400), more: true }));
+  const replied = inThread(far, { type: 'first' }, { type: 'loading' }, typed('done'), sending('done'));
+  const early = page(400, { place: 'around', lines: replies(3, 102), newer: true });
+  assert.deepEqual(tell(replied, early)[1], [{ do: 'replies', latest: true }]);
+});
+
+test('a thread that the reader leaves is new only after another reply', () => {
+  const root = line(1, { ...summary(4), following: true, newReplies: true });
+  const loaded = reading({ ...member(), countedAt: 4 }, page(4, { root }));
+  for (const model of [loaded, receive(loaded, ['chat', reply(5)])[0]]) {
+    const left = inThread(model, { type: 'follow', following: false });
+    assert.deepEqual([hasNew(left, root), hasNew(receive(left, ['chat', reply(6)])[0], root)], [false, true]);
+  }
+});

@@ -114,7 +114,7 @@ const HANDLERS = {
       if (hasUnread && isKnown) next.newAfter = marker;
       if (hasUnread && !thread.jump && (isKnown || !next.older)) next = { ...next, ...atFirstUnread(next) };
     }
-    const isBehind = place === 'after' && more && thread.atEnd;
+    const isBehind = next.atEnd && !next.live;
     return [withoutKnown(withThread(known, next), lines), isBehind ? [{ do: 'replies', latest: true }] : []];
   },
 
@@ -176,10 +176,13 @@ const HANDLERS = {
     return [{ ...next, justRead }, [{ do: 'mark-unread', chat, index: line.index }]];
   },
 
-  follow: (model, { root }, { following }) =>
-    root
-      ? [withKnown(model, root.index, { following }), [{ do: 'follow', chat: model.panes[MAIN].chat, root, following }]]
-      : model,
+  /** Nodes count a thread as read when the reader leaves it. */
+  follow(model, { root }, { following }) {
+    if (!root) return model;
+    const left = !following && { leftAt: summaryOf(model, root).lastReply };
+    const next = withKnown(model, root.index, { following, ...left });
+    return [next, [{ do: 'follow', chat: model.panes[MAIN].chat, root, following }]];
+  },
 
   /** Moves the draft of a thread that is gone below that of its conversation, where its writer decides about it. */
   'move-draft'(model, { id }) {

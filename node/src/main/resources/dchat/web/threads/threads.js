@@ -16,6 +16,7 @@
  * @prop {boolean} [following]
  * @prop {number} [newest]        the last reply by somebody else that arrived on this page
  * @prop {number} [readTo]        the last reply that was read on this page
+ * @prop {number} [leftAt]        the last reply when the reader stopped following on this page
  *
  * @typedef {{root: number, id: string, room?: string, user?: string, unread: number, mentions: number}} UnreadThread
  *
@@ -67,9 +68,9 @@ export function hasNew(model, root) {
   const { lastReply } = summaryOf(model, root);
   if (!lastReply) return false;
   if (model.unreadThreads.some((one) => one.root === root.index)) return true;
-  const { newest = 0, readTo = 0 } = model.threads.get(root.index) ?? {};
+  const { newest = 0, readTo = 0, leftAt = 0 } = model.threads.get(root.index) ?? {};
   const isCounted = isFollowing(model, root) && model.unreadThreads.length < MAX_LISTED;
-  const read = Math.max(readTo, model.allReadTo, isCounted ? model.countedAt : 0);
+  const read = Math.max(readTo, leftAt, model.allReadTo, isCounted ? model.countedAt : 0);
   return Math.min(lastReply, Math.max(newest, (root.newReplies && root.lastReply) || 0)) > read;
 }
 
