@@ -165,6 +165,8 @@ export class Page {
     const { lines } = chat;
     const target = pane.jump && screen.jumped !== pane.jump ? lines.findIndex(({ id }) => id === pane.jump.id) : -1;
     let row = topRow(view);
+    // A timeline that is waiting for messages doesn't show its former ones.
+    if (!lines.length) screen.lines = [];
     if (target >= 0) {
       screen.jumped = pane.jump;
       row = target - ROWS / 2;
