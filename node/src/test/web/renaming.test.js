@@ -2,7 +2,9 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Outbox } from './composer/outbox.js';
 import { draftOf } from './composer/writing.js';
+import { readingEffects } from './reading/reading-effects.js';
 import { MEMBER, after, line, opened, receive, sent, snapshot, texts, typed } from './sample.js';
+import { update } from './state/update.js';
 
 const open = (chat) => ({ type: 'open', chat });
 const renamed = (renamedFrom, room) => ['room_change', { room, renamedFrom }];
@@ -95,4 +97,17 @@ test('a message for another chat doesn’t follow its id to a room of this one',
   const [first] = receive(opened(), withIds('c1', 'general', 'ops'));
   const [model] = receive(after(first, sent('waits', { chat: '#ops' })), withIds('c2', 'general', 'pets'));
   assert.deepEqual([model.outbox[0].chat, model.outbox[0].state], ['#ops', 'rejected']);
+});
+
+test('the answer to a setting reaches its room after another room has taken the name', async (t) => {
+  t.mock.timers.enable({ apis: ['setTimeout'] });
+  const rooms = ['general', 'ops'].map((name, conversationId) => ({ name, conversationId }));
+  const start = opened({ me: MEMBER }, snapshot({ rooms }));
+  const [saving, [command]] = update(start, { type: 'level', chat: '#ops', level: 'all' });
+  let [model] = receive(saving, renamed('ops', 'sre'), ['room_add', { id: 'c9', room: 'ops', conversationId: 9 }]);
+  const nodes = { ask: async () => ({ status: 200, data: { index: 10 } }) };
+  const dispatch = (message) => (model = after(model, message));
+  readingEffects({ nodes, model: () => model, dispatch }, () => 0).prefer(command);
+  await new Promise(setImmediate);
+  assert.equal(model.chats['#sre'].saving, 0);
 });

@@ -111,13 +111,21 @@ export function readingEffects(world, spread) {
     },
 
     /** Stores a setting with the account. If it is also kept in this browser, it can be tried again later. */
-    prefer: (/** @type {{chat: Key, call: Call, local?: string}} */ { chat, call, local }) =>
+    prefer: (
+      /** @type {{chat: Key, conversationId?: number, call: Call, local?: string}} */ {
+        chat,
+        conversationId,
+        call,
+        local,
+      },
+    ) =>
       inTurn(async () => {
         const outcome = await ask(call, { key: key() });
         if (outcome === OBSOLETE) return;
         const waits = local && outcome.passing;
         if (outcome.reason && !waits) notify(outcome.reason);
-        dispatch({ type: 'preferred', chat, index: outcome.ok ? outcome.data?.index : 0, local: waits ? '' : local });
+        const index = outcome.ok ? outcome.data?.index : 0;
+        dispatch({ type: 'preferred', chat, conversationId, index, local: waits ? '' : local });
         changed(outcome);
       }),
 

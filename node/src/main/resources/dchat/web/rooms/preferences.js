@@ -16,8 +16,9 @@ import { chatOf, defaultLevel, isFollowed, isMuted, withChat, withoutLines } fro
 
 /** @param {Result} result @param {Key} key @param {Partial<ChatState>} change @param {Call} call @param {string} [local] @returns {Result} */
 function saved([model, commands], key, change, call, local) {
-  const saving = chatOf(model, key).saving + 1;
-  return [withChat(model, key, { ...change, saving }), [...commands, { do: 'prefer', chat: key, call, local }]];
+  const { saving, conversationId } = chatOf(model, key);
+  const prefer = { do: 'prefer', chat: key, conversationId, call, local };
+  return [withChat(model, key, { ...change, saving: saving + 1 }), [...commands, prefer]];
 }
 
 /** @param {Model} model @param {'muted' | 'closed'} part @param {Key} key @returns {Model} */
@@ -74,8 +75,10 @@ export const PREFERENCES = {
     return withoutLocal(model, 'muted', chat);
   },
 
-  /** A node has answered a change. */
-  preferred(model, { chat, index = 0, local }) {
+  /** A node has answered a change. Meanwhile, the name may have passed to another room. */
+  preferred(model, { chat: asked, conversationId = -1, index = 0, local }) {
+    const chat =
+      Object.values(model.chats).find((one) => !one.gone && one.conversationId === conversationId)?.key ?? asked;
     const known = model.chats[chat];
     const next = local ? withoutLocal(model, local, chat) : model;
     if (!known) return next;
