@@ -413,3 +413,9 @@ test('a new room is not marked as read until the counts say whether the reader i
   const markers = [...onArrival, ...onShown].filter((command) => command.do === 'mark-read');
   assert.deepEqual(markers, []);
 });
+
+test('a room whose messages come before the event that adds the reader is not marked as read yet', () => {
+  const [model] = receive({ ...signedIn(), visible: true }, ['chat', line(1002, { room: 'plans' })]);
+  const opened = after(model, open('#plans'));
+  assert.deepEqual(update(opened, shown(1002, 1002, { started: opened.panes.main.start }))[1], []);
+});

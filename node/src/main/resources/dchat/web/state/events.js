@@ -261,6 +261,7 @@ function arrivedInRoom(model, key, line) {
     lastIndex: line.index,
     // A resumed stream has a private room's messages before the event that adds the reader again.
     gone: line.room && chat.gone,
+    ...(line.room && model.personal && (!model.chats[key] || chat.gone) && { added: true }),
   };
   const next = withoutKnown(withChat(model, key, change), [line]);
   // Writing in a room joins it.
