@@ -5,8 +5,7 @@ import java.nio.file.Path;
 
 /** Takes the screenshots that no test compares, but only with {@code -Ddchat.pictures=true}. */
 final class Screenshots {
-  static final boolean WANTED =
-      Boolean.getBoolean("dchat.pictures") || Boolean.getBoolean("dchat.pictures.write");
+  static final boolean WANTED = Boolean.getBoolean("dchat.pictures");
 
   private Screenshots() {}
 
