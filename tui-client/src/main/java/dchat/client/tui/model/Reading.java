@@ -138,6 +138,11 @@ public record Reading(Counts counts, Position position, OptionalLong since, Phas
         position);
   }
 
+  /** Sets where a thread may have an unread mention before its marker, or that it has none. */
+  public Reading olderMention(OptionalLong from) {
+    return with(new Counts(counts.unread, from.isPresent() ? 1 : 0, from, counts.asOf), position);
+  }
+
   /**
    * Takes over a node's counts, less what the reader has seen without the node knowing.
    *

@@ -108,7 +108,35 @@ final class ReadingPosition {
     return model.changeShown(r -> r.reading(r.reading().since(first)));
   }
 
-  private Step look(Model model) {
+  /**
+   * Records that a thread has an unread mention before its marker, as unfollowing or an edit can
+   * leave one. Any move of the marker would read it. Nodes only report the number of mentions, so
+   * the record stays until all of them are read.
+   */
+  private static Model withOlderMention(Model model) {
+    PlaceState thread = model.chat().shown();
+    if (!model.chat().place().isThread() || !model.hasOwnRooms()) {
+      return model;
+    }
+    if (mentions(model) == 0) {
+      return model.changeShown(r -> r.reading(r.reading().olderMention(OptionalLong.empty())));
+    }
+    Set<Long> checked = model.chat().attention().checked();
+    long known =
+        thread.lines().stream()
+            .filter(line -> line.isOnlyInThread() && model.reader().isCalledBy(line))
+            .filter(line -> !thread.isMarked(line.index()) || checked.contains(line.index()))
+            .count();
+    boolean isComplete =
+        thread.loaded().live() && thread.loaded().covers(thread.reading().seen() + 1);
+    OptionalLong root = thread.root().stream().mapToLong(Line::index).findAny();
+    return isComplete && mentions(model) > known
+        ? model.changeShown(r -> r.reading(r.reading().olderMention(root)))
+        : model;
+  }
+
+  private Step look(Model before) {
+    Model model = withOlderMention(before);
     PlaceState room = model.chat().shown();
     Reading reading = room.reading();
     boolean skips = reading.phase() == Reading.Phase.SKIPPING;
@@ -155,7 +183,7 @@ final class ReadingPosition {
   private static long firstMention(Model model) {
     PlaceState room = model.chat().shown();
     long next = room.reading().seen() + 1;
-    if (!model.chat().place().isThread()) {
+    if (!model.chat().place().isThread() || room.mentions() > 0) {
       return room.reading().firstMention().orElse(Long.MAX_VALUE);
     }
     Attention.Refresh counts = model.chat().attention().refresh();

@@ -44,6 +44,7 @@ final class ThreadNode {
 
   final TestClient c;
   final Map<String, Long> markers = new HashMap<>();
+  final Map<String, Integer> mentions = new HashMap<>();
   final Set<String> followed = new HashSet<>();
   final Map<String, ThreadSummary.State> states = new HashMap<>();
 
@@ -338,6 +339,7 @@ final class ThreadNode {
                     .put("root", message(root).index())
                     .put("id", root)
                     .put("room", message(root).say().conversation().name())
+                    .put("mentions", mentions.getOrDefault(root, 0))
                     .put("unread", unread(root)));
     return body.put("activity", body.path("threads").size());
   }

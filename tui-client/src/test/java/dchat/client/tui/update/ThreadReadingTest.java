@@ -320,6 +320,45 @@ class ThreadReadingTest {
   }
 
   @Test
+  void a_new_reply_does_not_move_the_marker_while_a_mention_before_it_is_unread() {
+    node.reply(root, "@ann look");
+    long marker = node.event(replies(60).getLast()).index();
+    node.markers.put(root, marker);
+    final long last = node.event(node.reply(root, "@ann again")).index();
+    node.connect();
+    listMentions(2);
+    node.press(THREAD);
+    assertThat(c.screen()).contains("@ann again").doesNotContain("@ann look");
+
+    // The mention on the screen is read as an item of Activity.
+    listMentions(1);
+    node.press(Key.Name.END);
+    assertThat(node.markers).containsEntry(root, marker);
+
+    listMentions(0);
+    node.press(Key.Name.END);
+    assertThat(node.markers).containsEntry(root, last);
+  }
+
+  @Test
+  void f4_goes_on_from_a_thread_whose_marker_waits_for_an_older_mention() {
+    node.reply(root, "@ann look");
+    node.markers.put(root, node.event(replies(60).getLast()).index());
+    node.reply(root, "one more");
+    node.connect();
+    listMentions(1);
+    node.press(THREAD).post("ops", "news");
+    c.press(Key.Name.F4);
+    assertThat(c.model.chat().current()).isEqualTo(ConversationId.room("ops"));
+  }
+
+  private void listMentions(int count) {
+    node.mentions.put(root, count);
+    c.stream(new StreamEvent.PreferencesChanged());
+    node.settle();
+  }
+
+  @Test
   void end_does_not_give_up_a_mention_in_a_thread() {
     node.followed.add(root);
     replies(40);
