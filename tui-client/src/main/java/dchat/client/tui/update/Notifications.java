@@ -70,6 +70,7 @@ final class Notifications {
             && !event.isOnlyInThread()
             && room.map(Conversation::isJoined).orElse(true);
     return !model.reader().is(event.user())
+        && !event.isTakenBack()
         && switch (model.listing().level(event.conversation())) {
           case ALL -> calls || isMessage;
           case MENTIONS ->

@@ -382,6 +382,14 @@ class ReadingTest {
   }
 
   @Test
+  void a_message_that_is_deleted_before_it_arrives_does_not_ring() {
+    ann.connect().post("@bob", "", Optional.empty());
+    assertThat(ann.bells()).isZero();
+    ann.post("@bob", "hello", Optional.empty());
+    assertThat(ann.bells()).isOne();
+  }
+
+  @Test
   void a_pipe_marks_nothing_as_read_until_it_is_told_to() {
     Account script = new Account(80, 24, "ops");
     script.c.unwatched();
