@@ -57,6 +57,10 @@ final class SimulatedNode {
     String level;
     long marker;
 
+    /** Joining moves only {@link #marker}, so a lower read marker still reads earlier mentions. */
+    long storedMarker;
+
+
     /** Every other room notifies during quiet hours. */
     boolean breaksThrough() {
       return !id.isDirect() && created % 2 == 0;
@@ -346,6 +350,7 @@ final class SimulatedNode {
       case "members" -> member(conv, user, "PUT".equals(method));
       case "unread" -> {
         conv.marker = body.path("index").asLong() - 1;
+        conv.storedMarker = conv.marker;
         conv.posts.forEach(post -> post.isRead &= post.index <= conv.marker || !post.isInRoom());
         yield log(conv, event("read", user).put("marker", conv.marker).put("back", true));
       }
@@ -461,11 +466,12 @@ final class SimulatedNode {
   }
 
   private Outcome<Reply> markRoom(Conv conv, long upTo) {
-    if (upTo <= conv.marker) {
+    if (upTo <= conv.storedMarker) {
       return done();
     }
     conv.posts.stream().filter(Post::isInRoom).forEach(post -> post.isRead |= post.item <= upTo);
-    conv.marker = upTo;
+    conv.storedMarker = upTo;
+    conv.marker = Math.max(conv.marker, upTo);
     return log(conv, event("read", reader).put("marker", upTo));
   }
 
