@@ -13,6 +13,7 @@ import dchat.client.tui.model.Listing;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Place;
+import dchat.client.tui.model.PlaceState;
 import dchat.client.tui.model.Request;
 import java.util.List;
 import java.util.Optional;
@@ -112,13 +113,24 @@ record Errands(Simulation simulation, RandomUser user) {
     }
     assertThat(simulation.counts().threads())
         .as("3: a thread opens at its first unread reply")
-        .noneMatch(one -> one.equals(thread) && one.mentions() == 0);
+        .noneMatch(one -> one.equals(thread) && one.mentions() == 0 && !isFirstUnreadCutOff());
     if (model().pane().draft().isEmpty() && simulation.random.nextInt(3) == 0) {
       enter("/unfollow");
       assertThat(simulation.counts().threads())
           .as("an unfollowed thread isn't unread")
           .noneMatch(one -> one.id().equals(thread.id()) && one.mentions() == 0);
     }
+  }
+
+  /** In a low pane, the first unread message may start near the top and still not fit. */
+  private boolean isFirstUnreadCutOff() {
+    List<Line> shown = simulation.reading.shown(model(), model().chat().place());
+    PlaceState state = model().chat().shown();
+    long first = state.firstUnread(model().reader()).orElse(0);
+    return shown.size() <= 1
+        && state.lines().stream()
+            .filter(line -> line.index() == first && !shown.contains(line))
+            .anyMatch(line -> simulation.c.screen().contains(line.text().split(" ")[0]));
   }
 
   private void stayAway() {

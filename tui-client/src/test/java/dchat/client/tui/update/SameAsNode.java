@@ -150,6 +150,7 @@ record SameAsNode(Simulation simulation) {
       boolean isCounted = root.summary().lastReply() <= simulation.countedTo();
       if (root.summary().replies() > 0
           && isCounted
+          && !hasOnlyOlderMentions(root)
           && root.details().is(MessageDetails.FOLLOWING)) {
         room.main()
             .message(root.id())
@@ -160,6 +161,13 @@ record SameAsNode(Simulation simulation) {
                         .isEqualTo(root.details().is(MessageDetails.NEW_REPLIES)));
       }
     }
+  }
+
+  /** The counts report a mention before the marker like a new reply, so a root may look new. */
+  private boolean hasOnlyOlderMentions(Line root) {
+    return !root.details().is(MessageDetails.NEW_REPLIES)
+        && simulation.counts().threads().stream()
+            .anyMatch(thread -> thread.id().equals(root.id()) && thread.mentions() > 0);
   }
 
   /** Nothing is missing or outdated between the first and the last message that are loaded. */
