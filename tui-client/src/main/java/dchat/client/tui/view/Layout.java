@@ -112,7 +112,7 @@ public record Layout(
   }
 
   /** Returns the first row of the timeline, which is below the heading of a thread. */
-  int timelineTop() {
+  public int timelineTop() {
     return top() + (inThread ? 1 : 0);
   }
 

@@ -158,7 +158,13 @@ record StaysInPlace(View view, Model before, Model after) {
   private Map<String, Integer> rows(Model model, List<Line> lines) {
     Frame frame = view.draw(model);
     Map<String, Integer> rows = new HashMap<>();
-    for (int row = 1; row < frame.rows() - 2; row++) {
+    // The notices that cover the last rows may quote a message.
+    Viewport port = Viewport.of(view.timeline(), model);
+    int end =
+        port.notices().isEmpty()
+            ? frame.rows() - 2
+            : Layout.of(model).timelineTop() + port.height() - port.notices().size();
+    for (int row = 1; row < end; row++) {
       String[] panes = frame.row(row).split("\\|", -1);
       String text = model.chat().place().isThread() ? panes[panes.length - 1] : panes[0];
       for (Line line : lines) {
