@@ -312,7 +312,7 @@ final class Verifier extends AbstractMatchingBehavior<Verifier.Command> {
       boolean isBehind =
           status.leader().isEmpty()
               ? status.heardCommitIndex() > status.lastLogIndex()
-              : status.isCatchingUp() && !status.isLeader();
+              : status.isBehind(0) && !status.isLeader();
       boolean hasMajorityAgainst =
           latest
               .map(VerificationStatus.Latest::comparison)

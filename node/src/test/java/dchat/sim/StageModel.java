@@ -208,7 +208,9 @@ final class StageModel implements VerifierTap.Listener {
 
   static boolean isBehind(RaftStatus status) {
     boolean lacksEntries = status.lastLogIndex() < status.heardCommitIndex();
-    return status.isCatchingUp() && !status.isLeader() || lacksEntries && status.leader().isEmpty();
+    boolean lags =
+        status.isCatchingUp() || status.progress() == RaftStatus.Progress.DELAYED && status.lag() > 0;
+    return status.leader().isEmpty() ? lacksEntries : lags && !status.isLeader();
   }
 
   private void forgetRound() {

@@ -167,6 +167,31 @@ class VerifierTest implements VerificationLog {
     assertThat(decision).succeedsWithin(DEADLINE).isEqualTo(Decision.REFUSES);
   }
 
+  @Test
+  void a_follower_that_has_lagged_for_seconds_refuses_trust() {
+    raft.set(
+        new RaftStatus(
+            SELF.id(),
+            RaftStatus.Role.FOLLOWER,
+            1,
+            MEMBERS.find(new NodeId("b")),
+            21,
+            21,
+            200,
+            21,
+            MEMBERS,
+            true,
+            false,
+            Optional.empty(),
+            RaftStatus.Progress.DELAYED));
+    isTrusted = true;
+    var decision = new CompletableFuture<Decision>();
+
+    verifier.tell(new Verifier.Trust(SELF.id(), decision));
+
+    assertThat(decision).succeedsWithin(DEADLINE).isEqualTo(Decision.REFUSES);
+  }
+
   private List<String> disputedAfter(long index, String hashOfB, String hashOfC)
       throws SQLException {
     begin(index);
