@@ -1,5 +1,6 @@
 package dchat.sim;
 
+import dchat.lifecycle.Stage;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
@@ -29,6 +30,9 @@ final class RepairRules {
   private final Map<NodeId, Long> outvotedAtNanos = new HashMap<>();
   private final Map<NodeId, Long> stoppedAtNanos = new HashMap<>();
   private final Set<NodeId> correct = new HashSet<>();
+
+  /** The nodes that needed no snapshot when they were trusted. */
+  private final Set<NodeId> trustedInTime = new HashSet<>();
 
   /** Whether damage has become the truth, because no voter was left to contradict it. */
   private boolean isHopeless;
@@ -81,6 +85,25 @@ final class RepairRules {
     warned.clear();
     cluster.nodes().forEach(node -> overruled.add(node.id()));
     isHopeless |= !trusted.state().isCorrect();
+    if (cluster.leader().filter(leader -> needsSnapshot(trusted.id(), leader)).isEmpty()) {
+      trustedInTime.add(trusted.id());
+    }
+  }
+
+  /**
+   * Returns whether a node has missed a compaction since it was trusted, so that only an outvoted
+   * leader could bring it up to date. The manual lists this among the limits of repairs.
+   */
+  boolean isTrustedNodeStranded() {
+    return cluster
+        .leader()
+        .filter(leader -> leader.life().stage() instanceof Stage.Outvoted)
+        .filter(leader -> trustedInTime.stream().anyMatch(id -> needsSnapshot(id, leader)))
+        .isPresent();
+  }
+
+  private boolean needsSnapshot(NodeId node, SimulatedNode leader) {
+    return cluster.safety().needsSnapshot(node, leader.id());
   }
 
   // --- nothing automatic overwrites the last correct copy
@@ -123,24 +146,29 @@ final class RepairRules {
     repairs++;
     warned.remove(node.id());
     copiedAside.remove(node.id());
+    trustedInTime.remove(node.id());
     outvotedAtNanos.remove(node.id());
   }
 
   // --- correct tables are never outvoted
 
   void onConfirmed(SimulatedNode node) {
-    if (!node.state().isCorrect()) {
-      Membership members = node.status().orElseThrow().membership();
-      isHopeless |=
-          members.voters().stream().noneMatch(it -> cluster.node(it.id()).state().isCorrect());
-    }
+    isHopeless |= !node.state().isCorrect() && knowsNoCorrectVoter(node);
+  }
+
+  private boolean knowsNoCorrectVoter(SimulatedNode node) {
+    return node.status()
+        .map(status -> status.membership().voters())
+        .filter(all -> all.stream().noneMatch(it -> cluster.node(it.id()).state().isCorrect()))
+        .isPresent();
   }
 
   void onStage(SimulatedNode node, String stage) {
     if (stage.contains("outvoted") && !outvotedAtNanos.containsKey(node.id())) {
       outvotedAtNanos.put(node.id(), cluster.simulation().nowNanos());
+      // An observer may see the voters agree on their damage before any of them does.
       require(
-          isHopeless || node.state().wasEverDamaged() || overruled.contains(node.id()),
+          isHopeless || knowsNoCorrectVoter(node) || node.state().wasEverDamaged() || overruled.contains(node.id()),
           node.id() + " has correct tables, but was outvoted");
     }
   }

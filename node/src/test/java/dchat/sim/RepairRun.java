@@ -112,7 +112,7 @@ final class RepairRun {
     }
     int decisions = heal();
     if (!isHealed()) {
-      // No node has complete tables that can be read. The warning stays until a restore.
+      // No node has complete tables that can be read and passed on. The warning stays until a restore.
       return new Summary(damages, rules.repairs(), decisions, 0, simulation.digest());
     }
     long acknowledged = history.acknowledged();
@@ -340,7 +340,11 @@ final class RepairRun {
       if (simulation.runUntil(this::isHealed, wait)) {
         return decisions;
       }
-      cluster.require("the nodes heal or warn", BOUND, () -> isHealed() || isDisputed());
+      boolean isStuck = !simulation.runUntil(() -> isHealed() || isDisputed(), BOUND);
+      if (isStuck && rules.isTrustedNodeStranded()) {
+        return decisions;
+      }
+      cluster.require("the nodes heal or warn", Duration.ZERO, () -> isHealed() || isDisputed());
       if (isHealed()) {
         return decisions;
       }

@@ -62,6 +62,11 @@ final class Safety {
     return lineage.committedMembership();
   }
 
+  /** Returns whether the sender has compacted the next entry that the receiver needs. */
+  boolean needsSnapshot(NodeId receiver, NodeId sender) {
+    return expectedNodes.get(sender).log.baseIndex() > expectedNodes.get(receiver).log.lastIndex();
+  }
+
   /** Returns how many terms had a leader. */
   int leaderships() {
     return elections.leaderships();
