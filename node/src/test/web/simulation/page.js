@@ -119,7 +119,7 @@ export class Page {
 
   setVisible(visible) {
     this.isVisible = visible;
-    if (visible) for (const one of this.views()) if (!one.chat.copied) one.screen.lines?.forEach(this.onShown);
+    if (visible) for (const one of this.views()) this.noteShown(one);
     this.dispatch({ type: 'visible', visible });
   }
 
@@ -193,8 +193,7 @@ export class Page {
     const row = Math.max(0, Math.min(wanted, chat.lines.length - ROWS));
     screen.lines = chat.lines.slice(row, row + ROWS);
     screen.top = screen.lines[0]?.index ?? 0;
-    // The offline copy may show a text that was edited since, so it excuses nothing.
-    if (this.isVisible && !chat.copied) screen.lines.forEach(this.onShown);
+    if (this.isVisible) this.noteShown({ chat, screen });
     const shown = { from: screen.top, to: screen.lines.at(-1)?.index ?? 0 };
     tell({
       type: 'scrolled',
@@ -203,6 +202,12 @@ export class Page {
       ...(chat.live && { atEnd: row + ROWS >= chat.lines.length }),
       ...more,
     });
+  }
+
+  /** A stored text may have been edited since, so only the current messages below the offline copy count as shown. */
+  noteShown({ chat, screen }) {
+    const current = chatOf(this.model, chat.key).lines;
+    screen.lines?.filter((line) => !chat.copied || current.includes(line)).forEach(this.onShown);
   }
 
   fill(view) {
