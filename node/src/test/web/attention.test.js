@@ -419,3 +419,10 @@ test('a room whose messages come before the event that adds the reader is not ma
   const opened = after(model, open('#plans'));
   assert.deepEqual(update(opened, shown(1002, 1002, { started: opened.panes.main.start }))[1], []);
 });
+
+test('an open room that another device leaves is read again, because the stream has skipped its edits', () => {
+  const page = { type: 'page', chat: '#ops', place: 'latest', lines: [inOps(900)], more: false };
+  const reading = after(signedIn(), open('#ops'), page);
+  const [model, commands] = update(reading, { type: 'unread', ...counts({ joined: false }, { cursor: 1005 }) });
+  assert.deepEqual([model.chats['#ops'].lines, commands], [[], [{ do: 'open', chat: '#ops' }]]);
+});

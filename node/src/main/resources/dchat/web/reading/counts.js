@@ -12,6 +12,7 @@ import { mentions } from '../messages/text.js';
 import { notification } from '../notifications/levels.js';
 import { presentKey } from '../rooms/renaming.js';
 import { directKey, roomKey } from '../state/conversation.js';
+import { reloaded } from '../state/events.js';
 import { eventsAfter } from '../state/journal.js';
 import { asLine, chatIn, isArrival, isInRoom, isRevision } from '../state/lines.js';
 import {
@@ -103,7 +104,8 @@ export function withCounts(model, answer) {
     if (!one.gone || !entries.has(key)) entries.set(key, one);
   }
   const personal = rooms.some((/** @type {any} */ one) => 'joined' in one);
-  const next = {
+  /** @type {Model} */
+  let next = {
     ...withThreadCounts(model, answer),
     chats: { ...model.chats },
     personal,
@@ -137,11 +139,12 @@ export function withCounts(model, answer) {
     }
     // The stream has left out this room for a while.
     const isStale = model.started && (counted.joined === false) !== (chat.joined === false);
-    if (isStale && counted.joined === false && isOpen(model, chat.key) && chat.lines.length) {
-      counted.live = false;
-      commands.push({ do: 'load', chat: chat.key, newer: true });
-    }
     next.chats[chat.key] = isStale && !isOpen(model, chat.key) ? withoutLines(counted) : counted;
+    if (isStale && counted.joined === false && isOpen(model, chat.key) && (chat.lines.length || chat.loading)) {
+      const [emptied, loads] = reloaded(next, chat.key);
+      next = emptied;
+      commands.push(...loads);
+    }
   }
   return [next, commands];
 }
