@@ -168,7 +168,10 @@ final class RepairRules {
       outvotedAtNanos.put(node.id(), cluster.simulation().nowNanos());
       // An observer may see the voters agree on their damage before any of them does.
       require(
-          isHopeless || knowsNoCorrectVoter(node) || node.state().wasEverDamaged() || overruled.contains(node.id()),
+          isHopeless
+              || knowsNoCorrectVoter(node)
+              || node.state().wasEverDamaged()
+              || overruled.contains(node.id()),
           node.id() + " has correct tables, but was outvoted");
     }
   }

@@ -112,7 +112,8 @@ final class RepairRun {
     }
     int decisions = heal();
     if (!isHealed()) {
-      // No node has complete tables that can be read and passed on. The warning stays until a restore.
+      // No node has complete tables that can be read and passed on. The warning stays until a
+      // restore.
       return new Summary(damages, rules.repairs(), decisions, 0, simulation.digest());
     }
     long acknowledged = history.acknowledged();

@@ -209,7 +209,8 @@ final class StageModel implements VerifierTap.Listener {
   static boolean isBehind(RaftStatus status) {
     boolean lacksEntries = status.lastLogIndex() < status.heardCommitIndex();
     boolean lags =
-        status.isCatchingUp() || status.progress() == RaftStatus.Progress.DELAYED && status.lag() > 0;
+        status.isCatchingUp()
+            || status.progress() == RaftStatus.Progress.DELAYED && status.lag() > 0;
     return status.leader().isEmpty() ? lacksEntries : lags && !status.isLeader();
   }
 

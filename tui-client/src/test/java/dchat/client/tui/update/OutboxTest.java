@@ -325,9 +325,7 @@ class OutboxTest {
     c.answered("old-1?", Examples.committed(1, true));
     assertThat(c.texts("general"))
         .containsExactly(
-            "today",
-            "1 unsent message from last time",
-            "committed before, as entry 1: first");
+            "today", "1 unsent message from last time", "committed before, as entry 1: first");
   }
 
   @Test

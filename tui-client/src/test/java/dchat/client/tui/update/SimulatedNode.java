@@ -60,7 +60,6 @@ final class SimulatedNode {
     /** Joining moves only {@link #marker}, so a lower read marker still reads earlier mentions. */
     long storedMarker;
 
-
     /** Every other room notifies during quiet hours. */
     boolean breaksThrough() {
       return !id.isDirect() && created % 2 == 0;
