@@ -101,7 +101,7 @@ public final class EventsEndpoint {
     HttpResponse response = response(stream(range, scope(parameters, reader), reader, address));
     // A node that catches up may install a snapshot, which skips the events that aren't stored.
     boolean isComplete =
-        !services.consensus().status().isCatchingUp()
+        !services.consensus().status().progress().isCatchingUp()
             && range.after().stream().anyMatch(feed::hasAllAfter);
     return CompletableFuture.completedFuture(
         isComplete ? response.addHeader(RawHeader.create("X-DChat-Replay", "complete")) : response);
