@@ -85,7 +85,8 @@ final class RepairRules {
     warned.clear();
     cluster.nodes().forEach(node -> overruled.add(node.id()));
     isHopeless |= !trusted.state().isCorrect();
-    if (cluster.leader().filter(leader -> needsSnapshot(trusted.id(), leader)).isEmpty()) {
+    List<SimulatedNode> senders = cluster.leader().map(List::of).orElse(cluster.nodes());
+    if (senders.stream().noneMatch(sender -> needsSnapshot(trusted.id(), sender))) {
       trustedInTime.add(trusted.id());
     }
   }
@@ -164,6 +165,10 @@ final class RepairRules {
   }
 
   void onStage(SimulatedNode node, String stage) {
+    // The majority that ends a dispute may be gone before the next look. StageModel checks it.
+    if (stage.isEmpty()) {
+      warned.remove(node.id());
+    }
     if (stage.contains("outvoted") && !outvotedAtNanos.containsKey(node.id())) {
       outvotedAtNanos.put(node.id(), cluster.simulation().nowNanos());
       // An observer may see the voters agree on their damage before any of them does.
