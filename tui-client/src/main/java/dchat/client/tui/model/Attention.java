@@ -42,6 +42,11 @@ public record Attention(
    */
   public record Refresh(boolean stale, boolean isAsking, Instant notBefore) {
     static final Refresh IDLE = new Refresh(false, false, Instant.EPOCH);
+
+    /** Returns whether the counts may be outdated. */
+    public boolean isPending() {
+      return stale || isAsking;
+    }
   }
 
   /** Returns the end of the pause, while it lasts. */

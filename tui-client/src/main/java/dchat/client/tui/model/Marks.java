@@ -216,10 +216,17 @@ public record Marks(
     if (!place.isThread() || model.chat().find(place).isEmpty()) {
       return model;
     }
+    // The marker may have read mentions, and the stream may report that only later.
+    Attention.Refresh now = model.chat().attention().refresh();
+    boolean hasMentions = model.chat().attention().threads().mentions(place) > 0;
+    boolean stale = now.stale() || model.hasOwnRooms() && hasMentions;
+    Model moved =
+        model.attention(
+            old -> old.refresh(new Attention.Refresh(stale, now.isAsking(), now.notBefore())));
     Model listed =
-        model.chat().in(place).isRead()
-            ? model.attention(old -> old.threads(old.threads().without(place)))
-            : model;
+        moved.chat().in(place).isRead()
+            ? moved.attention(old -> old.threads(old.threads().without(place)))
+            : moved;
     return model.chat().panes().showing(place).isPresent()
         ? listed
         : listed.change(place.conversation(), room -> ThreadChanges.tidied(room, place));

@@ -58,7 +58,7 @@ public record Reading(Counts counts, Position position, OptionalLong since, Phas
     HELD
   }
 
-  /** Returns the state of a thread, where mentions aren't counted apart. */
+  /** Returns the state of a thread. Only {@link #olderMention} records a mention in it. */
   static Reading of(int unread, long seen, long marked) {
     return NONE.with(
         new Counts(unread, 0, OptionalLong.empty(), 0), new Position(seen, marked, seen > marked));

@@ -4,7 +4,6 @@ import dchat.client.api.Outcome;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.rooms.Activity;
 import dchat.client.api.rooms.AttentionCalls;
-import dchat.client.tui.model.Attention;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Marks;
@@ -63,6 +62,8 @@ final class ReadingPosition {
         && before.ui() == after.ui()
         && before.outbox() == after.outbox()
         && before.chat().attention().checked() == after.chat().attention().checked()
+        && before.chat().attention().refresh().isPending()
+            == after.chat().attention().refresh().isPending()
         && before.isVisible(pane.place())
         && before
             .chat()
@@ -111,16 +112,25 @@ final class ReadingPosition {
   /**
    * Records that a thread has an unread mention before its marker, as unfollowing or an edit can
    * leave one. Any move of the marker would read it. Nodes only report the number of mentions, so
-   * the record stays until all of them are read.
+   * the record stays until all of them are read. Outdated counts may include a mention that has
+   * been read, so they only delay the marker.
    */
   private static Model withOlderMention(Model model) {
-    PlaceState thread = model.chat().shown();
     if (!model.chat().place().isThread() || !model.hasOwnRooms()) {
       return model;
     }
     if (mentions(model) == 0) {
       return model.changeShown(r -> r.reading(r.reading().olderMention(OptionalLong.empty())));
     }
+    OptionalLong root = model.chat().shown().root().stream().mapToLong(Line::index).findAny();
+    return hasUnknownMention(model) && !model.chat().attention().refresh().isPending()
+        ? model.changeShown(r -> r.reading(r.reading().olderMention(root)))
+        : model;
+  }
+
+  /** Returns whether the counts have more mentions in a thread than its unread replies explain. */
+  private static boolean hasUnknownMention(Model model) {
+    PlaceState thread = model.chat().shown();
     Set<Long> checked = model.chat().attention().checked();
     long known =
         thread.lines().stream()
@@ -129,10 +139,7 @@ final class ReadingPosition {
             .count();
     boolean isComplete =
         thread.loaded().live() && thread.loaded().covers(thread.reading().seen() + 1);
-    OptionalLong root = thread.root().stream().mapToLong(Line::index).findAny();
-    return isComplete && mentions(model) > known
-        ? model.changeShown(r -> r.reading(r.reading().olderMention(root)))
-        : model;
+    return isComplete && mentions(model) > known;
   }
 
   private Step look(Model before) {
@@ -186,11 +193,12 @@ final class ReadingPosition {
     if (!model.chat().place().isThread() || room.mentions() > 0) {
       return room.reading().firstMention().orElse(Long.MAX_VALUE);
     }
-    Attention.Refresh counts = model.chat().attention().refresh();
+    if (model.hasOwnRooms() && hasUnknownMention(model)) {
+      return room.root().map(Line::index).orElse(next);
+    }
     boolean mayBeCalled =
         mentions(model) + model.chat().currentRoom().main().mentions() > 0
-            || counts.stale()
-            || counts.isAsking();
+            || model.chat().attention().refresh().isPending();
     return !mayBeCalled
         ? Long.MAX_VALUE
         : !room.loaded().covers(next)

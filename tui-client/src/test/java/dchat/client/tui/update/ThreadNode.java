@@ -48,6 +48,10 @@ final class ThreadNode {
   final Set<String> followed = new HashSet<>();
   final Map<String, ThreadSummary.State> states = new HashMap<>();
 
+  /** Whether the answers with counts wait for {@link #releaseCounts}. */
+  boolean delaysCounts;
+
+  private final List<Runnable> delayed = new ArrayList<>();
   private final List<Message> messages = new ArrayList<>();
   private final Set<String> deleted = new HashSet<>();
   private final Map<String, Long> versions = new HashMap<>();
@@ -171,6 +175,14 @@ final class ThreadNode {
     return this;
   }
 
+  /** Delivers the delayed counts as they were when the client asked for them. */
+  void releaseCounts() {
+    delaysCounts = false;
+    delayed.forEach(Runnable::run);
+    delayed.clear();
+    settle();
+  }
+
   private void answer(Cmd command) {
     if (!(command instanceof Cmd.Query<?> query)) {
       return;
@@ -184,6 +196,11 @@ final class ThreadNode {
         markers.merge(place.thread().orElse(place.key()), upTo, Math::max);
         c.reply(query, new Reply(Json.object(), false)).stream(
             new StreamEvent.PreferencesChanged());
+      }
+      case Request.Api<?>(Call<?> call)
+          when delaysCounts && call.path().startsWith("/v1/unread") -> {
+        Outcome<?> counts = answer(call);
+        delayed.add(() -> c.replyWith(query, counts));
       }
       case Request.Api<?>(Call<?> call) -> c.replyWith(query, answer(call));
       case Request.Reach reach -> c.replyWith(query, new Outcome.Unavailable<>("no answer"));

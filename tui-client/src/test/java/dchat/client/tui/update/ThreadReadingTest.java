@@ -352,6 +352,39 @@ class ThreadReadingTest {
     assertThat(c.model.chat().current()).isEqualTo(ConversationId.room("ops"));
   }
 
+  @Test
+  void outdated_counts_do_not_hold_the_marker_of_a_thread() {
+    node.reply(root, "@ann look");
+    replies(60);
+    final long last = node.event(node.reply(root, "@ann again")).index();
+    node.mentions.put(root, 2);
+    node.delaysCounts = true;
+    node.connect().press(THREAD);
+    assertThat(c.screen()).contains("@ann look").doesNotContain("@ann again");
+
+    // The delayed counts still include the first mention, which the marker has passed.
+    node.mentions.put(root, 1);
+    node.releaseCounts();
+    for (int page = 0; page < 8; page++) {
+      node.press(Key.Name.PAGE_DOWN);
+    }
+    assertThat(node.markers).containsEntry(root, last);
+  }
+
+  @Test
+  void the_marker_waits_for_counts_that_may_confirm_an_older_mention() {
+    node.reply(root, "@ann look");
+    long marker = node.event(replies(60).getLast()).index();
+    node.markers.put(root, marker);
+    node.reply(root, "one more");
+    node.mentions.put(root, 1);
+    node.delaysCounts = true;
+    node.connect();
+    listMentions(1);
+    node.press(THREAD).releaseCounts();
+    assertThat(node.markers).containsEntry(root, marker);
+  }
+
   private void listMentions(int count) {
     node.mentions.put(root, count);
     c.stream(new StreamEvent.PreferencesChanged());
