@@ -63,8 +63,7 @@ final class Badges {
               now.stale()
                   || model.hasOwnRooms()
                       && event.root().isPresent()
-                      && (event.cause().isPresent()
-                          || hasThreads && model.reader().is(event.user())),
+                      && (event.cause().isPresent() || model.reader().is(event.user())),
               now.isAsking(),
               now.notBefore());
       case MESSAGE_EDIT ->

@@ -23,6 +23,7 @@ import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Request;
+import dchat.client.tui.model.ThreadChanges;
 import dchat.client.tui.model.UnreadThreads;
 import java.time.Duration;
 import java.util.List;
@@ -389,6 +390,19 @@ class ThreadReadingTest {
     node.mentions.put(root, count);
     c.stream(new StreamEvent.PreferencesChanged());
     node.settle();
+  }
+
+  @Test
+  void a_first_reply_from_another_device_gives_up_the_earlier_replies() {
+    node.connect();
+    replies(2);
+    node.markers.put(root, node.event(node.reply(root, "one more")).index());
+    node.commit(
+        new Command.Say("own", "ann", ConversationId.GENERAL, "on it")
+            .in(Optional.of(new ThreadRef(root, false))));
+    node.settle();
+    Conversation room = c.model.chat().currentRoom();
+    assertThat(ThreadChanges.isNew(room, room.main().message(root).orElseThrow())).isFalse();
   }
 
   @Test
