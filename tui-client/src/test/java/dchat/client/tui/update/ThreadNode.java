@@ -215,6 +215,7 @@ final class ThreadNode {
       if ("PUT".equals(call.method())) {
         followed.add(path[5]);
       }
+      return call.read(new Reply(Json.object().put("index", index), false));
     } else if ("unread".equals(path[path.length - 1]) && path.length > 3) {
       long from = call.body().orElseThrow().path("index").asLong();
       markers.put(event("m" + from).root().orElseThrow().id(), from - 1);

@@ -406,6 +406,16 @@ class ThreadReadingTest {
   }
 
   @Test
+  void unfollowing_gives_up_the_unread_replies_of_the_open_thread() {
+    node.followed.add(root);
+    replies(60);
+    node.connect().press(THREAD);
+    assertThat(c.model.chat().shown().unread()).isPositive();
+    node.enter("/unfollow");
+    assertThat(c.model.chat().shown().unread()).isZero();
+  }
+
+  @Test
   void end_does_not_give_up_a_mention_in_a_thread() {
     node.followed.add(root);
     replies(40);
