@@ -86,7 +86,7 @@ record SameAsNode(Simulation simulation) {
     Unread counts = simulation.counts();
     assertThat(model.chat().ids())
         .as("2: the conversations")
-        .containsAll(counts.entries().keySet());
+        .containsAll(counts.entries().keySet().stream().filter(id -> !isEmptyDirect(id)).toList());
     for (ConversationId id : model.chat().ids()) {
       checkCounts(model, id, counts.entries().getOrDefault(id, Unread.Entry.UNJOINED));
     }
@@ -133,6 +133,11 @@ record SameAsNode(Simulation simulation) {
       assertThat(room.main().unread()).as("2: unread in %s", id).isBetween(unread, news.size());
       assertThat(room.main().reading().seen()).as("2: read in %s", id).isLessThan(news.getFirst());
     }
+  }
+
+  /** The stream leaves out deleted direct messages, so it may never report such a conversation. */
+  private boolean isEmptyDirect(ConversationId id) {
+    return id.isDirect() && stored(Place.of(id), 0, 0).filter(List::isEmpty).isPresent();
   }
 
   /** Returns the indexes of a conversation's unread messages. */
