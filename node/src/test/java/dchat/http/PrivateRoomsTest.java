@@ -225,6 +225,28 @@ class PrivateRoomsTest extends HttpTest {
     assertProblem(chat.ask("ann", "DELETE", "/v1/rooms/news/members/bob", ""), 409, "room-public");
   }
 
+  /** The row that admitted the member stays, because it also holds the marker. */
+  @Test
+  void a_read_marker_gives_a_removed_member_no_access() throws Exception {
+    start();
+    var chat = new PopulatedChat(node);
+    PEOPLE.forEach(chat::join);
+    chat.createPrivateRoom("ann", "plans");
+    String room = "/v1/rooms/plans";
+    assertThat(chat.ask("ann", "PUT", room + "/members/bob", "").status()).isLessThan(300);
+    chat.post("ann", "plans", "secret");
+    String marker = "{\"index\":" + node.chat.lastAppliedIndex() + "}";
+    assertThat(chat.ask("bob", "PUT", room + "/read-marker", marker).status()).isEqualTo(200);
+    List<String> paths = List.of(room + "/messages", "/v1/events?after=0&follow=false");
+    paths.forEach(path -> assertThat(chat.ask("bob", "GET", path, "").body()).contains("secret"));
+
+    assertThat(chat.ask("ann", "DELETE", room + "/members/bob", "").status()).isEqualTo(200);
+
+    for (String path : paths) {
+      assertThat(chat.ask("bob", "GET", path, "").body()).as(path).doesNotContain("secret");
+    }
+  }
+
   @Test
   void a_snapshot_has_the_settings_of_the_rooms() throws Exception {
     start();
