@@ -26,6 +26,9 @@ public final class PostgresDatabase implements Database {
       " SET default_transaction_read_only = on;"
           + " SET default_transaction_isolation = 'repeatable read';";
 
+  private static final String WRITE_ISOLATION = "READ_COMMITTED";
+  private static final String READ_ISOLATION = "REPEATABLE_READ";
+
   private final String schema;
   private final PostgresSettings server;
   private final String writingUrl;
@@ -50,9 +53,9 @@ public final class PostgresDatabase implements Database {
     this.migratingUrl = server.jdbcUrl(process, session, Duration.ZERO);
     String readingUrl = server.jdbcUrl(process, session + READING, answersWithin);
     // All pools open their first connection on first use.
-    this.writer = pool("write", writingUrl, 1, 1);
-    this.reader = pool("read", readingUrl, 1, readers);
-    this.snapshots = pool("snapshot", readingUrl, 0, MAX_SNAPSHOTS);
+    this.writer = pool("write", writingUrl, WRITE_ISOLATION, 1, 1);
+    this.reader = pool("read", readingUrl, READ_ISOLATION, 1, readers);
+    this.snapshots = pool("snapshot", readingUrl, READ_ISOLATION, 0, MAX_SNAPSHOTS);
   }
 
   @Override
@@ -88,6 +91,8 @@ public final class PostgresDatabase implements Database {
         server.user(),
         "db.password",
         server.password().orElse(""),
+        "db.isolation",
+        WRITE_ISOLATION,
         "db.connectionTimeout",
         CONNECTED_WITHIN.toMillis() + " ms");
   }
@@ -142,12 +147,14 @@ public final class PostgresDatabase implements Database {
     writer.close();
   }
 
-  private HikariDataSource pool(String use, String url, int idle, int size) {
+  private HikariDataSource pool(String use, String url, String isolation, int idle, int size) {
     HikariDataSource pool = new HikariDataSource();
     pool.setPoolName(server.database() + "-" + schema + "-" + use);
     pool.setDriverClassName(PostgresDriver.class.getName());
     pool.setJdbcUrl(url);
     pool.setDataSourceProperties(server.credentials());
+    // Otherwise HikariCP asks its first connection, and never recovers if that one breaks.
+    pool.setTransactionIsolation("TRANSACTION_" + isolation);
     pool.setMaximumPoolSize(size);
     pool.setMinimumIdle(idle);
     pool.setConnectionTimeout(CONNECTED_WITHIN.toMillis());

@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,35 @@ class PostgresDataTest {
     }
     assertThat(place.isNew()).isFalse();
     place.open(NODE0).close();
+  }
+
+  @Test
+  void a_pool_works_although_its_first_connection_broke_while_it_was_set_up() throws Exception {
+    try (var relay = new CuttingRelay(database.port());
+        NodeData data = PostgresData.open(through(relay), NODE0)) {
+      Database search = data.search();
+      for (DataSource pool : List.of(search.snapshots(), search.reader(), search.writer())) {
+        relay.cutOnceAt("SHOW TRANSACTION ISOLATION LEVEL");
+        try (Connection connection = pool.getConnection()) {
+          assertThat(relay.hasCut()).isTrue();
+          assertThat(connection.getTransactionIsolation())
+              .isEqualTo(
+                  pool == search.writer()
+                      ? Connection.TRANSACTION_READ_COMMITTED
+                      : Connection.TRANSACTION_REPEATABLE_READ);
+        }
+      }
+    }
+  }
+
+  private PostgresSettings through(CuttingRelay relay) {
+    return new PostgresSettings(
+        database.host(),
+        relay.port(),
+        database.database(),
+        database.user(),
+        database.password(),
+        database.ca());
   }
 
   @Test

@@ -1,0 +1,68 @@
+package dchat.storage;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** Relays connections to a local port, and breaks one when it carries a given text. */
+final class CuttingRelay implements AutoCloseable {
+  private final ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+  private final AtomicReference<Optional<String>> trigger = new AtomicReference<>(Optional.empty());
+
+  CuttingRelay(int target) throws IOException {
+    Thread.startVirtualThread(() -> accept(target));
+  }
+
+  int port() {
+    return listener.getLocalPort();
+  }
+
+  void cutOnceAt(String text) {
+    trigger.set(Optional.of(text));
+  }
+
+  boolean hasCut() {
+    return trigger.get().isEmpty();
+  }
+
+  private void accept(int target) {
+    try {
+      while (true) {
+        Socket client = listener.accept();
+        var server = new Socket(InetAddress.getLoopbackAddress(), target);
+        Thread.startVirtualThread(() -> copy(client, server));
+        Thread.startVirtualThread(() -> copy(server, client));
+      }
+    } catch (IOException e) {
+      // The relay was closed.
+    }
+  }
+
+  private void copy(Socket from, Socket to) {
+    byte[] buffer = new byte[8192];
+    try (from;
+        to) {
+      int length = from.getInputStream().read(buffer);
+      while (length >= 0 && !triggers(new String(buffer, 0, length, StandardCharsets.US_ASCII))) {
+        to.getOutputStream().write(buffer, 0, length);
+        length = from.getInputStream().read(buffer);
+      }
+    } catch (IOException e) {
+      // One side has closed the connection.
+    }
+  }
+
+  private boolean triggers(String sent) {
+    Optional<String> text = trigger.get();
+    return text.filter(sent::contains).isPresent() && trigger.compareAndSet(text, Optional.empty());
+  }
+
+  @Override
+  public void close() throws IOException {
+    listener.close();
+  }
+}
