@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MAX_CHARACTERS, MAX_LINES, MAX_LISTED, MAX_WITH_MESSAGES, bounded } from './offline/copy.js';
+import { MAX_CHARACTERS, MAX_LINES, MAX_LISTED, MAX_WITH_MESSAGES, bounded, carried } from './offline/copy.js';
 import { offline } from './offline/offline.js';
 import { presented } from './offline/reading.js';
 import { MEMBER, ROOMS, kept, line, sent, shown, snapshot, texts, typed } from './sample.js';
@@ -297,9 +297,10 @@ test('signing out without a network clears the screen', async () => {
 test('a tab that has slept doesn’t bring back a deleted message', async () => {
   const { device, page } = await visited();
   device.now += HOUR;
-  await (await device.open()).receive(snapshot({ lines: [line(1)] }));
+  const lines = START[1].lines.filter(({ index }) => index !== 2);
+  await (await device.open()).receive(snapshot({ ...START[1], cursor: 5, lines }));
   await page.tell({ type: 'cut' });
-  assert.deepEqual(device.stored(), ['line 1']);
+  assert.deepEqual(device.stored(), ['line 1', 'line 3', 'line 4']);
 });
 
 test('a copy that a full disk can’t update is deleted', async () => {
@@ -330,4 +331,15 @@ test('a room is read again if the reader was out of it for a moment', async () =
   await page.tell(counts(5, false), counts(7, true));
   await device.pass(1000, 10);
   assert.ok(device.stored().includes('line 6'));
+});
+
+test("a lagging node's snapshot keeps the stored messages that are newer than it", () => {
+  const chat = { kind: 'room', name: 'general', conversationId: 0 };
+  const stored = { lines: [line(1), line(2), line(5)], at: 0, readAt: 0 };
+  const lagging = { cursor: 4, rooms: [chat], lines: [line(2)] };
+  const { lines } = carried(chat, stored, lagging, HOUR);
+  assert.deepEqual(
+    lines.map(({ index }) => index),
+    [1, 2, 5],
+  );
 });

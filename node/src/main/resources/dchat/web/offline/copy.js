@@ -88,7 +88,7 @@ export function advanced(model, chat, part) {
 }
 
 /**
- * Puts a snapshot's few messages after the stored ones.
+ * Merges a snapshot's few messages with the stored ones.
  *
  * @param {Chat} chat @param {Part | null} old @param {{cursor: number, rooms: any[], lines: Line[]}} snapshot @param {number} now @returns {Part}
  */
@@ -98,9 +98,10 @@ export function carried({ kind, name, conversationId }, old, { cursor, rooms, li
     kind === 'room' && rooms.some((room) => room.name === name && room.conversationId === conversationId);
   const own = inLines(lines.filter(({ room }) => isListed && room === name));
   const first = own[0]?.index ?? cursor + 1;
-  const earlier = old && now - old.at < MAX_AGE ? old.lines.filter(({ index }) => index < first) : [];
-  const times = { at: old && earlier.length ? old.at : now, readAt: old?.readAt ?? 0 };
-  return { lines: bounded([...earlier, ...own]), conversationId, since: cursor, isStale: true, ...times };
+  // A lagging node's snapshot may be older than some of the stored messages.
+  const kept = old && now - old.at < MAX_AGE ? old.lines.filter(({ index }) => index < first || index > cursor) : [];
+  const times = { at: old && kept.length ? old.at : now, readAt: old?.readAt ?? 0 };
+  return { lines: bounded([...kept, ...own]), conversationId, since: cursor, isStale: true, ...times };
 }
 
 /** @param {Copy} copy @returns {Map<string, Part>} */
