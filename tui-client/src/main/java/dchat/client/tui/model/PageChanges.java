@@ -14,18 +14,26 @@ import java.util.stream.Stream;
 public final class PageChanges {
   private PageChanges() {}
 
-  /** Applies the answer to a request for messages. */
+  /**
+   * Applies the answer to a request for messages. A thread's marker may have moved since the node
+   * read the page, and no event replays that. So the counts decide which threads are new: each move
+   * refreshes them.
+   */
   public static Conversation messages(
       Conversation room,
       Part part,
       Outcome<MessagePage> outcome,
       List<ChatEvent> later,
-      Reader reader) {
+      Model model) {
+    UnreadThreads threads = model.chat().attention().threads();
     Place place = Place.of(room.id());
     Outcome<Lines> page =
-        outcome.map(
-            answer ->
-                replayed(place, Lines.of(part, answer), Optional.empty(), later, reader).loaded());
+        outcome
+            .map(
+                answer ->
+                    replayed(place, Lines.of(part, answer), Optional.empty(), later, model.reader())
+                        .loaded())
+            .map(lines -> ThreadChanges.told(lines, room.id(), threads));
     return room.main(state -> state.loaded(all -> all.answered(part, page)));
   }
 

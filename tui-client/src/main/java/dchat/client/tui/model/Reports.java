@@ -107,7 +107,10 @@ public final class Reports {
     Map<ConversationId, Conversation> all = new LinkedHashMap<>();
     chat.conversations().all().forEach(known -> all.put(known.id(), known));
     tell(all, unread, false, reader);
-    all.replaceAll((id, now) -> ThreadChanges.told(now, unread));
+    UnreadThreads threads = UnreadThreads.of(unread);
+    all.replaceAll(
+        (id, now) ->
+            now.main(state -> state.loaded(lines -> ThreadChanges.told(lines, id, threads))));
     all.replaceAll(
         (id, now) ->
             chat.has(id) && !chat.isOpen(id) && now.isJoined() != chat.room(id).isJoined()

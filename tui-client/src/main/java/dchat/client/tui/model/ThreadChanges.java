@@ -1,9 +1,9 @@
 package dchat.client.tui.model;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
-import dchat.client.api.rooms.Unread;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.api.threads.ThreadSummary;
 import dchat.client.api.threads.UnreadThread;
@@ -13,9 +13,6 @@ import java.util.stream.Collectors;
 
 /** Applies events and counts to the threads of a conversation and to their roots. */
 public final class ThreadChanges {
-  /** A node lists at most this many threads with unread replies. */
-  private static final int MAX_UNREAD = 100;
-
   private ThreadChanges() {}
 
   /** Applies what an event says about its thread to the root, and to the replies to an alert. */
@@ -87,26 +84,22 @@ public final class ThreadChanges {
   }
 
   /** Applies a node's list of threads with unread replies to the roots that it is true for. */
-  static Conversation told(Conversation room, Unread unread) {
+  static Lines told(Lines lines, ConversationId room, UnreadThreads threads) {
     Set<String> ids =
-        unread.threads().stream()
-            .filter(thread -> thread.conversation().equals(room.id()) && thread.unread() > 0)
+        threads.all().stream()
+            .filter(thread -> thread.conversation().equals(room) && thread.unread() > 0)
             .map(UnreadThread::id)
             .collect(Collectors.toSet());
-    boolean isComplete = unread.activity().isPresent() && unread.threads().size() < MAX_UNREAD;
-    return room.main(
-        state ->
-            state.eachLine(
-                line -> {
-                  if (ids.contains(line.id())) {
-                    return line.flagged(MessageDetails.NEW_REPLIES, true);
-                  }
-                  boolean isRead =
-                      isComplete
-                          && line.details().is(MessageDetails.FOLLOWING)
-                          && line.summary().lastReply() <= unread.cursor();
-                  return isRead ? line.flagged(MessageDetails.NEW_REPLIES, false) : line;
-                }));
+    return lines.each(
+        line -> {
+          if (ids.contains(line.id())) {
+            return line.flagged(MessageDetails.NEW_REPLIES, true);
+          }
+          boolean isRead =
+              line.details().is(MessageDetails.FOLLOWING)
+                  && line.summary().lastReply() <= threads.completeTo();
+          return isRead ? line.flagged(MessageDetails.NEW_REPLIES, false) : line;
+        });
   }
 
   /** Records that the nodes have marked all threads as read up to an index. */

@@ -14,10 +14,12 @@ import java.util.stream.Stream;
  * @param isKept whether the nodes keep that; for guests, these are the mentions since the start
  * @param all the latest reply first
  * @param activity the unread items of Activity that no conversation counts
+ * @param completeTo the log index up to which no followed thread is missing; 0 if that isn't known
  */
-public record UnreadThreads(boolean isKept, List<UnreadThread> all, int activity) {
-  static final UnreadThreads NONE = new UnreadThreads(false, List.of(), 0);
+public record UnreadThreads(boolean isKept, List<UnreadThread> all, int activity, long completeTo) {
+  static final UnreadThreads NONE = new UnreadThreads(false, List.of(), 0, 0);
 
+  /** A node lists at most this many threads with unread replies. */
   private static final int MAX_THREADS = 100;
 
   /** Copies the list. */
@@ -27,10 +29,12 @@ public record UnreadThreads(boolean isKept, List<UnreadThread> all, int activity
 
   static UnreadThreads of(Unread unread) {
     int elsewhere = unread.entries().values().stream().mapToInt(Unread.Entry::mentions).sum();
+    boolean isComplete = unread.activity().isPresent() && unread.threads().size() < MAX_THREADS;
     return new UnreadThreads(
         unread.activity().isPresent(),
         unread.threads(),
-        (int) Math.max(0, unread.activity().orElse(0) - elsewhere));
+        (int) Math.max(0, unread.activity().orElse(0) - elsewhere),
+        isComplete ? unread.cursor() : 0);
   }
 
   /** Adds a reply that mentions a guest. */
@@ -38,7 +42,10 @@ public record UnreadThreads(boolean isKept, List<UnreadThread> all, int activity
     Stream<UnreadThread> others = without(Place.of(conversation, root.id())).all.stream();
     UnreadThread first = new UnreadThread(root.index(), root.id(), conversation, 0, 1);
     return new UnreadThreads(
-        isKept, Stream.concat(Stream.of(first), others).limit(MAX_THREADS).toList(), activity);
+        isKept,
+        Stream.concat(Stream.of(first), others).limit(MAX_THREADS).toList(),
+        activity,
+        completeTo);
   }
 
   /** Returns the number of unread items of Activity that are only in this thread. */
@@ -62,13 +69,15 @@ public record UnreadThreads(boolean isKept, List<UnreadThread> all, int activity
                         one.unread(),
                         one.mentions()))
             .toList(),
-        activity);
+        activity,
+        completeTo);
   }
 
   UnreadThreads without(Place read) {
     return new UnreadThreads(
         isKept,
         all.stream().filter(one -> !ThreadTarget.of(one).place().equals(read)).toList(),
-        activity);
+        activity,
+        completeTo);
   }
 }

@@ -130,7 +130,7 @@ final class Scrolling {
                           asking,
                           part,
                           outcome,
-                          room -> PageChanges.messages(room, part, outcome, later, m.reader())))));
+                          room -> PageChanges.messages(room, part, outcome, later, m)))));
     }
     // A page or a link can be ahead of the stream, and so of the node that answers this request.
     // Until the root is loaded, the conversation's pane has its index.

@@ -51,7 +51,11 @@ final class ThreadNode {
   /** Whether the answers with counts wait for {@link #releaseCounts}. */
   boolean delaysCounts;
 
+  /** Whether the pages of conversations wait for {@link #releasePages}. */
+  boolean delaysPages;
+
   private final List<Runnable> delayed = new ArrayList<>();
+  private final List<Runnable> delayedPages = new ArrayList<>();
   private final List<Message> messages = new ArrayList<>();
   private final Set<String> deleted = new HashSet<>();
   private final Map<String, Long> versions = new HashMap<>();
@@ -183,11 +187,22 @@ final class ThreadNode {
     settle();
   }
 
+  /** Delivers the delayed pages as they were when the client asked for them, and nothing else. */
+  void releasePages() {
+    delaysPages = false;
+    delayedPages.forEach(Runnable::run);
+    delayedPages.clear();
+  }
+
   private void answer(Cmd command) {
     if (!(command instanceof Cmd.Query<?> query)) {
       return;
     }
     switch (query.request()) {
+      case Request.Page(ConversationId id, Part part, var conversationId) when delaysPages -> {
+        MessagePage page = page(id, part);
+        delayedPages.add(() -> c.reply(query, page));
+      }
       case Request.Page(ConversationId id, Part part, var conversationId) ->
           c.reply(query, page(id, part));
       case Request.Replies(ConversationId id, String root, Part part) ->

@@ -103,6 +103,58 @@ class ThreadReadingTest {
   }
 
   @Test
+  void a_late_page_does_not_make_a_read_thread_new() {
+    node.followed.add(root);
+    replies(2);
+    node.connect().c.press(THREAD);
+    reloadWithDelay();
+    node.press(Key.Name.ESCAPE).releasePages();
+    assertThat(c.screen()).contains("2 replies, last");
+  }
+
+  @Test
+  void a_late_page_does_not_undo_reading_on_another_device() {
+    node.followed.add(root);
+    final long last = node.event(replies(2).getLast()).index();
+    node.connect();
+    reloadWithDelay();
+    node.markers.put(root, last);
+    c.stream(new StreamEvent.PreferencesChanged());
+    node.settle().releasePages();
+    assertThat(c.screen()).contains("2 replies, last");
+  }
+
+  @Test
+  void a_late_page_does_not_undo_marking_a_reply_as_unread() {
+    node.followed.add(root);
+    replies(2);
+    node.connect().press(THREAD);
+    reloadWithDelay();
+    node.press(Key.control('x')).press(Key.ofChar("u")).press(Key.Name.ESCAPE);
+    c.stream(new StreamEvent.PreferencesChanged());
+    node.settle().releasePages();
+    assertThat(c.screen()).contains("2 replies (new)");
+  }
+
+  @Test
+  void a_page_shows_a_reply_as_new_that_the_counts_do_not_have_yet() {
+    node.followed.add(root);
+    node.connect().delaysCounts = true;
+    replies(2);
+    reloadWithDelay();
+    node.releasePages();
+    assertThat(c.screen()).contains("2 replies (new)");
+  }
+
+  /** Makes the client ask for the room's messages. The node reads them now, and answers later. */
+  private void reloadWithDelay() {
+    node.delaysPages = true;
+    c.model = c.model.change(ConversationId.GENERAL, Conversation::reloaded);
+    c.pass(Duration.ZERO);
+    node.settle();
+  }
+
+  @Test
   void a_followed_thread_rings_and_has_a_badge_until_it_is_read() {
     node.followed.add(root);
     node.connect();
@@ -314,7 +366,7 @@ class ThreadReadingTest {
     node.markers.put(root, node.event(replies(60).getLast()).index());
     node.connect().press(THREAD).post("ops", "news");
     var thread = new UnreadThread(node.event(root).index(), root, ConversationId.GENERAL, 1, 1);
-    c.model = c.model.attention(old -> old.threads(new UnreadThreads(true, List.of(thread), 1)));
+    c.model = c.model.attention(old -> old.threads(new UnreadThreads(true, List.of(thread), 1, 0)));
     assertThat(c.model.listing().threads()).containsExactly(thread);
     c.press(Key.Name.F4);
     assertThat(c.model.chat().current()).isEqualTo(ConversationId.room("ops"));
