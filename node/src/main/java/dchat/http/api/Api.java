@@ -10,6 +10,7 @@ import static org.apache.pekko.http.javadsl.server.Directives.pathEnd;
 import static org.apache.pekko.http.javadsl.server.Directives.pathPrefix;
 import static org.apache.pekko.http.javadsl.server.Directives.withRequestTimeoutResponse;
 import static org.apache.pekko.http.javadsl.server.PathMatchers.segment;
+import static org.apache.pekko.http.javadsl.server.PathMatchers.separateOnSlashes;
 
 import dchat.chat.ChatStorageException;
 import dchat.http.message.Problem;
@@ -151,13 +152,14 @@ public final class Api {
 
   private Route resourceAt(String path, Function<List<String>, Route> methods) {
     Map<String, HttpMeter.Route> meters = meters(path);
+    // A request passes most resources, so one matcher rejects it for all leading fixed segments.
     return matching(
-        List.of(path.substring(1).split("/")),
+        List.of(path.substring(1).split("/(?=\\{)|(?<=})/")),
         List.of(),
         arguments -> handled(meters, () -> methods.apply(arguments)));
   }
 
-  /** Matches the rest of a path, segment by segment. */
+  /** Matches the rest of a path. Each part of the pattern is an argument, or fixed segments. */
   private static Route matching(
       List<String> pattern, List<String> arguments, Function<List<String>, Route> inner) {
     if (pattern.isEmpty()) {
@@ -170,7 +172,7 @@ public final class Api {
             argument ->
                 matching(
                     rest, Stream.concat(arguments.stream(), Stream.of(argument)).toList(), inner))
-        : pathPrefix(pattern.getFirst(), () -> matching(rest, arguments, inner));
+        : pathPrefix(separateOnSlashes(pattern.getFirst()), () -> matching(rest, arguments, inner));
   }
 
   /** Measures the requests of a known path and answers unsupported methods. */
