@@ -12,7 +12,6 @@ import { mentions } from '../messages/text.js';
 import { notification } from '../notifications/levels.js';
 import { presentKey } from '../rooms/renaming.js';
 import { directKey, roomKey } from '../state/conversation.js';
-import { reloaded } from '../state/events.js';
 import { eventsAfter } from '../state/journal.js';
 import { asLine, chatIn, isArrival, isInRoom, isRevision } from '../state/lines.js';
 import {
@@ -22,6 +21,7 @@ import {
   isOther,
   isWatching,
   newChat,
+  reloaded,
   withChat,
   withoutLines,
 } from '../state/model.js';

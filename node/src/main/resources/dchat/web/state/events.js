@@ -1,7 +1,7 @@
 // @ts-check
 /** What an event from a node changes. Pure: returns the next model and the commands to run. */
 
-import { MOST_LINES, MOST_LINES_IN_BACKGROUND, aboutRoom, chatOf, isFollowed, newChat, numberOf, withChat, withoutLines, withoutThreads } from './model.js';
+import { MOST_LINES, MOST_LINES_IN_BACKGROUND, aboutRoom, chatOf, isFollowed, newChat, numberOf, reloaded, withChat, withoutThreads } from './model.js';
 import { quotesAfter } from '../messages/quotes.js';
 import { roleWords } from '../messages/text.js';
 import { RECOUNT, countedHere, withArrival, withCounts, withMarker, withRevision } from '../reading/counts.js';
@@ -11,7 +11,7 @@ import { goneWords, hasText, lost, placed } from '../composer/writing.js';
 import { GENERAL, conversationOf, directKey, roomKey } from './conversation.js';
 import { recorded } from './journal.js';
 import { asLine, changedBy, chatIn, isInRoom } from './lines.js';
-import { MAIN, isOpen, newThread, openThread, panesOn, turned, withPane, withThread } from './panes.js';
+import { MAIN, isOpen, openThread, panesOn, turned, withPane, withThread } from './panes.js';
 import { api } from '../api/calls.js';
 import { followRenames, withNameTaken, withRenamed } from '../rooms/renaming.js';
 import { findMissing, withArchived } from '../rooms/archiving.js';
@@ -129,19 +129,6 @@ const rights = (model) => (Object.values(model.chats).some((chat) => chat.mayPos
 
 /** A room's change may change who is in it. @param {Result} result @returns {Result} */
 const recounted = ([model, commands]) => [model, model.personal ? [...commands, { do: 'unread' }] : commands];
-
-/** Forgets the messages of a conversation. Its panes read them again, and keep their places. @param {Model} model @param {Key} key @returns {Result} */
-export function reloaded(model, key) {
-  const chat = model.chats[key];
-  if (!chat || chat.gone) return [chat ? withChat(model, key, { loading: false }) : model, []];
-  const emptied = withChat(model, key, { ...withoutLines(chat), loading: false });
-  const next = panesOn(model, key).reduce((rest, { id, atEnd, start, top, thread }) => withPane(rest, id, {
-    screen: null,
-    start: start ?? (atEnd ? null : { index: top ?? 0, exact: true }),
-    thread: thread && { ...newThread(thread.id), covers: thread.covers, jump: thread.root ? null : thread.jump },
-  }), emptied);
-  return [next, isOpen(model, key) ? [{ do: 'open', chat: key }] : []];
-}
 
 /**
  * A room takes a name. If that was another room's former name, responses for that room may have gone astray.

@@ -116,7 +116,7 @@
  */
 
 import { GENERAL, conversationOf, keyIn } from './conversation.js';
-import { MAIN, chatOfDraft, isOpen, newPane, newThread, openThread, panesOn, withThread } from './panes.js';
+import { MAIN, chatOfDraft, isOpen, newPane, newThread, openThread, panesOn, withPane, withThread } from './panes.js';
 import { api } from '../api/calls.js';
 
 /** How many lines the open conversation keeps, and how many all others; the rest is read again when needed. */
@@ -240,6 +240,23 @@ export function withoutPast(model, key) {
   const chat = model.chats[key];
   const stays = !chat || (chat.live && chat.joined !== false) || chat.gone || isOpen(model, key);
   return stays ? model : withChat(model, key, withoutLines(chat));
+}
+
+/**
+ * Forgets the messages of a conversation. Its panes read them again, and keep their places.
+ *
+ * @param {Model} model @param {Key} key @returns {import('./update.js').Result}
+ */
+export function reloaded(model, key) {
+  const chat = model.chats[key];
+  if (!chat || chat.gone) return [chat ? withChat(model, key, { loading: false }) : model, []];
+  const emptied = withChat(model, key, { ...withoutLines(chat), loading: false });
+  const next = panesOn(model, key).reduce((rest, { id, atEnd, start, top, thread }) => withPane(rest, id, {
+    screen: null,
+    start: start ?? (atEnd ? null : { index: top ?? 0, exact: true }),
+    thread: thread && { ...newThread(thread.id), covers: thread.covers, jump: thread.root ? null : thread.jump },
+  }), emptied);
+  return [next, isOpen(model, key) ? [{ do: 'open', chat: key }] : []];
 }
 
 /** @param {Model} model @param {Key} key @returns {Chat} */

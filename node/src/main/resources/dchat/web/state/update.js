@@ -1,10 +1,10 @@
 // @ts-check
 /** What the reader's actions and the nodes' answers change. Pure, like events.js and writing.js. */
 
-import { onEvent, reloaded, withoutKnown } from './events.js';
+import { onEvent, withoutKnown } from './events.js';
 import { eventsAfter } from './journal.js';
 import { isInRoom, replayed } from './lines.js';
-import { aboutRoom, chatOf, isOther, numberOf, withChat, withPage, withoutPast } from './model.js';
+import { aboutRoom, chatOf, isOther, numberOf, reloaded, withChat, withPage, withoutPast } from './model.js';
 import { WRITING, lost, withoutLeft, withoutPassed } from '../composer/writing.js';
 import { GENERAL, conversationOf, isGroup, keyIn, roomKey } from './conversation.js';
 import { MAIN, openThread, panesOn, turned, withPane } from './panes.js';
