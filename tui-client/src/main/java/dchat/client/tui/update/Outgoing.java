@@ -9,6 +9,7 @@ import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.threads.ThreadRoot;
 import dchat.client.api.threads.ThreadSummary;
 import dchat.client.api.threads.Threading;
+import dchat.client.text.Formats;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Drafts;
@@ -103,7 +104,8 @@ public final class Outgoing {
     }
     int lines = recalled.lines().size();
     if (lines > 0) {
-      with = with.note(lines + " unsent message" + (lines == 1 ? "" : "s") + " from last time");
+      with =
+          with.note(Formats.count(lines, "unsent message", "unsent messages") + " from last time");
     }
     // Before the first snapshot, that snapshot tells what has become of the rooms.
     boolean started = model.chat().lastIndex() != Line.LOCAL;
