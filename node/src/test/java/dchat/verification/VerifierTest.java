@@ -159,12 +159,8 @@ class VerifierTest implements VerificationLog {
             true,
             false,
             Optional.empty()));
-    isTrusted = true;
-    var decision = new CompletableFuture<Decision>();
 
-    verifier.tell(new Verifier.Trust(SELF.id(), decision));
-
-    assertThat(decision).succeedsWithin(DEADLINE).isEqualTo(Decision.REFUSES);
+    assertRefusesTrust();
   }
 
   @Test
@@ -184,6 +180,11 @@ class VerifierTest implements VerificationLog {
             false,
             Optional.empty(),
             RaftStatus.Progress.DELAYED));
+
+    assertRefusesTrust();
+  }
+
+  private void assertRefusesTrust() {
     isTrusted = true;
     var decision = new CompletableFuture<Decision>();
 
