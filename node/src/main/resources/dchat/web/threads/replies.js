@@ -10,9 +10,9 @@
 
 import { counts, covers, reaches } from '../reading/counts.js';
 import { READING, hasSkipped, scrolledTo } from '../reading/screen.js';
-import { reloaded, withoutKnown } from '../state/events.js';
+import { withoutKnown } from '../state/events.js';
 import { replayed } from '../state/lines.js';
-import { NOTHING_UNREAD, chatOf, isPageSeen, withPage } from '../state/model.js';
+import { NOTHING_UNREAD, chatOf, isPageSeen, reloaded, withPage } from '../state/model.js';
 import { MAIN, draftKey, newPane, openThread, threadPane, withThread } from '../state/panes.js';
 import { hasNew, isFollowing, summaryOf, withKnown, withSummary } from './threads.js';
 
