@@ -152,14 +152,15 @@ public final class Api {
 
   private Route resourceAt(String path, Function<List<String>, Route> methods) {
     Map<String, HttpMeter.Route> meters = meters(path);
-    // A request passes most resources, so one matcher rejects it for all leading fixed segments.
+    // Split around the arguments. Most resources reject a request, and one matcher for consecutive
+    // fixed segments does that faster.
     return matching(
         List.of(path.substring(1).split("/(?=\\{)|(?<=})/")),
         List.of(),
         arguments -> handled(meters, () -> methods.apply(arguments)));
   }
 
-  /** Matches the rest of a path. Each part of the pattern is an argument, or fixed segments. */
+  /** Matches the rest of a path. Each part of the pattern is an argument or a run of segments. */
   private static Route matching(
       List<String> pattern, List<String> arguments, Function<List<String>, Route> inner) {
     if (pattern.isEmpty()) {

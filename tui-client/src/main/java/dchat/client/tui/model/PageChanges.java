@@ -16,8 +16,8 @@ public final class PageChanges {
 
   /**
    * Applies the answer to a request for messages. A thread's marker may have moved since the node
-   * read the page, and no event replays that. So the counts decide which threads are new: each move
-   * refreshes them.
+   * read the page, and no event replays that. So the counts, which are fetched again after each
+   * move, decide which threads are new.
    */
   public static Conversation messages(
       Conversation room,

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param isKept whether the nodes keep that; for guests, these are the mentions since the start
  * @param all the latest reply first
  * @param activity the unread items of Activity that no conversation counts
- * @param completeTo the log index up to which no followed thread is missing; 0 if that isn't known
+ * @param completeTo the log index up to which the list has every followed thread with unread
+ *     replies, outside archived rooms; 0 if unknown
  */
 public record UnreadThreads(boolean isKept, List<UnreadThread> all, int activity, long completeTo) {
   static final UnreadThreads NONE = new UnreadThreads(false, List.of(), 0, 0);
