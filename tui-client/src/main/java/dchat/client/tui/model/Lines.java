@@ -45,12 +45,15 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
 
   /** Returns the lines of a page. Newer messages belong to it if it was read up to the end. */
   static Lines of(Part part, MessagePage page) {
-    boolean isForwards = part instanceof Part.After || part instanceof Part.Around;
     return new Lines(
         page.lines().stream().map(Line::of).toList(),
         page.older(),
-        isForwards && !page.newer(),
+        isForwards(part) && !page.newer(),
         Optional.empty());
+  }
+
+  private static boolean isForwards(Part part) {
+    return part instanceof Part.After || part instanceof Part.Around;
   }
 
   /** Adds a line that has just arrived, if this part reaches up to now. */
@@ -94,12 +97,19 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
     lines.add(at, line);
   }
 
-  /** Drops the oldest lines. They are loaded again when the reader scrolls there. */
+  /**
+   * Drops the oldest lines. They are loaded again when the reader scrolls there. Also drops a
+   * request for older ones, because its answer would leave a gap.
+   */
   Lines trimmed(int most) {
     // Not for each line, because it copies the rest.
     return all.size() <= most + most / 5
         ? this
-        : new Lines(all.subList(all.size() - most, all.size()), true, live, wanted);
+        : new Lines(
+            all.subList(all.size() - most, all.size()),
+            true,
+            live,
+            wanted.filter(w -> isForwards(w.part())));
   }
 
   /** Replaces everything but the notices by the latest messages. */

@@ -96,6 +96,21 @@ class PastTest {
   }
 
   @Test
+  void a_late_page_leaves_no_gap_in_a_room_that_was_trimmed_meanwhile() {
+    c.stream(
+        new StreamEvent.Snapshot(
+            300,
+            List.of(new Room("general", TestClient.START), new Room("ops", TestClient.START)),
+            lines(151, 300)));
+    c.press(Key.Name.HOME).enter("/join ops");
+    receive(new Part.Before(151), 101, 150, true);
+    List<Line> kept = c.model.chat().room(ConversationId.GENERAL).main().lines();
+    assertThat(kept)
+        .extracting(Line::index)
+        .isEqualTo(LongStream.rangeClosed(kept.getFirst().index(), 300).boxed().toList());
+  }
+
+  @Test
   void a_failed_request_is_retried() {
     begin(c, 201, 300);
     c.press(Key.Name.HOME);
