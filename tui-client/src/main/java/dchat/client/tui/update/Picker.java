@@ -113,6 +113,10 @@ final class Picker {
     if (room.loaded().has(index)) {
       return Viewport.of(timeline, model).showing(index).anchored();
     }
+    if (room.loaded().covers(index) && index > model.chat().lastIndex()) {
+      // The stream is about to bring it.
+      return model;
+    }
     return room.loaded().covers(index)
         ? model
             .pane(model.pane().highlight(OptionalLong.empty()))

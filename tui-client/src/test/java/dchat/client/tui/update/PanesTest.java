@@ -19,6 +19,7 @@ import dchat.client.tui.model.Request;
 import dchat.client.tui.model.StoredDraft;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.view.Viewport;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -241,6 +242,19 @@ class PanesTest {
             new Request.Message(new MessageLink(Optional.empty(), 99)));
     c.answerLast(Request.Message.class, new Outcome.Done<>(node.event(elsewhere)));
     assertThat(c.model.chat().place().key()).isEqualTo("ops/" + elsewhere);
+  }
+
+  @Test
+  void a_thread_whose_root_the_stream_has_not_brought_yet_is_requested_again() {
+    node.connect();
+    var general = ConversationId.GENERAL;
+    var early = new ChatEvent(99, ChatEvent.Type.CHAT, "bob", "new", general, "m99", c.model.now());
+    c.enter("/thread 99").answerLast(Request.Message.class, new Outcome.Done<>(early));
+    c.answerLast(
+        Request.Replies.class, new Outcome.Rejected<>("unknown-thread", "No such thread."));
+    c.pass(Duration.ofSeconds(1));
+    assertThat(c.screen()).doesNotContain("doesn't exist", "No such thread.");
+    assertThat(c.requests(Request.Replies.class)).hasSize(2);
   }
 
   @Test
