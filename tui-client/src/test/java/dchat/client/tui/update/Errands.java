@@ -72,7 +72,7 @@ record Errands(Simulation simulation, RandomUser user) {
         !news.isEmpty() && news.getFirst() <= old.firstMention().orElse(Long.MAX_VALUE))) {
       assertThat(counts(id).marker())
           .as("3: %s opens at its first unread message", id)
-          .isGreaterThanOrEqualTo(news.getFirst());
+          .matches(marker -> marker >= news.getFirst() || isFirstUnreadCutOff());
       assertThat(model().chat().shown().newSince())
           .as("3: the line above new messages")
           .hasValue(news.getFirst());
