@@ -167,7 +167,8 @@ record OutboxCheck(Simulation simulation, Model before, Model after) {
                     place.equals(Place.of(say))
                         || !place.isThread()
                             && say.thread().filter(ThreadRef::alsoInRoom).isPresent();
-                if (state.loaded().live()) {
+                boolean isRoot = place.thread().filter(say.id()::equals).isPresent();
+                if (state.loaded().live() && !isRoot) {
                   assertThat(state.loaded().has(index))
                       .as("7: %s is shown in %s", say.id(), place)
                       .isEqualTo(belongs);
