@@ -152,15 +152,15 @@ public final class Api {
 
   private Route resourceAt(String path, Function<List<String>, Route> methods) {
     Map<String, HttpMeter.Route> meters = meters(path);
-    // Split around the arguments. Most resources reject a request, and one matcher for consecutive
-    // fixed segments does that faster.
+    // Split around the arguments. Most resources don't match a given request, and one matcher for
+    // consecutive fixed segments rules them out faster.
     return matching(
         List.of(path.substring(1).split("/(?=\\{)|(?<=})/")),
         List.of(),
         arguments -> handled(meters, () -> methods.apply(arguments)));
   }
 
-  /** Matches the rest of a path. Each part of the pattern is an argument or a run of segments. */
+  /** Matches the rest of a path. Each part is an argument or a run of fixed segments. */
   private static Route matching(
       List<String> pattern, List<String> arguments, Function<List<String>, Route> inner) {
     if (pattern.isEmpty()) {
