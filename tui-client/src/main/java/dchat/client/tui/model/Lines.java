@@ -45,15 +45,12 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
 
   /** Returns the lines of a page. Newer messages belong to it if it was read up to the end. */
   static Lines of(Part part, MessagePage page) {
+    boolean isForwards = part instanceof Part.After || part instanceof Part.Around;
     return new Lines(
         page.lines().stream().map(Line::of).toList(),
         page.older(),
-        isForwards(part) && !page.newer(),
+        isForwards && !page.newer(),
         Optional.empty());
-  }
-
-  private static boolean isForwards(Part part) {
-    return part instanceof Part.After || part instanceof Part.Around;
   }
 
   /** Adds a line that has just arrived, if this part reaches up to now. */
@@ -105,11 +102,7 @@ public record Lines(List<Line> all, boolean older, boolean live, Optional<Wanted
     // Not for each line, because it copies the rest.
     return all.size() <= most + most / 5
         ? this
-        : new Lines(
-            all.subList(all.size() - most, all.size()),
-            true,
-            live,
-            wanted.filter(w -> isForwards(w.part())));
+        : new Lines(all.subList(all.size() - most, all.size()), true, live, Optional.empty());
   }
 
   /** Replaces everything but the notices by the latest messages. */

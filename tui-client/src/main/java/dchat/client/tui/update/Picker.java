@@ -114,8 +114,8 @@ final class Picker {
       return Viewport.of(timeline, model).showing(index).anchored();
     }
     if (room.loaded().covers(index) && index > model.chat().lastIndex()) {
-      // The stream is about to bring it.
-      return model;
+      // The stream is about to bring it, so follow the newest messages.
+      return model.pane(model.pane().anchor(Optional.empty()));
     }
     return room.loaded().covers(index)
         ? model

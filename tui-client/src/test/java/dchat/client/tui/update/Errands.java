@@ -70,9 +70,12 @@ record Errands(Simulation simulation, RandomUser user) {
     if (simulation.count(
         Situation.OPENED_AT_UNREAD,
         !news.isEmpty() && news.getFirst() <= old.firstMention().orElse(Long.MAX_VALUE))) {
+      boolean isCutOff =
+          model().chat().shown().firstUnread(model().reader()).orElse(0) == news.getFirst()
+              && isFirstUnreadCutOff();
       assertThat(counts(id).marker())
           .as("3: %s opens at its first unread message", id)
-          .matches(marker -> marker >= news.getFirst() || isFirstUnreadCutOff());
+          .isGreaterThanOrEqualTo(isCutOff ? old.marker() : news.getFirst());
       assertThat(model().chat().shown().newSince())
           .as("3: the line above new messages")
           .hasValue(news.getFirst());
