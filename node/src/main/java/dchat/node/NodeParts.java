@@ -116,11 +116,13 @@ final class NodeParts {
     disk = DiskId.of(data.journal().writer());
     connections = new PeerConnections(system);
     shutdownTasks = new ShutdownTasks(system);
-    jobs = new Jobs(system.scheduler(), System::nanoTime);
+    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
+    jobs =
+        new Jobs(
+            system.scheduler(), System::nanoTime, () -> shutdown.getShutdownReason().isPresent());
     repeat("certificate reload", settings.tlsReloadEvery(), tls::refresh);
     adminToken.ifPresent(
         token -> repeat("admin token reload", settings.tlsReloadEvery(), token::refresh));
-    CoordinatedShutdown shutdown = CoordinatedShutdown.get(system);
     repeat(
         "storage check",
         LOOK_FOR_DATA_EVERY,

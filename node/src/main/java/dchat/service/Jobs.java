@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.Scheduler;
@@ -31,11 +32,13 @@ public final class Jobs {
 
   private final Scheduler scheduler;
   private final LongSupplier nanos;
+  private final BooleanSupplier stopping;
   private final Map<String, Failing> failing = new TreeMap<>();
 
-  public Jobs(Scheduler scheduler, LongSupplier nanos) {
+  public Jobs(Scheduler scheduler, LongSupplier nanos, BooleanSupplier stopping) {
     this.scheduler = scheduler;
     this.nanos = nanos;
+    this.stopping = stopping;
   }
 
   /** Repeats a job, with a pause before each run. Runs never overlap. */
@@ -62,6 +65,10 @@ public final class Jobs {
   /** Records a failure. A job calls this for asynchronous work that outlives its run. */
   public synchronized void failed(String name, Throwable failure) {
     LOG.debug("background job '{}' failed", name, failure);
+    if (stopping.getAsBoolean()) {
+      // The shutdown may have closed the database during the run.
+      return;
+    }
     Throwable cause = RootCause.of(failure);
     if (cause instanceof Refusal refusal && refusal.reason() == Refusal.Reason.NO_QUORUM) {
       // Elections are normal, and an outage has its own warning.

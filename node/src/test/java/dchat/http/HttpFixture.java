@@ -218,7 +218,10 @@ final class HttpFixture implements AutoCloseable {
             node -> CompletableFuture.completedFuture(decision.get()),
             peers,
             new PublicNames(consensus::status, peers, ownName::get),
-            new Jobs(kit.system().scheduler(), () -> TimeUnit.MILLISECONDS.toNanos(nowMillis)),
+            new Jobs(
+                kit.system().scheduler(),
+                () -> TimeUnit.MILLISECONDS.toNanos(nowMillis),
+                () -> false),
             clock);
     watch = new HealthWatch(services, () -> Machine.UNKNOWN, Duration.ofMinutes(5), Map.of());
     server = start(settings).toCompletableFuture().get(60, TimeUnit.SECONDS);

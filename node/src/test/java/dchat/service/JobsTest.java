@@ -23,7 +23,9 @@ class JobsTest {
       ActorTestKit.create(ConfigFactory.parseString("pekko.actor.provider = local"));
   private final BlockingQueue<Runnable> due = new LinkedBlockingQueue<>();
   private long seconds;
-  private final Jobs jobs = new Jobs(kit.scheduler(), () -> TimeUnit.SECONDS.toNanos(seconds));
+  private boolean isStopping;
+  private final Jobs jobs =
+      new Jobs(kit.scheduler(), () -> TimeUnit.SECONDS.toNanos(seconds), () -> isStopping);
 
   @AfterEach
   void stop() {
@@ -62,6 +64,15 @@ class JobsTest {
           "sweep", new CompletionException(new Refusal(Refusal.Reason.NO_QUORUM, "No leader.")));
     }
     assertThat(jobs.warnings(SELF)).isEmpty();
+  }
+
+  @Test
+  void a_job_that_a_shutdown_interrupts_logs_no_warning() {
+    try (var log = new CapturedLog(Jobs.class.getName())) {
+      isStopping = true;
+      jobs.failed("sweep", new IllegalStateException("the database is closed"));
+      assertThat(log.lines()).noneMatch(line -> line.contains("will be retried"));
+    }
   }
 
   private void runAt(long time) throws InterruptedException {
