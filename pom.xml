@@ -41,7 +41,6 @@
     <jdbi.version>3.55.0</jdbi.version>
     <jackson.version>2.23.1</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <conscrypt.version>2.9.0</conscrypt.version>
     <acme4j.version>4.0.0</acme4j.version>
     <java-otp.version>0.4.0</java-otp.version>
     <zxing.version>3.5.4</zxing.version>
@@ -231,11 +230,6 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.conscrypt</groupId>
-        <artifactId>conscrypt-openjdk-uber</artifactId>
-        <version>${conscrypt.version}</version>
       </dependency>
       <dependency>
         <groupId>org.shredzone.acme4j</groupId>

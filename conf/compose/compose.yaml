@@ -17,8 +17,7 @@ x-node: &node
   stop_grace_period: 30s
   read_only: true
   tmpfs:
-    # The native TLS library is loaded from here, and Docker's default is noexec.
-    - /tmp:exec
+    - /tmp
   cap_drop:
     - ALL
   security_opt:

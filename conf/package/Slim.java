@@ -30,8 +30,6 @@ final class Slim {
       PORTABLE ? "(Linux|Linux-Musl|Mac)/(x86_64|aarch64)" : ARM ? "Linux/aarch64" : "Linux/x86_64";
   private static final String LZ4_PLATFORMS =
       PORTABLE ? "(linux|darwin)/(amd64|x86_64|aarch64)" : ARM ? "linux/aarch64" : "linux/amd64";
-  private static final String CONSCRYPT_PLATFORMS =
-      PORTABLE ? "linux|osx" : ARM ? "linux-aarch_64" : "linux-x86_64";
 
   /**
    * Native code for other systems; Bouncy Castle's providers, because only its password hash, its
@@ -42,7 +40,6 @@ final class Slim {
       Pattern.compile(
           ("org/sqlite/native/(?!" + SQLITE_PLATFORMS + "/).*")
               + ("|net/jpountz/util/(?!" + LZ4_PLATFORMS + "/)[^/]+/.*")
-              + ("|META-INF/native/(lib)?conscrypt_openjdk_jni-(?!" + CONSCRYPT_PLATFORMS + ").*")
               + "|org/bouncycastle/(pqc|jce/provider|jcajce/provider|x509|i18n|ldap)/.*"
               + "|META-INF/(versions|proguard|native-image)/.*"
               // The browser client finds its library's version there, and SQLite's licences stay.

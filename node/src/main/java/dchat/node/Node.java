@@ -15,7 +15,6 @@ import dchat.storage.DataPlace;
 import dchat.storage.Identity;
 import dchat.storage.NodeData;
 import dchat.storage.StorageException;
-import dchat.tls.NativeTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -80,9 +79,6 @@ public final class Node {
    */
   public static Node start(NodeSettings settings) {
     NodeTls tls = NodeTls.load(settings, InstantSource.system());
-    if (settings.config().getBoolean("dchat.http.tls.native")) {
-      tls.clients().ifPresent(keys -> NativeTls.load().ifPresent(keys::accelerate));
-    }
     refuseIfBusy("http", settings.http());
     refuseIfBusy("raft", settings.raftBind());
     refuseIfBusy("presence", settings.presenceBind());

@@ -50,7 +50,6 @@ public final class Credentials {
   /** For clients that ask for another name. */
   private volatile Optional<Credentials> named;
 
-  private volatile Optional<NativeTls> nativeTls = Optional.empty();
   private final RepeatedWarnings warnings = new RepeatedWarnings();
 
   /** The contents that the current keys were created from. */
@@ -137,12 +136,6 @@ public final class Credentials {
     current = make(contents);
   }
 
-  /** Uses native TLS for new connections, whenever it supports the keys. */
-  public synchronized void accelerate(NativeTls library) {
-    nativeTls = Optional.of(library);
-    current = make(contents);
-  }
-
   /** Returns whether a client that trusts the certificate for one name can use the other, too. */
   public boolean presentsOneCertificateFor(String name, String other) {
     X509Certificate shown =
@@ -200,13 +193,9 @@ public final class Credentials {
 
   private Current make(TlsFiles.Contents of) {
     KeyMaterial material = KeyMaterial.of(files, of, use, host, clock.instant());
-    boolean isNative =
-        nativeTls.isPresent()
-            && NativeTls.supports(material)
-            && named.stream().allMatch(other -> NativeTls.supports(other.current.material()));
     try {
       // Create a new context each time, so that no session with old keys is resumed.
-      SSLContext context = isNative ? nativeTls.get().newContext() : SSLContext.getInstance("TLS");
+      SSLContext context = SSLContext.getInstance("TLS");
       X509ExtendedKeyManager keys = material.keyManager();
       X509ExtendedKeyManager all =
           named
@@ -256,8 +245,7 @@ public final class Credentials {
     parameters.setProtocols(protocols());
     parameters.setNeedClientAuth(use == Use.PEERS);
     engine.setSSLParameters(parameters);
-    return explaining(
-        nativeTls.map(tls -> tls.adapt(engine)).orElse(engine), "an incoming connection");
+    return explaining(engine, "an incoming connection");
   }
 
   /**

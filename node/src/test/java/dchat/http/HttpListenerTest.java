@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dchat.tls.Authority;
 import dchat.tls.Credentials;
-import dchat.tls.NativeTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -104,7 +103,6 @@ class HttpListenerTest extends HttpTest {
             Credentials.Use.CLIENTS,
             "127.0.0.1",
             InstantSource.system());
-    keys.accelerate(NativeTls.load().orElseThrow());
     return Optional.of(keys::serverEngine);
   }
 
@@ -119,7 +117,7 @@ class HttpListenerTest extends HttpTest {
 
   @Tag("gate")
   @Test
-  void native_tls_sends_a_large_first_response_and_resumes_the_session() throws Exception {
+  void tls_sends_a_large_first_response_and_resumes_the_session() throws Exception {
     var ca = new Authority("the CA");
     connect(LONG, keysOf(ca));
     String body = "x".repeat(300_000);

@@ -27,8 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @ResourceLock(CapturedLog.TLS)
 @Tag("gate")
@@ -120,9 +118,8 @@ class CredentialsTest {
     assertThat(handshake(client, server.serverEngine())).isEqualTo("CN=own");
   }
 
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void clients_that_ask_for_the_public_name_get_its_certificate(boolean isNative) throws Exception {
+  @Test
+  void clients_that_ask_for_the_public_name_get_its_certificate() throws Exception {
     Authority known = new Authority("a public CA");
     Options options = Options.defaults().hosts("chat.example.org");
     TlsFiles files = known.issue(folder.resolve("public"), "public", options);
@@ -130,9 +127,6 @@ class CredentialsTest {
     Credentials server =
         Credentials.load(
             authority.issue(folder, "own"), Use.CLIENTS, HOST, clock, Optional.of(named));
-    if (isNative) {
-      server.accelerate(NativeTls.load().orElseThrow());
-    }
     assertThat(handshake(client(authority, HOST), server.serverEngine())).isEqualTo("CN=own");
     assertThat(handshake(client(known, "chat.example.org"), server.serverEngine()))
         .isEqualTo("CN=public");
@@ -143,7 +137,6 @@ class CredentialsTest {
     server.refresh();
     assertThat(handshake(client(known, "chat.example.org"), server.serverEngine()))
         .isEqualTo("CN=renewed");
-    assertThat(server.serverEngine() instanceof NativeTls.Engine).isEqualTo(isNative);
     assertThat(handshake(client(authority, HOST), server.serverEngine())).isEqualTo("CN=own");
   }
 

@@ -12,8 +12,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Loads keys and certificates as people make them with openssl, or get them from others. */
 @Tag("gate")
@@ -25,17 +23,6 @@ class OpenSslFilesTest {
   @BeforeEach
   void needsOpenssl() throws Exception {
     OpenSsl.require();
-  }
-
-  @ParameterizedTest
-  @CsvSource({"RSA, true", "ED25519, false"})
-  void native_tls_leaves_unusual_keys_to_the_jdk(String algorithm, boolean isNative)
-      throws Exception {
-    openssl("genpkey -algorithm " + algorithm + " -out own.key");
-    selfSigned("own.key", "DNS:" + HOST);
-    Credentials keys = load(HOST);
-    keys.accelerate(NativeTls.load().orElseThrow());
-    assertThat(keys.serverEngine() instanceof NativeTls.Engine).isEqualTo(isNative);
   }
 
   @Test
@@ -109,8 +96,8 @@ class OpenSslFilesTest {
     Files.copy(folder.resolve(key), folder.resolve("key.pem"), StandardCopyOption.REPLACE_EXISTING);
   }
 
-  private Credentials load(String host) {
-    return Credentials.load(
+  private void load(String host) {
+    Credentials.load(
         new TlsFiles(folder.resolve("cert.pem"), folder.resolve("key.pem"), Optional.empty()),
         Credentials.Use.CLIENTS,
         host,
