@@ -1,6 +1,6 @@
 package dchat.acme;
 
-import dchat.service.ClientSockets;
+import dchat.http.HttpListener;
 import dchat.service.HostLookup;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -50,11 +49,7 @@ final class PortEighty {
   Optional<String> listen() {
     try {
       if (!listens) {
-        Http.get(ClientSockets.of(system))
-            .newServerAt(bindHost, PORT)
-            .bindSync(this::answer)
-            .toCompletableFuture()
-            .join();
+        HttpListener.bindPlain(system, bindHost, PORT, this::answer).toCompletableFuture().join();
         listens = true;
       }
       return Optional.empty();

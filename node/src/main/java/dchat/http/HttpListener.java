@@ -1,5 +1,6 @@
 package dchat.http;
 
+import com.typesafe.config.ConfigValueFactory;
 import dchat.service.ClientSockets;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -23,10 +24,12 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.io.Inet;
+import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.stream.Attributes;
 import org.apache.pekko.stream.KillSwitches;
 import org.apache.pekko.stream.SharedKillSwitch;
 import org.apache.pekko.stream.TLSClosing;
+import org.apache.pekko.stream.TLSProtocol.SessionBytes;
 import org.apache.pekko.stream.TLSProtocol.SslTlsInbound;
 import org.apache.pekko.stream.TLSProtocol.SslTlsOutbound;
 import org.apache.pekko.stream.javadsl.BidiFlow;
@@ -44,7 +47,10 @@ import scala.Option;
  * connection when it is idle or the server stops. Proxies log that as an error, and {@code kubectl
  * port-forward} exits.
  */
-final class HttpListener {
+public final class HttpListener {
+  /** How many reads or writes may wait on each side of TLS. Pekko's default is 16. */
+  private static final Attributes FEW_BUFFERS = Attributes.inputBuffer(2, 2);
+
   private final ActorSystem<?> system;
   private final ServerSettings settings;
   private final LongSupplier nanoTime;
@@ -90,6 +96,24 @@ final class HttpListener {
             : cast(TLSPlacebo.getInstance());
   }
 
+  /** Serves plain HTTP, with the same limits for a request as at the client port. */
+  public static CompletionStage<Tcp.ServerBinding> bindPlain(
+      ActorSystem<?> system, String host, int port, Function<HttpRequest, HttpResponse> handler) {
+    Flow<HttpRequest, HttpResponse, NotUsed> flow = Flow.fromFunction(handler);
+    return new HttpListener(system, settings(system), System::nanoTime, Optional.empty(), flow)
+        .bind(host, port);
+  }
+
+  static ServerSettings settings(ActorSystem<?> system) {
+    return ServerSettings.create(
+        ClientSockets.of(system)
+            .settings()
+            .config()
+            .withValue(
+                "pekko.http.server.parsing.error-handler",
+                ConfigValueFactory.fromAnyRef(UnreadableRequests.class.getName())));
+  }
+
   /** Java doesn't see the variance of Scala's types, nor that Pekko's two models are one. */
   @SuppressWarnings("unchecked")
   private static <A, B, C, D> BidiFlow<A, B, C, D, NotUsed> cast(
@@ -129,7 +153,7 @@ final class HttpListener {
                     BidiFlow.fromGraph(
                         new OrderlyClose(
                             idleTimeout, nanoTime, connection.closing(), connection.responded()))))
-        .addAttributes(Attributes.apply(new HttpAttributes.RemoteAddress(client)))
+        .addAttributes(FEW_BUFFERS.and(new HttpAttributes.RemoteAddress(client)))
         .join(socket.flow())
         .run(system)
         .exceptionally(failure -> Done.getInstance());
@@ -141,7 +165,21 @@ final class HttpListener {
         whenEnded(
             Flow.of(SslTlsOutbound.class).via(deadlinePassed.<SslTlsOutbound>flow()),
             () -> connection.responded().complete(Done.getInstance())),
-        Flow.of(SslTlsInbound.class));
+        framing());
+  }
+
+  private Flow<SslTlsInbound, SslTlsInbound, NotUsed> framing() {
+    var framer = new RequestFramer(settings.getParserSettings());
+    return Flow.of(SslTlsInbound.class)
+        .mapConcat(
+            inbound ->
+                inbound instanceof SessionBytes received
+                    ? framer
+                            .add(received.bytes())
+                            .<SslTlsInbound>map(
+                                piece -> new SessionBytes(received.session(), piece))
+                        ::iterator
+                    : List.of(inbound));
   }
 
   /** Acts on the stream's thread. If another one were late, OrderlyClose would send a reset. */

@@ -1,6 +1,5 @@
 package dchat.http;
 
-import com.typesafe.config.ConfigValueFactory;
 import dchat.chat.event.EventFeed;
 import dchat.chat.event.PublicHistory;
 import dchat.health.HealthWatch;
@@ -17,7 +16,6 @@ import dchat.http.events.EventFrames;
 import dchat.http.events.ReconnectSpread;
 import dchat.http.message.Problem;
 import dchat.http.message.ProblemType;
-import dchat.http.message.UnreadableRequests;
 import dchat.http.web.WebEndpoint;
 import dchat.service.Services;
 import dchat.tls.Credentials;
@@ -245,14 +243,7 @@ public final class HttpServer {
   }
 
   static ServerSettings adapted(ActorSystem<?> system, HttpSettings settings) {
-    ServerSettings server =
-        ServerSettings.create(
-            system
-                .settings()
-                .config()
-                .withValue(
-                    "pekko.http.server.parsing.error-handler",
-                    ConfigValueFactory.fromAnyRef(UnreadableRequests.class.getName())));
+    ServerSettings server = HttpListener.settings(system);
     Duration requestTimeout =
         settings
             .bodyTimeout()

@@ -19,6 +19,12 @@ public record ClientSockets(ActorSystem system) implements Extension {
       pekko.library-extensions = []
       pekko.io.tcp.worker-dispatcher = pekko.actor.default-dispatcher
       pekko.io.tcp.management-dispatcher = pekko.actor.default-dispatcher
+      # Each connection can have several reads waiting. By default, one has up to 128 KiB.
+      pekko.io.tcp.max-received-message-size = 8 KiB
+      # The node reads headers as text. A parsed one can take fifty times its size.
+      pekko.http.parsing.modeled-header-parsing = off
+      # The cache is per connection, and grows to 100 KiB.
+      pekko.http.parsing.header-cache { default = 0, User-Agent = 0 }
       """;
 
   private static final AbstractExtensionId<ClientSockets> ID =

@@ -86,7 +86,7 @@ public record Problem(
   }
 
   /** Returns the response with a status other than the type's. */
-  HttpResponse response(int status) {
+  public HttpResponse response(int status) {
     return HttpResponse.create()
         .withStatus(StatusCodes.get(status))
         .addHeaders(headers)
