@@ -418,6 +418,7 @@
               <jvmFlag>-XX:MaxHeapFreeRatio=60</jvmFlag>
               <jvmFlag>-XX:+UseTransparentHugePages</jvmFlag>
               <jvmFlag>-XX:InlineSmallCode=1000</jvmFlag>
+              <jvmFlag>-Xss16m</jvmFlag>
               <jvmFlag>-XX:+ExitOnOutOfMemoryError</jvmFlag>
               <!-- Pods come back under their names with other addresses. -->
               <jvmFlag>-Dsun.net.inetaddr.ttl=2</jvmFlag>
