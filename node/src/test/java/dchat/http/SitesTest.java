@@ -91,6 +91,13 @@ class SitesTest extends HttpTest {
   }
 
   @Test
+  void a_query_with_too_many_parameters_is_refused() throws IOException {
+    assertThat(ask("GET", "/messages?" + "a=b&".repeat(100), "", "Host: localhost"))
+        .startsWith("HTTP/1.1 400 ")
+        .contains("up to 100 parameters");
+  }
+
+  @Test
   void the_host_name_of_the_machine_is_accepted() throws IOException {
     String machine = InetAddress.getLocalHost().getHostName();
     assertThat(ask("GET", "/messages", "", "Host: " + machine + ":9000"))

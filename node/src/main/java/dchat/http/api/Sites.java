@@ -190,7 +190,7 @@ public final class Sites {
   private Problem foreignHost(String host) {
     String detail =
         "This node isn't known as "
-            + host
+            + shortened(host)
             + ". If people use that name for it, add the name to dchat.http.allowed-hosts.";
     if (hostWarned.compareAndSet(false, true)) {
       LOG.warn("A request was refused: {}", detail);
@@ -201,13 +201,18 @@ public final class Sites {
   private Problem foreignOrigin(String origin) {
     String detail =
         "Pages from "
-            + origin
+            + shortened(origin)
             + " can't use this chat. To allow it, add that address to"
             + " dchat.http.allowed-origins.";
     if (originWarned.compareAndSet(false, true)) {
       LOG.warn("A request was refused: {}", detail);
     }
     return Problem.of(ProblemType.FOREIGN_ORIGIN, detail);
+  }
+
+  /** No real name is this long. */
+  private static String shortened(String name) {
+    return name.length() > 300 ? name.substring(0, 300) + "..." : name;
   }
 
   /**

@@ -11,6 +11,9 @@ import org.apache.pekko.http.scaladsl.model.IllegalUriException;
  * The query parameters of a request, parsed strictly, because a misspelt one must not be ignored.
  */
 public final class QueryParameters {
+  /** Pekko needs quadratic time to group them. */
+  private static final int MAX_PARAMETERS = 100;
+
   private final Map<String, List<String>> values;
 
   private QueryParameters(Map<String, List<String>> values) {
@@ -21,6 +24,11 @@ public final class QueryParameters {
    * @throws ProblemException if there are other parameters than {@code known}, or one occurs twice
    */
   public static QueryParameters of(HttpRequest request, String... known) {
+    String query = request.getUri().rawQueryString().orElse("");
+    if (query.chars().filter(c -> c == '&').count() >= MAX_PARAMETERS) {
+      throw ProblemType.BAD_REQUEST.exception(
+          "A query may have up to " + MAX_PARAMETERS + " parameters.");
+    }
     Map<String, List<String>> values;
     try {
       values = request.getUri().query().toMultiMap();

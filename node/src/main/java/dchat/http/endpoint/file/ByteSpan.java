@@ -22,11 +22,12 @@ record ByteSpan(long start, long end) {
    * ignored, so that the whole file is sent.
    */
   static Optional<List<ByteSpan>> of(String value, long size) {
-    if (!(HttpHeader.parse("Range", value) instanceof Range header)) {
+    if (value.split(",", MAX_RANGES + 1).length > MAX_RANGES
+        || !(HttpHeader.parse("Range", value) instanceof Range header)) {
       return Optional.empty();
     }
     List<ByteRange> ranges = StreamSupport.stream(header.getRanges().spliterator(), false).toList();
-    if (!RangeUnits.BYTES.equals(header.rangeUnit()) || ranges.size() > MAX_RANGES) {
+    if (!RangeUnits.BYTES.equals(header.rangeUnit())) {
       return Optional.empty();
     }
     return Optional.of(
