@@ -32,9 +32,14 @@ final class Encoding {
    * @throws dchat.http.message.ProblemException if it is unknown
    */
   static Charset declared(ContentType type) {
+    return type.getCharsetOption().map(charset -> named(charset.value())).orElse(UTF_8);
+  }
+
+  /** The same for the name of a charset. */
+  static Charset named(String name) {
     Charset charset;
     try {
-      charset = type.getCharsetOption().map(named -> named.nioCharset()).orElse(UTF_8);
+      charset = Charset.forName(name);
     } catch (IllegalArgumentException e) {
       throw ProblemType.BAD_REQUEST.exception("The charset in Content-Type is unknown. Use UTF-8.");
     }

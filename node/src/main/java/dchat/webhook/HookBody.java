@@ -1,19 +1,12 @@
 package dchat.webhook;
 
-import dchat.http.message.ProblemType;
 import dchat.slack.Values;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.http.javadsl.model.ContentType;
-import org.apache.pekko.http.javadsl.model.HttpEntities;
-import org.apache.pekko.http.javadsl.model.Multipart;
-import org.apache.pekko.http.javadsl.unmarshalling.Unmarshaller;
-import org.apache.pekko.stream.Materializer;
 
 /**
  * The body of a request to a webhook, or of a program's answer: JSON, plain text, or a form with
@@ -36,25 +29,15 @@ public record HookBody(ContentType type, byte[] bytes) {
           ThreadFields.STATE,
           ThreadFields.BROADCAST);
 
-  private static final int MAX_PARTS = 100;
-
-  /** Applies only to streamed parts. These are in memory already. */
-  private static final long PART_TIMEOUT_MILLIS = 10_000;
-
   /**
-   * Reads a body of any type. Blocks while it parses.
-   *
    * @param gitHubEvent the header {@code X-GitHub-Event}
    * @throws dchat.http.message.ProblemException if the body isn't valid
    */
-  ProgramMessage read(Optional<String> gitHubEvent, ClassicActorSystemProvider system) {
-    return type.mediaType().isMultipart()
-        ? ofForm(parts(system), gitHubEvent).orElseGet(() -> new ProgramMessage(""))
-        : read(gitHubEvent);
-  }
-
-  /** Reads a body that has no parts. */
   ProgramMessage read(Optional<String> gitHubEvent) {
+    if (type.mediaType().isMultipart()) {
+      return ofForm(MultipartForm.fields(type, bytes), gitHubEvent)
+          .orElseGet(() -> new ProgramMessage(""));
+    }
     Charset charset = Encoding.declared(type);
     String text = Encoding.text(bytes, charset).strip();
     // Some senders declare JSON or plain text for their forms.
@@ -103,34 +86,5 @@ public record HookBody(ContentType type, byte[] bytes) {
         fields.stream().filter(field -> field.getKey().equals(name)).findFirst();
     found.ifPresent(fields::remove);
     return found.map(Map.Entry::getValue);
-  }
-
-  private List<Map.Entry<String, String>> parts(ClassicActorSystemProvider system) {
-    List<Multipart.FormData.BodyPart.Strict> parts = new ArrayList<>();
-    try {
-      Unmarshaller.entityToMultipartFormData()
-          .unmarshal(HttpEntities.create(type, bytes), system)
-          .thenCompose(
-              form -> form.toStrict(PART_TIMEOUT_MILLIS, Materializer.matFromSystem(system)))
-          .toCompletableFuture()
-          .join()
-          .getStrictParts()
-          .forEach(parts::add);
-    } catch (CompletionException | IllegalArgumentException e) {
-      throw ProblemType.BAD_REQUEST.exception("The body isn't valid multipart/form-data.");
-    }
-    if (parts.size() > MAX_PARTS) {
-      throw ProblemType.BAD_REQUEST.exception("A form may have up to " + MAX_PARTS + " parts.");
-    }
-    return parts.stream().map(part -> Map.entry(part.getName(), text(part))).toList();
-  }
-
-  /** Other parts may be files, which aren't text. */
-  private static String text(Multipart.FormData.BodyPart.Strict part) {
-    return FIELDS.contains(part.getName())
-        ? Encoding.text(
-            part.getEntity().getData().toArray(),
-            Encoding.declared(part.getEntity().getContentType()))
-        : "";
   }
 }

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.Uri;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
@@ -36,19 +37,19 @@ import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/hooks/{name}/{token}}: the URL at which a sender posts messages, as at Slack's. */
 public final class HookDeliveries extends Endpoint {
-  /** Alerts of a large outage may be longer than any command. */
-  private static final int MAX_BODY_BYTES = 1 << 20;
-
   /** The body of the answer is taken: Grafana and others take all but "ok" for a failure. */
   private static final String THREAD_HEADER = "X-DChat-Thread";
 
-  private final ActorSystem<?> system;
+  private final LargeBodies bodies;
   private final HookFiles files;
   private final HookQueries queries;
 
   public HookDeliveries(ActorSystem<?> system, Context context) {
     super(context);
-    this.system = system;
+    bodies =
+        new LargeBodies(
+            blocking,
+            system.dispatchers().lookup(DispatcherSelector.fromConfig("dchat-large-bodies")));
     files = new HookFiles(services);
     queries = new HookQueries(services.history());
   }
@@ -70,17 +71,12 @@ public final class HookDeliveries extends Endpoint {
         .inMemory(
             () -> services.moderation().hook(name).filter(hook -> hook.tokenHash().equals(hash)),
             () -> Rejections.of(Reason.UNKNOWN_HOOK, name))
-        .thenCompose(
-            hook ->
-                request
-                    .body(MAX_BODY_BYTES)
-                    // A large one takes a while.
-                    .thenComposeAsync(body -> publish(request, url, hook, body), blocking));
+        .thenCompose(hook -> bodies.read(request, body -> publish(request, url, hook, body)));
   }
 
   private CompletionStage<HttpResponse> publish(Request request, Uri url, Hook hook, byte[] body) {
     ProgramMessage message =
-        new HookBody(request.entityType(), body).read(request.header("X-GitHub-Event"), system);
+        new HookBody(request.entityType(), body).read(request.header("X-GitHub-Event"));
     if (message.text().isEmpty()) {
       throw ProblemType.MISSING_FIELD.exception(
           "The message is empty. Send text, attachments or blocks as to Slack, or alerts as"

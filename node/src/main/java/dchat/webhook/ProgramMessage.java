@@ -1,6 +1,9 @@
 package dchat.webhook;
 
 import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -29,9 +32,21 @@ record ProgramMessage(
     ThreadFields thread,
     boolean mayMention) {
 
+  /** A real body of the largest size has about half as many. */
+  private static final int MAX_TOKENS = 150_000;
+
+  private static final int MAX_DEPTH = 100;
+
   /** Programs and people who write JSON by hand put line ends into strings. */
   private static final JsonMapper JSON =
-      JsonMapper.builder()
+      JsonMapper.builder(
+              JsonFactory.builder()
+                  .streamReadConstraints(
+                      StreamReadConstraints.builder()
+                          .maxTokenCount(MAX_TOKENS)
+                          .maxNestingDepth(MAX_DEPTH)
+                          .build())
+                  .build())
           .enable(JsonReadFeature.ALLOW_UNESCAPED_CONTROL_CHARS)
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .build();
@@ -119,6 +134,10 @@ record ProgramMessage(
       if (JSON.readTree(text) instanceof ObjectNode object) {
         return object;
       }
+    } catch (StreamConstraintsException e) {
+      throw ProblemType.BODY_TOO_LARGE.exception(
+          "The JSON is too complex. It may have up to %d tokens and %d levels."
+              .formatted(MAX_TOKENS, MAX_DEPTH));
     } catch (JacksonException e) {
       throw Json.malformed(e);
     }

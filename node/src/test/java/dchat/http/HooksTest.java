@@ -12,10 +12,15 @@ import dchat.chat.command.LogCommand;
 import dchat.chat.command.Role;
 import dchat.chat.command.WebhookCommand.PostByHook;
 import dchat.http.HttpFixture.Reply;
+import dchat.process.Await;
 import dchat.raft.RaftActor;
+import java.io.IOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +35,7 @@ class HooksTest extends HttpTest {
 
   @BeforeEach
   void open() throws Exception {
-    start("max-text-length = 500");
+    start("max-text-length = 500", "body-timeout = 1 m");
     chat = new PopulatedChat(node);
     chat.join("olga");
     chat.join("mona");
@@ -188,6 +193,67 @@ class HooksTest extends HttpTest {
     assertProblem(
         post(path, log.repeat(101) + "--b--\r\n", "Content-Type", type), 400, "bad-request");
     assertThat(messages("ops")).containsExactly("alerts: Köln is full\n[not shown: field \"log\"]");
+  }
+
+  @Test
+  void the_parts_of_a_form_are_read_as_different_senders_write_them() {
+    String body =
+        """
+        a preamble
+        --b (1)
+        content-type: text/plain; charset="UTF-8"
+        CONTENT-DISPOSITION: form-data; filename="a.txt"; name=text
+
+        Köln
+        --b (1) is no boundary
+        --b (1)
+        Content-Disposition: form-data; name="username"
+
+        --b (1)--\
+        """;
+    post(add("alerts"), body, "Content-Type", "multipart/form-data; boundary=\"b (1)\"");
+    assertThat(messages("ops")).containsExactly("alerts: Köln\n--b (1) is no boundary");
+  }
+
+  @Test
+  void json_that_is_too_complex_is_refused() {
+    String path = add("alerts");
+    assertProblem(
+        post(path, "{\"alerts\":[" + "{},".repeat(75_000) + "{}]}"), 413, "body-too-large");
+    String deep = "{\"text\":\"a\",\"b\":" + "[".repeat(100) + "]".repeat(100) + "}";
+    assertProblem(post(path, deep), 413, "body-too-large");
+    assertThat(messages("ops")).isEmpty();
+  }
+
+  @Test
+  void large_bodies_share_a_budget_that_small_ones_do_not_need() throws IOException {
+    String path = add("alerts");
+    String head =
+        "POST %s HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\nExpect: 100-continue\r\n\r\n"
+            .formatted(path, 1 << 20);
+    String large = "{\"text\":\"large\"" + " ".repeat(20_000) + "}";
+    List<Socket> senders = new ArrayList<>();
+    try {
+      for (int i = 0; i < 32; i++) {
+        var sender = new Socket("127.0.0.1", node.uri("").getPort());
+        senders.add(sender);
+        sender.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
+        assertThat(sender.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
+      }
+      Reply refused = post(path, large);
+      assertProblem(refused, 503, "not-ready");
+      assertThat(refused.header("Retry-After")).hasValue("1");
+      assertThat(post(path, "small").body()).isEqualTo("ok");
+    } finally {
+      for (Socket sender : senders) {
+        sender.close();
+      }
+    }
+    Await.until(
+        "the budget is free again",
+        Duration.ofSeconds(30),
+        () -> post(path, large).status() == 200);
+    assertThat(messages("ops")).containsExactly("alerts: small", "alerts: large");
   }
 
   @Test
