@@ -5,9 +5,7 @@ import dchat.tls.Credentials;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URI;
-import java.net.URL;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -28,14 +26,14 @@ import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.Session;
 import org.shredzone.acme4j.Status;
 import org.shredzone.acme4j.challenge.Http01Challenge;
-import org.shredzone.acme4j.connector.HttpConnector;
+import org.shredzone.acme4j.connector.Connection;
 import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeNetworkException;
 import org.shredzone.acme4j.exception.AcmeRateLimitedException;
 import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
-/** Talks to the CA. The only class that uses acme4j. Its methods block. */
+/** Talks to the CA. Its methods block. */
 public final class AcmeClient implements AutoCloseable {
   private static final Duration CONNECT = Duration.ofSeconds(10);
 
@@ -44,6 +42,8 @@ public final class AcmeClient implements AutoCloseable {
 
   /** Longer than all of an order's timeouts combined. */
   static final Duration LONGEST_ORDER = Duration.ofMinutes(10);
+
+  private static final int MAX_REASON_CHARACTERS = 600;
 
   private final URI directory;
   private final Duration lifetime;
@@ -99,15 +99,8 @@ public final class AcmeClient implements AutoCloseable {
               }
 
               @Override
-              protected HttpConnector createHttpConnector(
-                  NetworkSettings settings, HttpClient client) {
-                return new HttpConnector(settings, client) {
-                  @Override
-                  public HttpRequest.Builder createRequestBuilder(URL url) {
-                    return proxy.authorize(
-                        super.createRequestBuilder(url), URI.create(url.toString()));
-                  }
-                };
+              public Connection connect(URI server, NetworkSettings settings, HttpClient client) {
+                return new LimitedConnection(createHttpConnector(settings, client), proxy);
               }
             });
   }
@@ -181,6 +174,9 @@ public final class AcmeClient implements AutoCloseable {
         failure instanceof AcmeNetworkException
             ? "can't be reached: " + failure.getCause()
             : "has refused the order: " + failure.getMessage();
+    if (what.length() > MAX_REASON_CHARACTERS) {
+      what = what.substring(0, MAX_REASON_CHARACTERS) + "...";
+    }
     if (expired.getNow(false)) {
       what = "didn't finish the order within " + lifetime.toSeconds() + " s";
     }

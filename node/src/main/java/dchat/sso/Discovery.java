@@ -84,7 +84,10 @@ final class Discovery {
     boolean isEncrypted = "https".equalsIgnoreCase(endpoint.getScheme());
     if (!OidcSettings.isSafe(endpoint)
         || !isEncrypted && !Subnet.isLoopback(URI.create(issuer).getHost())) {
-      throw wrong("the provider's endpoint " + endpoint + " doesn't use https");
+      throw wrong(
+          "the provider's endpoint "
+              + ProviderException.printable(endpoint)
+              + " doesn't use https");
     }
   }
 

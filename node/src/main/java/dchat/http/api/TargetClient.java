@@ -34,6 +34,9 @@ import org.apache.pekko.util.ByteString;
  * allowed. Doesn't follow redirects.
  */
 public final class TargetClient {
+  /** For all that a connection receives, because Pekko has no limit for the head of an answer. */
+  private static final int MAX_RECEIVED_BYTES = 128 << 10;
+
   private final ActorSystem<?> system;
   private final AllowedTargets allowed;
   private final OutboundProxy proxy;
@@ -84,9 +87,9 @@ public final class TargetClient {
             .connectionTo(url.getHost())
             .toPort(AllowedTargets.port(url))
             .withClientConnectionSettings(
-                ClientConnectionSettings.create(system.classicSystem())
+                ClientConnectionSettings.create(ClientSockets.of(system))
                     .withUserAgentHeader(Optional.of(UserAgent.create("DChat")))
-                    .withTransport(transport(url)));
+                    .withTransport(limited(transport(url))));
     var hasResponse = new AtomicBoolean();
     return Source.single(request)
         .via(url.getScheme().equalsIgnoreCase("https") ? connection.https() : connection.http())
@@ -101,6 +104,21 @@ public final class TargetClient {
         .mapAsync(1, reading::apply)
         .completionTimeout(within)
         .runWith(Sink.head(), system);
+  }
+
+  private static ClientTransport limited(ClientTransport transport) {
+    return new ClientTransport() {
+      @Override
+      public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> connectTo(
+          String host,
+          int port,
+          ClientConnectionSettings settings,
+          org.apache.pekko.actor.ActorSystem classic) {
+        return transport
+            .connectTo(host, port, settings, classic)
+            .limitWeighted(MAX_RECEIVED_BYTES, bytes -> (long) bytes.size());
+      }
+    };
   }
 
   private ClientTransport transport(URI url) {
