@@ -32,6 +32,7 @@ class TiersTest {
   /** Add a class only after ten consecutive passes, and if the gate stays within its budget. */
   private static final Set<String> END_TO_END_IN_GATE =
       Set.of(
+          "AwkwardBytesTest",
           "BrowserBasicsIT",
           "BrowserIT",
           "LeaderKilledTest",

@@ -20,6 +20,7 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.asn1.ASN1EncodableVector;
@@ -97,6 +98,16 @@ public final class Authority {
     Files.writeString(key, pem("PRIVATE KEY", own.getPrivate().getEncoded()));
     Files.writeString(cert, pem("CERTIFICATE", signed.getEncoded()));
     return new TlsFiles(cert, key, Optional.of(ca));
+  }
+
+  /** Returns the context of a server for 127.0.0.1 that presents this certificate. */
+  public static SSLContext serverContext(TlsFiles files)
+      throws GeneralSecurityException, IOException {
+    KeyMaterial keys =
+        KeyMaterial.of(files, files.read(), Credentials.Use.CLIENTS, "127.0.0.1", Instant.now());
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(new KeyManager[] {keys.keyManager()}, null, null);
+    return context;
   }
 
   /** Returns the context of a client that trusts only this authority. */
