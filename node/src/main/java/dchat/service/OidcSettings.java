@@ -111,9 +111,18 @@ public record OidcSettings(
     }
   }
 
+  private static boolean isVariable(Config config, String key) {
+    return optional(config, key).isPresent()
+        && config.getValue(key).origin().description().equals("env variables");
+  }
+
   private static String secret(Config config) {
     Optional<String> file = optional(config, "client-secret-file");
-    if (file.isEmpty()) {
+    // A joined server keeps the copied secret in a file, which the variable must be able to
+    // replace.
+    boolean isReplaced =
+        isVariable(config, "client-secret") && !isVariable(config, "client-secret-file");
+    if (file.isEmpty() || isReplaced) {
       return required(config, "client-secret");
     }
     if (optional(config, "client-secret").isPresent()) {

@@ -3,6 +3,9 @@ package dchat.node.setup;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigRenderOptions;
 import dchat.node.setup.SetupFiles.Content;
 import dchat.node.setup.SetupFiles.Reader;
 import dchat.service.OutboundProxy;
@@ -17,6 +20,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The {@link SharedSettings} that a joining machine has received, and those that it can't use. */
 final class CopiedSettings {
@@ -100,7 +105,7 @@ final class CopiedSettings {
             (key, file) -> {
               if (values.containsKey(key)) {
                 files.put(file, new Content(Reader.THE_SERVICE, values.get(key).asText() + "\n"));
-                // A secret in the environment would contradict the file.
+                // An earlier line with the secret would contradict the file.
                 lines.put(key, new TextNode(""));
                 lines.put(
                     key.endsWith("-file") ? key : key + "-file",
@@ -112,9 +117,23 @@ final class CopiedSettings {
             "\n"
                 + "# Copied from the cluster by 'dchat setup --join'. These override the lines"
                 + " above.\n");
-    lines.forEach((key, value) -> added.append("%s = %s\n".formatted(key, value)));
+    lines.forEach(
+        (key, value) -> added.append("%s = %s\n%s".formatted(key, value, variables(key))));
     // Written after the files that it names. It may now contain a password.
     files.put(SetupPlan.CONFIG, new Content(Reader.THE_SERVICE, config + added));
+  }
+
+  /**
+   * Repeats the lines of {@code reference.conf} that read this key from the environment. Without
+   * them, the copied value would hide every later change of a variable.
+   */
+  private static String variables(String key) {
+    Config reference = ConfigFactory.defaultReferenceUnresolved().withOnlyPath(key);
+    return Pattern.compile("\\$\\{\\?\\w+}")
+        .matcher(reference.root().render(ConfigRenderOptions.concise()))
+        .results()
+        .map(variable -> "%s = %s\n".formatted(key, variable.group()))
+        .collect(Collectors.joining());
   }
 
   /** Prints the names of the settings, never their values. */

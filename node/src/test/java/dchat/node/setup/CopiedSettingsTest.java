@@ -1,22 +1,32 @@
 package dchat.node.setup;
 
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigResolveOptions;
 import dchat.node.join.NodeClient;
 import dchat.node.setup.SetupFiles.Content;
 import dchat.node.setup.SetupFiles.Reader;
+import dchat.service.OidcSettings;
+import dchat.service.OutboundProxy;
+import dchat.service.SharedSettings;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +66,83 @@ class CopiedSettingsTest {
     assertThat(report(copied).lines().filter(line -> line.startsWith("Not copied"))).hasSize(5);
     assertThat(report(copied)).doesNotContain("hunter2");
     assertThat(report(new CopiedSettings(MissingNode.getInstance(), true))).contains("older DChat");
+  }
+
+  @Test
+  void variables_override_copied_settings_as_they_override_the_defaults() throws IOException {
+    List<String> keys =
+        resolved("", Map.of()).entrySet().stream()
+            .map(Map.Entry::getKey)
+            .filter(SharedSettings::isShared)
+            .toList();
+    String joined = joinedWith(keys.stream().collect(toMap(key -> key, key -> "http://old.test")));
+    Map<String, String> all =
+        Pattern.compile("\\$\\{\\?(\\w+)}")
+            .matcher(Files.readString(Path.of("src/main/resources/reference.conf")))
+            .results()
+            .collect(toMap(found -> found.group(1), found -> "from " + found.group(1)));
+    List<Map<String, String>> environments = new ArrayList<>(List.of(all));
+    all.forEach((variable, value) -> environments.add(Map.of(variable, value)));
+    assertThat(all).containsKeys("HTTPS_PROXY", "https_proxy");
+    assertThat(keys).contains(SharedSettings.PROXY);
+
+    Config withoutVariables = resolved(joined, Map.of());
+    assertThat(withoutVariables.getString(SharedSettings.PROXY)).isEqualTo("http://old.test");
+    for (Map<String, String> environment : environments) {
+      Config first = resolved("", environment);
+      Config second = resolved(joined, environment);
+      for (String key : keys) {
+        boolean isSet = environment.containsValue(first.getAnyRef(key));
+        assertThat(second.getAnyRef(key))
+            .as("%s with %s", key, environment.keySet())
+            .isEqualTo((isSet ? first : withoutVariables).getAnyRef(key));
+      }
+    }
+  }
+
+  @Test
+  void either_variable_replaces_the_copied_client_secret() throws IOException {
+    String joined =
+        joinedWith(
+            Map.of(
+                "dchat.accounts.oidc.issuer",
+                "https://id.test",
+                "dchat.accounts.oidc.client-id",
+                "chat",
+                SharedSettings.CLIENT_SECRET,
+                "old"));
+    String file = Files.writeString(folder.resolve("other"), "new").toString();
+
+    assertThat(secret(joined, Map.of())).isEqualTo("old");
+    assertThat(secret(joined, Map.of("DCHAT_OIDC_CLIENT_SECRET", "new"))).isEqualTo("new");
+    assertThat(secret(joined, Map.of("DCHAT_OIDC_CLIENT_SECRET_FILE", file))).isEqualTo("new");
+    var both = Map.of("DCHAT_OIDC_CLIENT_SECRET", "new", "DCHAT_OIDC_CLIENT_SECRET_FILE", file);
+    assertThatThrownBy(() -> secret(joined, both)).hasMessageContaining("contradict each other");
+  }
+
+  /** Writes the files of a machine that has copied these settings, and returns its dchat.conf. */
+  private String joinedWith(Map<String, String> settings) throws IOException {
+    Map<String, Content> files = new HashMap<>();
+    files.put(SetupPlan.CONFIG, new Content(Reader.EVERYBODY, ""));
+    new CopiedSettings(new ObjectMapper().valueToTree(Map.of("settings", settings)), false)
+        .addTo(files, folder);
+    for (Map.Entry<String, Content> file : files.entrySet()) {
+      Files.writeString(folder.resolve(file.getKey()), file.getValue().text());
+    }
+    return files.get(SetupPlan.CONFIG).text();
+  }
+
+  private static Config resolved(String file, Map<String, String> environment) {
+    String origin = ConfigFactory.systemEnvironment().origin().description();
+    return ConfigFactory.parseString(file)
+        .withFallback(ConfigFactory.defaultReferenceUnresolved().withOnlyPath("dchat"))
+        .withFallback(ConfigFactory.parseMap(environment, origin))
+        .resolve(ConfigResolveOptions.noSystem());
+  }
+
+  private static String secret(String file, Map<String, String> environment) {
+    Config oidc = resolved(file, environment).getConfig("dchat.accounts.oidc");
+    return OidcSettings.from(oidc, OutboundProxy.NONE).orElseThrow().clientSecret();
   }
 
   @Test
