@@ -57,6 +57,13 @@ public final class SharedSettings {
           "dchat.http.allowed-hosts",
           "dchat.http.allowed-origins",
           "dchat.http.trusted-proxies",
+          "dchat.http.limits.requests-per-second",
+          "dchat.http.limits.requests-at-once",
+          "dchat.http.limits.connections-per-address",
+          "dchat.http.limits.commands-at-once",
+          "dchat.http.limits.commands-per-second",
+          "dchat.http.limits.text-per-hour",
+          "dchat.http.limits.exempt",
           "dchat.http.max-text-length",
           "dchat.http.max-request-size");
 

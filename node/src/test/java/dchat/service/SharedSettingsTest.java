@@ -36,6 +36,14 @@ class SharedSettingsTest {
   }
 
   @Test
+  void every_http_limit_is_copied() {
+    assertThat(ConfigFactory.defaultReference().withOnlyPath("dchat.http.limits").entrySet())
+        .map(Map.Entry::getKey)
+        .isNotEmpty()
+        .isSubsetOf(SharedSettings.MAY_DIFFER);
+  }
+
+  @Test
   void another_spelling_is_not_a_difference_but_another_secret_is(@TempDir Path folder)
       throws IOException {
     Path secret = Files.writeString(folder.resolve("secret"), "first\r\n");
