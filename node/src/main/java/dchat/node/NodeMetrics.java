@@ -270,9 +270,8 @@ final class NodeMetrics implements RaftMeter, HttpMeter, Consumer<RaftStatus>, A
         .register(registry);
   }
 
-  /** One call at a time, because the rows for peers are rebuilt each time. */
   @Override
-  public synchronized String page(Moment now) {
+  public String page(Moment now) {
     moment.set(now);
     List<Row<?>> lags = new ArrayList<>();
     List<Row<?>> contacts = new ArrayList<>();

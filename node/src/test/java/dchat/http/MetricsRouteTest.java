@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.http.HttpFixture.Reply;
 import dchat.http.api.HttpMeter;
+import dchat.process.Await;
 import dchat.raft.RaftActor.PeerProgress;
 import dchat.raft.cluster.RaftStatus.Role;
 import java.net.http.HttpRequest;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -40,6 +45,40 @@ class MetricsRouteTest extends HttpTest {
     HttpMeter.Moment moment = node.meter.moments.getFirst();
     assertThat(moment.view().status().term()).isEqualTo(7);
     assertThat(moment.ready()).isFalse();
+  }
+
+  @Test
+  void concurrent_requests_share_a_page_that_is_never_older_than_they_are() {
+    var rendering = new AtomicInteger();
+    var overlaps = new AtomicInteger();
+    node.meter.whileRendering =
+        () -> {
+          overlaps.addAndGet(rendering.getAndIncrement());
+          // A round trip gives the other requests a chance to arrive.
+          node.get("/health");
+          rendering.decrementAndGet();
+        };
+
+    Await.until("two requests share a page", Duration.ofSeconds(20), this::sharesPage);
+
+    assertThat(overlaps).hasValue(0);
+  }
+
+  private boolean sharesPage() {
+    int before = node.meter.moments.size();
+    List<CompletableFuture<Void>> requests =
+        Stream.generate(
+                () -> CompletableFuture.runAsync(this::getFreshPage, Thread::startVirtualThread))
+            .limit(8)
+            .toList();
+    requests.forEach(CompletableFuture::join);
+    return node.meter.moments.size() - before < requests.size();
+  }
+
+  private void getFreshPage() {
+    int begun = node.meter.moments.size();
+    String page = node.get("/metrics").body();
+    assertThat(Integer.parseInt(page.replace("page", "").strip())).isGreaterThan(begun);
   }
 
   @Test

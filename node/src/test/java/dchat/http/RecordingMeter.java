@@ -16,6 +16,9 @@ final class RecordingMeter implements HttpMeter {
   /** Runs after an endpoint has made its response, and before the common headers are added. */
   volatile Runnable whenAnswered = () -> {};
 
+  /** Runs while a metrics page is being rendered. */
+  volatile Runnable whileRendering = () -> {};
+
   @Override
   public Route route(String method, String route) {
     routes.add(route);
@@ -31,6 +34,7 @@ final class RecordingMeter implements HttpMeter {
   @Override
   public String page(Moment moment) {
     moments.add(moment);
+    whileRendering.run();
     return "page " + moments.size() + "\n";
   }
 

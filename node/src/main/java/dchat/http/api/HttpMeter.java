@@ -41,6 +41,6 @@ public interface HttpMeter {
       FileHealth files,
       int warnings) {}
 
-  /** Returns all metrics in the text format of Prometheus. */
+  /** Returns all metrics in the text format of Prometheus. Calls must not overlap. */
   String page(Moment moment);
 }

@@ -10,6 +10,9 @@ import dchat.raft.RaftActor.ClusterView;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
@@ -28,6 +31,14 @@ public final class MetricsEndpoint extends Endpoint {
   private final HttpMeter meter;
   private final HealthEndpoints health;
   private final IntSupplier eventStreams;
+  private final AtomicLong requests = new AtomicLong();
+
+  /** Not a monitor: on Java 21, waiting for one blocks a carrier thread that all handlers share. */
+  private final Lock rendering = new ReentrantLock(true);
+
+  // The latest page, and how many requests had arrived when its rendering began.
+  private HttpResponse latest = HttpResponse.create();
+  private long covered;
 
   /**
    * @param eventStreams returns the number of open streams
@@ -45,8 +56,24 @@ public final class MetricsEndpoint extends Endpoint {
     return api.resource("/metrics", () -> get(() -> asAnyone(this::metrics)));
   }
 
+  /** Requests that arrive during a rendering share the next one, so none gets stale values. */
   private HttpResponse metrics(Request request) {
     request.parameters();
+    long number = requests.incrementAndGet();
+    rendering.lock();
+    try {
+      if (covered < number) {
+        long arrived = requests.get();
+        latest = render();
+        covered = arrived;
+      }
+      return latest;
+    } finally {
+      rendering.unlock();
+    }
+  }
+
+  private HttpResponse render() {
     Optional<ClusterView> view = await(consensus.cluster().view(ClusterEndpoints.VIEW_TIMEOUT));
     return page(view.orElseGet(() -> new ClusterView(consensus.status(), List.of())));
   }
