@@ -3,8 +3,10 @@ package dchat.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dchat.service.NodeName;
+import dchat.verification.VerificationStatus;
 import java.net.http.HttpRequest;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,6 +60,18 @@ class WebEndpointTest extends HttpTest {
     assertThat(preflight(url).header("Access-Control-Allow-Origin")).hasValue(url);
     assertThat(preflight(url + ":3000").status()).as("another service").isEqualTo(403);
     assertThat(node.get("/v1/cluster").body()).contains("\"publicUrl\":\"" + url);
+  }
+
+  @Test
+  void a_node_with_wrong_tables_does_not_offer_itself_as_a_standby() {
+    String origin = "http://127.0.0.1:9001";
+    assertThat(preflight(origin).header("X-DChat-Node")).hasValue("node0");
+
+    node.verification.set(
+        new VerificationStatus(Optional.empty(), List.of(), Optional.empty(), true));
+
+    assertThat(preflight(origin).status()).isEqualTo(204);
+    assertThat(preflight(origin).header("X-DChat-Node")).isEmpty();
   }
 
   @Test

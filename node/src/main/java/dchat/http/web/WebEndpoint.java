@@ -109,7 +109,10 @@ public final class WebEndpoint {
   private HttpResponse permission() {
     // A page accepts only a node that names itself as its standby.
     RaftStatus now = status.get();
-    boolean isCurrent = now.leader().isPresent() && !now.isCatchingUp();
+    boolean isCurrent =
+        now.leader().isPresent()
+            && !now.isCatchingUp()
+            && context.services().wrongTables().isEmpty();
     return HttpResponse.create()
         .addHeaders(
             isCurrent ? List.of(RawHeader.create("X-DChat-Node", now.self().value())) : List.of())
