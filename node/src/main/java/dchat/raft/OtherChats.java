@@ -3,6 +3,7 @@ package dchat.raft;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,9 @@ import org.slf4j.Logger;
  * mix two chats, so both sides only tell their administrators.
  */
 final class OtherChats {
+  /** Several of the longest election timeouts, so that a claim outlasts a change of leader. */
+  private static final Duration CLAIM_TIMEOUT = Duration.ofSeconds(30);
+
   private final Replica replica;
   private final String dataFolder;
   private final LostDisks lostDisks;
@@ -24,6 +28,7 @@ final class OtherChats {
   /** The leader of another chat that counts this node as a member. */
   private Optional<NodeId> claimant = Optional.empty();
 
+  private long claimedAtNanos;
   private boolean hasAdvisedToJoin;
 
   /**
@@ -61,6 +66,8 @@ final class OtherChats {
     if (message instanceof PeerMessage.PreVoteRequest
         || message instanceof PeerMessage.VoteRequest
         || message instanceof PeerMessage.AppendEntries) {
+      // Only members get these messages, so each one renews a claim.
+      claimedAtNanos = replica.nanos();
       // Shows the sender this node's history, so that its log has such a line, too.
       replica.send(message.from(), new PeerMessage.PreVoteReply(replica.header(), 0, false));
     }
@@ -87,7 +94,8 @@ final class OtherChats {
     if (!hasToJoinThisChat(leader)) {
       hasAdvisedToJoin = true;
       log.error(
-          "{}. To bring this node's messages into that chat and to join it, stop {}, then run:"
+          "{}. If it was added there by mistake, remove it from that cluster. To bring this node's"
+              + " messages into that chat and to join it, stop {}, then run:"
               + " dchat recover --data {} --node {}",
           claimOf(leader),
           replica.self(),
@@ -121,6 +129,15 @@ final class OtherChats {
     histories.remove(peer);
     claimant = claimant.filter(other -> !other.equals(peer));
     hasAdvisedToJoin &= claimant.isPresent();
+  }
+
+  /** Drops the claim of a chat that has stopped, or has removed this node. */
+  void expireClaim() {
+    if (claimant.isPresent() && replica.nanos() - claimedAtNanos > CLAIM_TIMEOUT.toNanos()) {
+      log.info("the chat of {} no longer contacts {} as a member", claimant.get(), replica.self());
+      claimant = Optional.empty();
+      hasAdvisedToJoin = false;
+    }
   }
 
   /**

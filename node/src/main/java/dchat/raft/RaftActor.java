@@ -398,6 +398,8 @@ public final class RaftActor extends AbstractMatchingBehavior<RaftActor.Command>
     applyScheduler.applyCommitted(role);
     flushSoon();
     delayForBatching();
+    // Not on a tick, because an idle follower has none.
+    otherChats.expireClaim();
     tickIfNeeded();
     publishStatus();
     return Behaviors.same();

@@ -8,7 +8,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dchat.raft.cluster.Member;
 import dchat.raft.cluster.Membership;
 import dchat.raft.cluster.NodeId;
+import dchat.raft.cluster.RaftStatus;
 import dchat.raft.cluster.RaftStatus.Progress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -54,6 +56,41 @@ class OtherChatsTest extends ReplicaTest {
       assertThat(log.containing(COMMAND)).hasSize(1);
       assertThat(replica.settle().status().progress()).isEqualTo(Progress.DIVERGED);
     }
+  }
+
+  @Test
+  void a_claim_expires_when_the_other_chat_falls_silent() {
+    var replica = memberOf(membershipOf(SELF, B));
+    claim(replica, A);
+    assertThat(statusAfter(Duration.ofSeconds(20), replica).progress())
+        .isEqualTo(Progress.DIVERGED);
+
+    RaftStatus later = statusAfter(Duration.ofSeconds(20), replica);
+    assertThat(later.progress()).isNotEqualTo(Progress.DIVERGED);
+    assertThat(later.trouble()).isEmpty();
+
+    claim(replica, A);
+    assertThat(replica.settle().status().progress()).isEqualTo(Progress.DIVERGED);
+  }
+
+  @Test
+  void a_claim_lasts_while_the_other_chat_sends_heartbeats_or_asks_for_votes() {
+    var replica = memberOf(membershipOf(SELF, B));
+    Duration pause = Duration.ofSeconds(20);
+    claim(replica, A);
+    statusAfter(pause, replica);
+
+    claim(replica, A);
+    assertThat(statusAfter(pause, replica).progress()).isEqualTo(Progress.DIVERGED);
+    replica.tell(new PeerMessage.PreVoteRequest(header(A, 1, "other", "disk"), 2, 0, 0));
+    assertThat(statusAfter(pause, replica).progress()).isEqualTo(Progress.DIVERGED);
+  }
+
+  /** Ends the pause with a heartbeat of the node's own leader. */
+  private static RaftStatus statusAfter(Duration pause, ReplicaFixture replica) {
+    replica.advance(pause);
+    replica.appendEntries(B, 1, 1, 1, 1);
+    return replica.settle().status();
   }
 
   @Test
