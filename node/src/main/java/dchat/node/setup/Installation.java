@@ -6,11 +6,14 @@ import dchat.node.config.FirstStartMarker;
 import dchat.node.config.NodeSettings;
 import dchat.node.config.StartException.BadSettings;
 import dchat.node.config.StartException.InTheWay;
+import dchat.node.inspect.InspectCommand;
 import dchat.node.setup.SetupFiles.Content;
+import dchat.raft.cluster.Membership;
 import dchat.storage.DataPlace;
 import dchat.tls.CertificateAuthority;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -121,9 +124,47 @@ final class Installation {
     if (Files.exists(plan.data()) && !mayReplace) {
       throw new InTheWay(plan.data() + " has the data of an earlier node." + ALTERNATIVES);
     }
+    if (code.isEmpty()) {
+      before.ifPresent(now -> refuseSecondChat(now, plan.data()));
+    }
     SetupChecks.requireSpace(plan.data().getParent());
     nightly.ifPresent(place -> place.prepare(SetupService.isInstalled()));
     return plan;
+  }
+
+  /** Two chats would run under one name, and the old one would lose its new messages later. */
+  private void refuseSecondChat(NodeSettings now, Path data) {
+    Optional<URI> ready;
+    try (var peer =
+        new SetupPeer(SetupRenewal.code(machine.folder().resolve(SetupPlan.JOIN_COMMAND)))) {
+      ready = otherVoters(now, data).stream().filter(peer::isReady).findAny();
+    } catch (IOException | GeneralSecurityException | InTheWay unusableCode) {
+      // Damaged files must not prevent the command that replaces them.
+      return;
+    }
+    if (ready.isPresent()) {
+      throw new InTheWay(
+          ("This machine's cluster still works: %s is ready. To replace its chat, first run 'sudo"
+                  + " systemctl stop dchat' on all its servers. To repair only this machine, run a"
+                  + " working server's join command here with --start-over --replace %s.")
+              .formatted(ready.get(), now.id()));
+    }
+  }
+
+  /** Returns the voters in the journal, or else the members through which this node has joined. */
+  private static List<URI> otherVoters(NodeSettings now, Path data) {
+    Membership members;
+    try {
+      members = InspectCommand.journalIn(data).membership();
+    } catch (RuntimeException lostOrDamaged) {
+      return now.join();
+    }
+    return members.members().isEmpty()
+        ? now.join()
+        : members.voters().stream()
+            .filter(voter -> !voter.id().equals(now.id()))
+            .flatMap(voter -> voter.clientUrl().map(URI::create).stream())
+            .toList();
   }
 
   private SetupPlan keeping(NodeSettings now, String cluster) {

@@ -123,6 +123,39 @@ class SetupClusterTest {
   }
 
   @Test
+  void a_server_does_not_start_a_second_chat_while_its_cluster_works() throws Exception {
+    Machine one = machine("one");
+    Machine two = machine("two");
+    Machine three = machine("three");
+    one.setup(0);
+    one.start();
+    one.awaitChat();
+    two.setup(0, "--join", one.code());
+    three.setup(0, "--join", one.code());
+    two.start();
+    three.start();
+    awaitVoters("two", "three");
+    one.close();
+    two.await("/v1/cluster?consistency=linearizable", 200, "");
+    two.awaitChat();
+    String code = one.code();
+
+    assertThat(one.setup(1, "--restore", SetupRestoreTest.BACKUP)).contains("still works");
+    assertThat(one.setup(1, "--start-over")).contains("still works", "systemctl stop dchat");
+    assertThat(one.code()).isEqualTo(code);
+    assertThat(one.data().resolve("chat.db")).exists();
+
+    one.start();
+    one.awaitChat();
+    three.close();
+    one.await("/v1/cluster?consistency=linearizable", 200, "");
+    one.awaitChat();
+    SetupFiles.delete(Optional.of(three.data()));
+    assertThat(three.setup(1, "--start-over")).as("without its data").contains("still works");
+    three.setup(0, "--join", one.code(), "--replace", "three", "--start-over");
+  }
+
+  @Test
   void configured_servers_move_to_a_restored_chat() throws Exception {
     Machine one = machine("one");
     Machine two = machine("two");
@@ -132,6 +165,7 @@ class SetupClusterTest {
     two.setup(0, "--join", one.code());
     two.start();
     two.awaitChat();
+    one.close();
     assertThat(two.setup(1, "--restore", SetupRestoreTest.BACKUP)).contains("data folder");
     assertThat(two.settings().clusterName()).as("while its node runs").isEqualTo("chat");
     stop();
