@@ -40,9 +40,14 @@ public final class RateLimiter {
    *
    * @return how long to wait for the next attempt, or empty if this one may go ahead
    */
-  public synchronized Optional<Duration> tryTake(String key) {
+  public Optional<Duration> tryTake(String key) {
+    return tryTake(key, 1);
+  }
+
+  /** Counts all of these attempts or none. More than {@link #burst} never fit. */
+  synchronized Optional<Duration> tryTake(String key, int attempts) {
     long now = nanoTime.getAsLong();
-    long fullAt = Math.max(now, fullAtNanos.getOrDefault(key, now)) + intervalNanos;
+    long fullAt = Math.max(now, fullAtNanos.getOrDefault(key, now)) + attempts * intervalNanos;
     long wait = fullAt - now - burst * intervalNanos;
     if (wait > 0) {
       return Optional.of(Duration.ofNanos(wait));
@@ -52,7 +57,15 @@ public final class RateLimiter {
   }
 
   /** Returns an attempt that shouldn't count. */
-  public synchronized void giveBack(String key) {
-    fullAtNanos.computeIfPresent(key, (k, fullAt) -> fullAt - intervalNanos);
+  public void giveBack(String key) {
+    giveBack(key, 1);
+  }
+
+  synchronized void giveBack(String key, int attempts) {
+    fullAtNanos.computeIfPresent(key, (k, fullAt) -> fullAt - attempts * intervalNanos);
+  }
+
+  int burst() {
+    return burst;
   }
 }

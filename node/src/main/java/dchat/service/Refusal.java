@@ -26,7 +26,7 @@ public final class Refusal extends RuntimeException {
     FORBIDDEN_CHARACTER,
     /** A string is too long to be stored. */
     TOO_LONG,
-    /** A command is too large to be sent to other nodes. */
+    /** A command is too large to be sent to other nodes, or a list exceeds its sender's limit. */
     TOO_LARGE,
     OVERLOADED,
     /** No leader with a majority could confirm that a read is fresh. */

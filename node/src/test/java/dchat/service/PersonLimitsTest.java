@@ -2,6 +2,7 @@ package dchat.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dchat.chat.command.AsMember;
 import dchat.chat.command.ChatCommand;
@@ -12,9 +13,11 @@ import dchat.chat.command.ModerationCommand;
 import dchat.chat.command.Origin;
 import dchat.chat.command.RoomCommand;
 import dchat.chat.command.SessionRef;
+import dchat.chat.command.WebhookCommand;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +47,9 @@ class PersonLimitsTest {
     List<LogCommand> four = Collections.nCopies(4, post("ann", "hi"));
 
     assertThatThrownBy(() -> limits.count(four, "home")).isInstanceOf(Refusal.class);
-    limits.count(four.subList(0, 3), "home");
+    limits.count(four.subList(0, 1), "home");
+    assertThat(refusal(four.subList(0, 3)).retryAfter()).contains(Duration.ofSeconds(1));
+    limits.count(four.subList(0, 2), "home");
   }
 
   @Test
@@ -112,6 +117,68 @@ class PersonLimitsTest {
     limits.count(List.of(post("ann", "x".repeat(6_000))), "home");
 
     assertRefused(post("ann", "x".repeat(6_000)), "home");
+  }
+
+  @Test
+  void a_bot_can_post_and_edit_ten_times_as_much_text() {
+    var session = new SessionRef(BOT, 13);
+    String text = "x".repeat(6_399);
+    limits.count(Collections.nCopies(9, new AsMember(session, post("bot", text))), "home");
+    var edit = new MessageCommand.EditMessage(session, new Conversation.InRoom("a"), "m1", text);
+    limits.count(List.of(edit), "home");
+
+    assertRefused(edit, "home");
+    assertRefused(new AsMember(session, post("bot", text)), "home");
+  }
+
+  @Test
+  void a_webhook_has_no_text_limit() {
+    var delivery = WebhookCommand.PostByHook.Delivery.of("content");
+    var alert =
+        new WebhookCommand.PostByHook("hash", "id", Optional.empty(), "x".repeat(6_000), delivery);
+
+    limits.count(Collections.nCopies(30, alert), "home");
+
+    assertRefused(alert, "home");
+  }
+
+  @Test
+  void a_refusal_says_when_the_whole_request_fits_and_retries_do_not_delay_that() {
+    limits.count(List.of(post("ann", "x".repeat(6_399))), "home");
+    List<LogCommand> half = Collections.nCopies(2, post("ann", "x".repeat(1_599)));
+
+    Refusal first = refusal(half);
+    assertThat(first.retryAfter()).contains(Duration.ofMinutes(30));
+    assertThat(first).hasMessageContaining("text").hasMessageEndingWith("Try again in 1800 s.");
+    nanos.addAndGet(Duration.ofMinutes(30).minusNanos(1).toNanos());
+    for (int i = 0; i < 5; i++) {
+      assertThat(refusal(half).retryAfter()).contains(Duration.ofSeconds(1));
+    }
+    nanos.incrementAndGet();
+    limits.count(half, "home");
+  }
+
+  @Test
+  void a_message_above_the_hourly_limit_uses_up_the_whole_hour() {
+    List<LogCommand> huge = List.of(post("ann", "x".repeat(10_000)));
+    limits.count(huge, "home");
+
+    assertThat(refusal(huge).retryAfter()).contains(Duration.ofHours(1));
+    nanos.addAndGet(Duration.ofHours(1).toNanos());
+    limits.count(huge, "home");
+  }
+
+  @Test
+  void a_list_that_can_never_fit_is_not_worth_a_retry() {
+    Refusal refusal = refusal(Collections.nCopies(4, post("ann", "hi")));
+
+    assertThat(refusal.reason()).isEqualTo(Refusal.Reason.TOO_LARGE);
+    assertThat(refusal.retryAfter()).isEmpty();
+    assertThat(refusal).hasMessageContaining("at most 3");
+  }
+
+  private Refusal refusal(List<LogCommand> commands) {
+    return assertThrows(Refusal.class, () -> limits.count(commands, "home"));
   }
 
   private void assertRefused(LogCommand command, String address) {
