@@ -38,6 +38,8 @@ public record ClientSockets(ActorSystem system) implements Extension {
                   node.dynamicAccess().classLoader(),
                   node.dispatcher());
           node.registerOnTermination((Runnable) sockets::terminate);
+          // Otherwise the node would keep running without serving anybody.
+          sockets.registerOnTermination((Runnable) node::terminate);
           return new ClientSockets(sockets);
         }
       };

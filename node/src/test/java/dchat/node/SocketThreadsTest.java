@@ -53,6 +53,12 @@ class SocketThreadsTest {
     assertEchoes(clients, DEFAULT, RAFT);
   }
 
+  @Test
+  void the_node_stops_if_the_system_of_its_clients_has_ended() throws Exception {
+    clients.terminate();
+    node.getWhenTerminated().toCompletableFuture().get(30, TimeUnit.SECONDS);
+  }
+
   private void assertEchoes(ActorSystem owner, String dispatcher, String blocked) throws Exception {
     var attributes = ActorAttributes.dispatcher(dispatcher);
     Tcp.ServerBinding binding =
