@@ -48,14 +48,15 @@ import picocli.CommandLine.Option;
       "  dchat node --join http://10.0.0.10:9000 --id node3 --cluster-name chat",
       "",
       "Options override the configuration file, which overrides the defaults.",
-      "Exit codes: 0 stopped as requested, 1 can't start or continue, 2 wrong options or",
-      "configuration."
+      "Exit codes: 0 stopped by SIGTERM or SIGINT, 1 crashed or can't start or continue,",
+      "2 wrong options or configuration, 3 out of memory."
     })
 final class Main implements Callable<Integer> {
   static final int STOPPED = 0;
   static final int FAILED = 1;
   static final int BAD_SETTINGS = 2;
   private static final int GAVE_UP = -1;
+  private static final StopReason.Failed HANGUP = new StopReason.Failed("it received SIGHUP");
 
   /** How long a node's ports may stay in use after it has stopped to start again. */
   private static final Duration PORTS_FREE_WITHIN = Duration.ofSeconds(30);
@@ -143,8 +144,17 @@ final class Main implements Callable<Integer> {
           case "recover" -> tool(new RecoverCommand(System.out), args);
           case "export" -> tool(new ExportCommand(System.out, System.err), args);
           case "remove" -> tool(new RemoveCommand(System.out), args);
-          default -> run(args, System.err);
+          default -> {
+            Thread.currentThread().setUncaughtExceptionHandler(Main::crash);
+            yield run(args, System.err);
+          }
         });
+  }
+
+  /** Without its main thread, a node would neither start again nor exit. */
+  private static void crash(Thread main, Throwable error) {
+    error.printStackTrace();
+    Crash.exit(main, error);
   }
 
   private static int tool(Object command, String[] args) {
@@ -245,8 +255,8 @@ final class Main implements Callable<Integer> {
   }
 
   /**
-   * Stops the node on a signal, then ends the process with exit code 0 instead of the JVM's code
-   * for a signal. A node that is still looking for a cluster has nothing to stop.
+   * Stops the node on a signal, then ends the process with the node's exit code instead of the
+   * JVM's code for a signal. A node that is still looking for a cluster has nothing to stop.
    */
   private static void stopOnSignal(
       NodeSettings settings,
@@ -260,13 +270,21 @@ final class Main implements Callable<Integer> {
               if (code.isDone()) {
                 return;
               }
+              String exiting = exitingThread();
+              boolean isAsked = exiting.matches("SIG(TERM|INT) handler");
+              if (!isAsked && !exiting.equals("SIGHUP handler")) {
+                Crash.exit("thread " + exiting + " ended the JVM");
+              }
               stopping.set(true);
               Optional<Node> node = running.get();
-              if (node.isEmpty()) {
+              if (node.isEmpty() && isAsked) {
                 log.info("{} stopped by a signal before it had started", settings.id());
                 Runtime.getRuntime().halt(STOPPED);
+              } else if (node.isEmpty()) {
+                log.error("{} stopped: {}", settings.id(), HANGUP.why());
+                Runtime.getRuntime().halt(FAILED);
               }
-              node.get().stop(new StopReason.Asked("signal"));
+              node.get().stop(isAsked ? new StopReason.Asked("signal") : HANGUP);
               Integer ended =
                   code.completeOnTimeout(GAVE_UP, within.toMillis(), TimeUnit.MILLISECONDS).join();
               if (ended == GAVE_UP) {
@@ -275,10 +293,22 @@ final class Main implements Callable<Integer> {
                     settings.id(),
                     within.toSeconds());
               }
-              Runtime.getRuntime().halt(ended == GAVE_UP ? FAILED : ended);
+              Runtime.getRuntime().halt(ended == STOPPED && isAsked ? STOPPED : FAILED);
             },
             "stop-on-signal");
     Runtime.getRuntime().addShutdownHook(hook);
+  }
+
+  /**
+   * Returns the name of the thread that has started the shutdown hooks. The JVM names it after the
+   * signal, if there was one. The only API for signals, {@code sun.misc.Signal}, is unsupported.
+   */
+  private static String exitingThread() {
+    return Thread.getAllStackTraces().entrySet().stream()
+        .filter(thread -> Arrays.toString(thread.getValue()).contains("lang.Shutdown.runHooks("))
+        .map(thread -> thread.getKey().getName())
+        .findAny()
+        .orElse("(unknown)");
   }
 
   private static int explain(PrintStream err, Exception e) {

@@ -34,6 +34,11 @@ public final class RepeatedLineFilter extends Filter<ILoggingEvent> {
     if (event.getLoggerName().startsWith("dchat")) {
       return FilterReply.NEUTRAL;
     }
+    if (event.getMarkerList() != null
+        && event.getFormattedMessage().startsWith("Uncaught error from thread")) {
+      // Pekko has just printed this fatal error and its stack trace to standard error.
+      return FilterReply.DENY;
+    }
     String line = event.getLoggerName() + event.getFormattedMessage();
     Long lastLogged = lastLoggedMillis.get(line);
     if (lastLogged != null && event.getTimeStamp() - lastLogged < silence.getMilliseconds()) {

@@ -6,7 +6,7 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 /** Why a node stops. */
 public sealed interface StopReason extends CoordinatedShutdown.Reason {
 
-  /** The node was asked to stop, for example by a signal. */
+  /** The node was asked to stop, by SIGTERM or SIGINT. No other reason gives exit code 0. */
   record Asked(String by) implements StopReason {}
 
   /**

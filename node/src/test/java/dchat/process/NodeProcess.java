@@ -34,12 +34,12 @@ final class NodeProcess {
 
   private final String id;
   private final String host;
-  private final List<String> runner;
   private final int httpPort;
   private final int raftPort;
   private final Path folder;
   private final List<String> settings;
   private final HttpClient http;
+  private List<String> runner;
   private Optional<Process> process = Optional.empty();
   private List<String> lastOptions = List.of();
   private long oldLogBytes;
@@ -89,6 +89,11 @@ final class NodeProcess {
   /** Runs the node as a {@link NodeInThisJvm} from the next start on. */
   void useThisJvm() {
     inThisJvm = true;
+  }
+
+  /** Lets the node receive all signals. Background jobs inherit that SIGINT is ignored. */
+  void useDefaultSignals() {
+    runner = Stream.concat(runner.stream(), Stream.of("env", "--default-signal")).toList();
   }
 
   void useThisVersion() {
@@ -441,10 +446,14 @@ final class NodeProcess {
     }
   }
 
-  private void signal(String name) {
-    long pid = process.orElseThrow().pid();
+  long pid() {
+    return process.orElseThrow().pid();
+  }
+
+  /** Sends a signal, named as for {@code kill}. */
+  void signal(String name) {
     try {
-      int code = new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start().waitFor();
+      int code = new ProcessBuilder("kill", "-" + name, Long.toString(pid())).start().waitFor();
       if (code != 0) {
         throw new AssertionError("can't send SIG" + name + " to " + id);
       }
