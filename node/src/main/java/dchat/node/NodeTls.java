@@ -3,6 +3,7 @@ package dchat.node;
 import dchat.acme.AcmeSettings;
 import dchat.node.config.NodeSettings;
 import dchat.node.config.StartException.BadSettings;
+import dchat.node.config.StartException.InTheWay;
 import dchat.node.setup.SetupRenewal;
 import dchat.tls.Credentials;
 import dchat.tls.TlsException;
@@ -29,6 +30,7 @@ public record NodeTls(
 
   /**
    * @throws BadSettings if files can't be used; the message is one line that names the file
+   * @throws InTheWay if the certificate for peers has expired or isn't valid yet
    */
   public static NodeTls load(NodeSettings settings, InstantSource clock) {
     Optional<SetupRenewal> renewal =
@@ -58,7 +60,10 @@ public record NodeTls(
           renewal,
           acme(settings));
     } catch (TlsException | IllegalArgumentException e) {
-      throw new BadSettings(e.getMessage(), e);
+      // The clock may be wrong at boot, and a timer renews certificates, so a later start may work.
+      throw String.valueOf(e.getMessage()).matches(".*: the certificate (expired|isn't valid) .*")
+          ? new InTheWay(e.getMessage(), e)
+          : new BadSettings(e.getMessage(), e);
     }
   }
 

@@ -1,6 +1,7 @@
 package dchat.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -8,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dchat.node.config.NodeConfig;
 import dchat.node.config.NodeSettings;
+import dchat.node.config.StartException;
 import dchat.node.join.NodeClient;
 import dchat.process.Await;
 import dchat.process.CapturedLog;
@@ -26,6 +28,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +88,17 @@ class TlsClusterTest {
     a_client_of_another_authority_trusts_no_node(context(foreign));
     a_node_of_another_authority_cannot_join(foreign.issue(folder.resolve("foreign"), "node3"));
     new_keys_are_used_without_a_restart(own);
+  }
+
+  /** Exit code 2 would keep systemd from trying again when the clock has been set. */
+  @Test
+  void a_wrong_clock_at_boot_is_not_a_wrong_setting() throws Exception {
+    NodeSettings settings = settings(0, new Authority("the CA").issue(folder, "node0"), "");
+
+    for (String now : List.of("1970-01-01T00:00:00Z", "2200-01-01T00:00:00Z")) {
+      assertThatThrownBy(() -> NodeTls.load(settings, InstantSource.fixed(Instant.parse(now))))
+          .isInstanceOf(StartException.InTheWay.class);
+    }
   }
 
   private void a_follower_redirects_to_https(SSLContext own) {
