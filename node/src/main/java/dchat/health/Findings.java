@@ -22,7 +22,8 @@ final class Findings {
   private static final int MAX_CHANGES = 10;
 
   /** Their checks decide when they are due. The others must last for a moment. */
-  private static final Set<String> TIMED = Set.of("outage", "away", "at-risk", "repaired");
+  private static final Set<String> TIMED =
+      Set.of("outage", "away", "at-risk", "repaired", "crashes");
 
   private final Periods periods;
 
@@ -75,7 +76,7 @@ final class Findings {
   private static boolean isAboutToEnd(StoredMatter open, Facts facts) {
     return switch (kind(open.name())) {
       case "away" -> node(open.name()).flatMap(facts::member).flatMap(Seen::report).isPresent();
-      case "at-risk", "link", "copy", "job", "clock", "upgrade" -> true;
+      case "at-risk", "link", "copy", "crashes", "job", "clock", "upgrade" -> true;
       default -> false;
     };
   }

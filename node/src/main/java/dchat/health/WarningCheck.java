@@ -38,6 +38,9 @@ final class WarningCheck implements Check {
       case COPY ->
           new WarningCheck(
               kind, periods, "operate/troubleshooting", "No node reports a duplicate any more.");
+      case CRASHES ->
+          new WarningCheck(
+              kind, periods, "operate/troubleshooting", "No node keeps restarting any more.");
       case JOB ->
           new WarningCheck(
               kind, periods, "operate/monitoring", "No background job is failing any more.");

@@ -74,7 +74,8 @@ public final class Node {
    * node that joins a running cluster first waits until it has found that cluster.
    *
    * @throws StartException.BadSettings if its keys or certificates can't be used
-   * @throws InTheWay if a port is in use, or the cluster won't admit it
+   * @throws InTheWay if a port is in use, its certificate isn't valid now, or the cluster won't
+   *     admit it
    * @throws StorageException if its data can't be used
    */
   public static Node start(NodeSettings settings) {
@@ -156,8 +157,11 @@ public final class Node {
    */
   public StopReason awaitEnd() {
     CompletableFuture.anyOf(system.getWhenTerminated().toCompletableFuture(), stopped).join();
-    data.close();
     StopReason reason = reason();
+    if (!(reason instanceof StopReason.Failed)) {
+      CrashCount.recordStop(settings.data());
+    }
+    data.close();
     switch (reason) {
       case StopReason.Asked(String by) -> log.info("{} stopped ({})", settings.id(), by);
       case StopReason.Contradicted(String why, var cluster) ->

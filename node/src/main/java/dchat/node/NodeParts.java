@@ -48,6 +48,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -398,6 +399,7 @@ final class NodeParts {
             clock,
             blocking());
     PeerCalls peers = PeerCalls.start(context, settings.clusterName(), status, connections);
+    CrashCount crashes = CrashCount.recordStart(settings.data(), Instant.now());
     return new Services(
         settings.clusterName(),
         consensus,
@@ -421,6 +423,7 @@ final class NodeParts {
         peers,
         NamesStart.start(system, jobs, settings, tls, status, peers),
         jobs,
+        () -> crashes.warning(settings.id().value(), Instant.now()),
         clock);
   }
 

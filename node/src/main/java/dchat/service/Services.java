@@ -53,6 +53,7 @@ import java.util.stream.Stream;
  * @param peers asks the other members
  * @param names the members' public names
  * @param jobs runs periodic work
+ * @param crashes the warning, if this node keeps restarting; cheap
  * @param clock the chat's time
  */
 public record Services(
@@ -78,6 +79,7 @@ public record Services(
     PeerCalls peers,
     PublicNames names,
     Jobs jobs,
+    Supplier<Optional<String>> crashes,
     InstantSource clock) {
 
   /** Returns whether guests can't write, to save the space that is left. */
@@ -111,6 +113,7 @@ public record Services(
             files.health().warnings().stream().map(Kind.FILES::of),
             Housekeeping.warning(chat.get()).stream().map(Kind.CLOCK::of),
             jobs.warnings(consensus.status().self()).stream().map(Kind.JOB::of),
+            crashes.get().stream().map(Kind.CRASHES::of),
             verification.get().differences().stream().map(one -> Kind.DIFFERS.of(one.describe())))
         .flatMap(some -> some)
         .toList();

@@ -462,6 +462,24 @@ class FindingsTest {
   }
 
   @Test
+  void a_node_that_keeps_crashing_is_one_message_even_if_it_never_runs_for_a_minute() {
+    warnings.put("c", Map.of("CRASHES", List.of("c keeps restarting.")));
+    for (int i = 0; i < 4; i++) {
+      running.remove("c");
+      pass(20);
+      start("c");
+      pass(20);
+    }
+    assertThat(commands).containsExactly("+crashes");
+
+    warnings.clear();
+    pass(8);
+    assertThat(health().state()).isEqualTo(Health.State.OK);
+    pass(80);
+    assertThat(commands).containsExactly("+crashes", "-crashes");
+  }
+
+  @Test
   void an_upgrade_is_a_problem_after_an_hour_whoever_leads() {
     for (String next : List.of("b", "c", "a")) {
       assertThat(health().state()).isEqualTo(Health.State.OK);

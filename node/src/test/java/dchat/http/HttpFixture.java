@@ -222,6 +222,7 @@ final class HttpFixture implements AutoCloseable {
                 kit.system().scheduler(),
                 () -> TimeUnit.MILLISECONDS.toNanos(nowMillis),
                 () -> false),
+            Optional::empty,
             clock);
     watch = new HealthWatch(services, () -> Machine.UNKNOWN, Duration.ofMinutes(5), Map.of());
     server = start(settings).toCompletableFuture().get(60, TimeUnit.SECONDS);

@@ -13,6 +13,7 @@ public record Warning(Kind kind, String text) {
     COPY,
     DIFFERS,
     FILES,
+    CRASHES,
     JOB,
     CLOCK,
     UPGRADE;
