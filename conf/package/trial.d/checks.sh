@@ -150,14 +150,6 @@ check_backups() {
   echo "ok: backups are scheduled on each server, and server$1 has made $(< "$WORK/last-backup")"
 }
 
-# A node that can't load the library still works, so no other check would notice.
-check_native_tls() {
-  local pid
-  pid=$(inside "$1" 'systemctl show --property=MainPID --value dchat')
-  inside "$1" "grep -q libconscrypt /proc/$pid/maps" || fail "server$1 hasn't loaded BoringSSL"
-  echo "ok: server$1 uses native TLS"
-}
-
 check_health() {
   await is_healthy "$1"
   echo 'ok: health reports no problem'

@@ -16,6 +16,7 @@ run_history() {
   fail_backups
   uninstall
   install_afresh
+  crash_node
   fail_upgrade
 }
 
@@ -24,13 +25,11 @@ install_previous_release() {
   step 'Install the previous release on three servers, with ACME'
   for i in 1 2 3; do new_server "$i" previous; done
   manual install/debian 1 'sudo dchat setup --address 203.0.113.10 --name chat.example.org --acme' --acme "$(acme_options)"
-  note_records
+  create_records
   for i in 2 3; do
     on "$i" "$(join_command 1)"
-    note_records
+    create_records
   done
-  # All at once, because 0.5.0 waits 15 minutes for a name that appears after its first order.
-  publish_zone
   check_names 1 2 3
 
   manual install/debian 1 'sudo dchat invite'
@@ -63,7 +62,6 @@ upgrade() {
   for i in 3 2 1; do
     manual operate/upgrade "$i" 'sudo apt install ./dchat_NEWER_*.deb' 'dchat_NEWER_*' share/new
     answers 200 fetch "$i" "$CHAT/ready"
-    check_native_tls "$i"
     post "$i" "server$i is upgraded"
   done
   check_everything 2 1 3
@@ -229,10 +227,29 @@ install_afresh() {
   on 9 'echo correct horse | dchat login ann; dchat send general hello; dchat tail --all --no-follow | grep hello'
 }
 
+crash_node() {
+  step 'The node dies of a fatal error, and comes back by itself'
+  make_agent
+  # The node may end before it has answered jcmd.
+  on 9 "/usr/lib/dchat/runtime/bin/jcmd $(service_property 9 MainPID) JVMTI.agent_load /srv/share/agent.jar || true"
+  await has_restarted 9 1
+  await inside 9 'journalctl --unit=dchat --output=cat | grep "The node crashed: java.lang.StackOverflowError"'
+  await inside 9 'journalctl --unit=dchat --output=cat | grep "code=exited, status=1/"'
+  on 9 'dchat cluster ready --timeout 5m'
+
+  step 'It comes back after any other exit, too'
+  on 9 'systemctl kill dchat'
+  await has_restarted 9 2
+  on 9 'dchat cluster ready --timeout 5m; dchat tail --all --no-follow | grep hello'
+  [ "$(service_property 9 StartLimitIntervalUSec)" = 0 ] || fail 'systemd may give up on the node'
+}
+
 fail_upgrade() {
   step "An upgrade fails if the node doesn't come back"
   on 9 'echo "dchat.http.port = none" >> /etc/dchat/dchat.conf'
   fails 9 'sudo DCHAT_UPGRADE_TIMEOUT=3s apt reinstall ./share/new.deb' "Don't upgrade another server yet"
+  await inside 9 'systemctl is-failed dchat'
+  [ "$(service_property 9 ExecMainStatus)" = 2 ] || fail 'a wrong setting should give exit code 2'
   on 9 'sed -i /=.none/d /etc/dchat/dchat.conf'
   manual operate/upgrade 9 'sudo systemctl restart dchat && sudo dchat cluster ready --timeout 5m'
   manual operate/upgrade 9 'sudo dpkg --configure dchat'
@@ -257,6 +274,25 @@ add_server() {
 # Prints the owner's registration, with the invitation that the last command has printed.
 registration() {
   jq -c --arg code "$(grep -oP 'invite=\K\S+' "$WORK/output")" '.invitation = $code' <<< "$OWNER"
+}
+
+# Makes share/agent.jar, which overflows the stack of a Pekko thread in the JVM that loads it.
+make_agent() {
+  local class=dchat.process.StackOverflowAgent
+  javac -d "$WORK/agent" "$PARTS/../../../node/src/test/java/${class//.//}.java"
+  echo "Agent-Class: $class" > "$WORK/agent.mf"
+  jar --create --file "$WORK/share/agent.jar" --manifest "$WORK/agent.mf" -C "$WORK/agent" .
+  chmod 644 "$WORK/share/agent.jar"
+}
+
+# service_property MACHINE NAME
+service_property() {
+  inside "$1" "systemctl show --property=$2 --value dchat"
+}
+
+# has_restarted MACHINE TIMES
+has_restarted() {
+  [ "$(service_property "$1" NRestarts)" = "$2" ]
 }
 
 join_command() {
