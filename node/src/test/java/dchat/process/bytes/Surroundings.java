@@ -86,7 +86,9 @@ final class Surroundings implements AutoCloseable {
     ann = register("ann");
     try (var browsers = new FakePushService()) {
       String subscription = browsers.subscribe("phone").replace(browsers.origin(), push.url());
-      node.ask(register("bob"), "PUT", "/v1/session/push", subscription);
+      String bob = register("bob");
+      node.ask(bob, "GET", "/v1/session/push", "");
+      node.ask(bob, "PUT", "/v1/session/push", subscription);
     }
     String outgoing =
         "{\"name\":\"deploy\",\"room\":\"general\",\"to\":\"%s\",\"word\":\"!deploy\"}";
