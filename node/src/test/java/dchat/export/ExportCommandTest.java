@@ -291,7 +291,7 @@ class ExportCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf"})
+  @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65"})
   void the_backups_of_earlier_releases_are_exported_like_their_restored_chats(String version)
       throws IOException {
     Path old = Path.of("src/test/resources/compat/" + version + ".backup");

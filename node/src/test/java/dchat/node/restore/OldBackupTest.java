@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Restores the backups that versions 0.2.0 to 0.5.0 have made of their {@link OldData}. */
+/** Restores the backups that versions 0.2.0 to 0.6.0 have made of their {@link OldData}. */
 @Tag("gate")
 class OldBackupTest {
   /** A restore empties or changes these. */
@@ -32,7 +32,7 @@ class OldBackupTest {
   @TempDir Path folder;
 
   @ParameterizedTest
-  @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf"})
+  @ValueSource(strings = {"4f279f9", "3020de5", "224c263", "68bc6cf", "3b85a65"})
   void an_old_backup_becomes_the_same_chat_as_an_upgraded_folder(String version) throws Exception {
     List<OldData.Seen> seen = OldData.unpack(version, folder);
     Path upgraded = folder.resolve("node1");
@@ -53,11 +53,13 @@ class OldBackupTest {
 
     try (var actual = ReadOnlyDatabase.open(restored, "chat.db");
         var expected = ReadOnlyDatabase.open(upgraded, "chat.db")) {
+      // A preview is inserted after its file's parts, but a restore inserts parts in key order.
       String tables =
           "SELECT 'SELECT * FROM ' || name AS query FROM sqlite_master WHERE type = 'table'"
               + " AND name LIKE 'chat_%' AND name NOT IN ("
               + CHANGED
-              + ") UNION VALUES ('SELECT id, name FROM chat_account'),"
+              + ", 'chat_file_part') UNION VALUES ('SELECT id, name FROM chat_account'),"
+              + " ('SELECT * FROM chat_file_part ORDER BY file, number'),"
               + " ('SELECT account, secret, used_step FROM chat_two_factor'),"
               + " ('SELECT id, kind, state, name, topic, owner FROM chat_conversation')";
       for (var table : expected.rows(tables)) {
