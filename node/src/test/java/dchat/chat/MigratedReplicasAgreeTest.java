@@ -59,6 +59,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * In a rolling upgrade, each replica migrates at another index of the log. Wherever that is, it
@@ -165,9 +166,10 @@ class MigratedReplicasAgreeTest {
     }
   }
 
-  /** Favours the commands whose rules have changed since. */
-  @Test
-  void the_last_release_applies_its_own_format_in_the_same_way(@TempDir Path folder)
+  /** Favours the commands whose rules differ between these formats. */
+  @ParameterizedTest
+  @ValueSource(ints = {LogCommand.RULES_OF_0_5_0, LogCommand.RULES_OF_0_6_0})
+  void the_last_release_applies_released_formats_in_the_same_way(int format, @TempDir Path folder)
       throws Exception {
     assumeTrue(Files.isRegularFile(OldJar.PREVIOUS), "no last release: -Ddchat.previous.jar=FILE");
     try (var lastRelease = new OldStateMachine.Classes(OldJar.PREVIOUS)) {
@@ -176,7 +178,7 @@ class MigratedReplicasAgreeTest {
         try (var reference = new ChatFixture(folder.resolve("reference" + seed));
             OldStateMachine old = lastRelease.open(data)) {
           var history = new History(seed, reference);
-          history.formats.replaceAll(any -> LogCommand.RULES_OF_0_5_0);
+          history.formats.replaceAll(any -> format);
           history.log.focusOn(
               List.of(
                   AddBot.class,

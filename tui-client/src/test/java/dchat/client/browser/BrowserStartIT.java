@@ -61,7 +61,7 @@ class BrowserStartIT {
     }
   }
 
-  /** A page of 0.5.0 doesn't look for upgrades, so its user reloads it. */
+  /** The user reloads the page, because it reloads itself only if the client's files differ. */
   private void upgradeFromPreviousRelease(Page page) throws Exception {
     page.evaluate("async () => Boolean(await navigator.serviceWorker.ready)");
     run(CURRENT.toString());
@@ -70,6 +70,9 @@ class BrowserStartIT {
     page.locator("#line").fill(DRAFT);
     page.reload();
     assertThat(page.locator("html[data-version]")).hasCount(1);
+    Assertions.assertThat(api.text(url))
+        .as("the upgraded node's page")
+        .contains(page.locator("html").getAttribute("data-version"));
     assertThat(page.locator("#line")).hasValue(DRAFT);
     awaitCurrent(page, "after the first upgrade");
   }
