@@ -141,7 +141,7 @@ public sealed interface LogCommand extends Sent
     return rules >= VERIFIED_REPLICAS ? rules - 1 : 0;
   }
 
-  /** The highest format that this version can read, and the format of new commands. */
+  /** The highest format that this version can read. A released format gets no new commands. */
   int LATEST_FORMAT = 10;
 
   /** The format of 0.6.0. Its rules apply from its first command on. */
