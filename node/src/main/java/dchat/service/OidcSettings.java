@@ -118,8 +118,7 @@ public record OidcSettings(
 
   private static String secret(Config config) {
     Optional<String> file = optional(config, "client-secret-file");
-    // A joined server keeps the copied secret in a file, which the variable must be able to
-    // replace.
+    // A joined server keeps the copied secret in a file. The variable must override it.
     boolean isReplaced =
         isVariable(config, "client-secret") && !isVariable(config, "client-secret-file");
     if (file.isEmpty() || isReplaced) {

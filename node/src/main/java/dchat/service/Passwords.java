@@ -109,7 +109,10 @@ public final class Passwords {
 
   /** Some systems write ü as one character, others as two (RFC 8265, section 4.2). */
   private static String normalized(String password) {
-    return Normalizer.normalize(password, Normalizer.Form.NFC);
+    // Normalizing can take quadratic time, and this much is too long in any form.
+    return password.length() > 8 * MAX_CHARACTERS
+        ? password
+        : Normalizer.normalize(password, Normalizer.Form.NFC);
   }
 
   /**

@@ -39,7 +39,8 @@ public final class Tokens {
    * capital, and people copy a code with the space or full stop after it.
    */
   public static String typedCode(String code) {
-    return code.toLowerCase(Locale.ROOT).replaceAll("^[^a-z0-9]+|[^a-z0-9]+$", "");
+    // Without the look-behind, a long run of other characters would take quadratic time.
+    return code.toLowerCase(Locale.ROOT).replaceAll("^[^a-z0-9]++|(?<=[a-z0-9])[^a-z0-9]++$", "");
   }
 
   /** Returns the SHA-256 of a token, in hexadecimal digits. */

@@ -44,7 +44,8 @@ public final class OneTimeCodes {
   }
 
   private static String plain(String text) {
-    return Normalizer.normalize(text, Normalizer.Form.NFKC)
+    // Normalizing can take quadratic time, and no code is this long.
+    return (text.length() > 1_000 ? text : Normalizer.normalize(text, Normalizer.Form.NFKC))
         .toLowerCase(Locale.ROOT)
         .replaceAll("[^a-z0-9]", "");
   }

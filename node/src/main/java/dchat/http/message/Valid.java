@@ -68,8 +68,10 @@ public final class Valid {
 
   /** The name that others see beside the account's own. Returns its usual form. */
   public static String displayName(String field, String value) {
+    // Normalizing can take quadratic time. A longer value is refused as if it were empty.
+    String typed = value.length() > 16 * ChatSyntax.MAX_DISPLAY_NAME_CHARACTERS ? "" : value;
     String name =
-        Normalizer.normalize(value, Normalizer.Form.NFC).replaceAll("\\p{Zs}+", " ").strip();
+        Normalizer.normalize(typed, Normalizer.Form.NFC).replaceAll("\\p{Zs}+", " ").strip();
     if (INVISIBLE.matcher(name).find()) {
       throw ProblemType.FORBIDDEN_CHARACTER.exception(
           field, "A name must not have line breaks or invisible characters.");

@@ -27,9 +27,10 @@ final class AwkwardBytes {
   }
 
   /** Sizes at which a node or one of its libraries has a limit or a full buffer. */
-  private static final List<Integer> LINE_SIZES = List.of(256, 4 << 10, 8 << 10, 8 << 10, 32 << 10);
+  private static final List<Integer> LINE_SIZES = List.of(256, 4 << 10, 8 << 10, 8 << 10, 24 << 10);
 
-  private static final List<Integer> SIZES = List.of(16 << 10, 64 << 10, 256 << 10, 1 << 20);
+  private static final List<Integer> SIZES =
+      List.of(16 << 10, 32 << 10, 64 << 10, 256 << 10, 1 << 20);
   private static final List<Integer> LINE_COUNTS = List.of(2, 7, 60, 60, 120, 4_000);
   private static final int MAX_BYTES = 2 << 20;
 

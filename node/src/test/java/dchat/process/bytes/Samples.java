@@ -13,6 +13,21 @@ final class Samples {
   private static final String JSON = "application/json";
   private static final String URL = "http://example.org/a/..«/»b?«c=d&»e";
 
+  /** Two combining marks in UTF-8, in an order that normalizing has to change. */
+  private static final String MARKS = "«\u00cc\u0081\u00cc\u0096»";
+
+  private static final String ACCOUNT =
+      """
+      {"name":"eve","password":"correct horse%s","invitation":"a«-»b","displayName":"e%s« »ve"}\
+      """
+          .formatted(MARKS, MARKS);
+
+  private static final String SESSION =
+      """
+      {"name":"ann","password":"«a»%s","code":"1%s","device":"«a»"}\
+      """
+          .formatted(MARKS, MARKS);
+
   private static final String SLACK =
       """
       {"text":"«*a* <http://a.b|c> @ann »",«"k§":1,»"blocks":[«{"type":"divider"},»\
@@ -51,7 +66,8 @@ final class Samples {
           get("http://chat.test/a/../live"),
           post("/chat", JSON, "[«{},»{\"type\":\"chat\",\"user\":\"eve\",\"text\":\"«hi »\"}]"),
           post("/chat", JSON, "{\"type\":\"chat\",\"user\":\"eve\",«\"a§\":1,»\"b\":‹[›«1»‹]›}"),
-          post("/v1/session", JSON, "{\"name\":\"eve\",\"password\":\"«a»\",\"a\":[«{},»1]}"),
+          post("/v1/session", JSON, SESSION),
+          post("/v1/accounts", JSON, ACCOUNT),
           new Message("PUT /v1/files/f2?name=a.txt HTTP/1.1", "text/plain", "«hello\n»"),
           post("HOOK", JSON, SLACK),
           post("HOOK", JSON, ALERTS),
@@ -112,6 +128,7 @@ final class Samples {
           "Cookie: «a§=b; »c=d",
           "Expect: 100-continue",
           "Host: «a.»example.org:80",
+          "Host: «a:»:1",
           "Idempotency-Key: «k»",
           "If-None-Match: «\"a\",»\"b\"",
           "Last-Event-ID: «1»",

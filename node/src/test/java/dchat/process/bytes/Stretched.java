@@ -23,6 +23,14 @@ record Stretched(String beginning, String piece, String rest) {
 
   /** Repeats a piece until the text has about this size, but not more. */
   static Stretched of(String sample, int size, Random random) {
+    Stretched text = repeated(sample, size, random);
+    // A pattern that backtracks takes longest if a run ends in a wrong character.
+    return random.nextInt(5) == 0
+        ? new Stretched(text.beginning, text.piece, "x" + text.rest)
+        : text;
+  }
+
+  private static Stretched repeated(String sample, int size, Random random) {
     List<MatchResult> marked = MARKED.matcher(sample).results().toList();
     if (!marked.isEmpty() && random.nextInt(4) > 0) {
       return atMark(sample, marked.get(random.nextInt(marked.size())), size);
