@@ -10,24 +10,14 @@ import dchat.service.OutboundProxy;
 import dchat.tls.Authority;
 import dchat.tls.Credentials;
 import dchat.tls.TlsFiles;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyFactory;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Base64;
 import java.util.Optional;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,7 +35,7 @@ class ProviderHttpTest {
   void a_private_ca_is_trusted_only_if_it_is_configured(@TempDir Path folder) throws Exception {
     TlsFiles files = new Authority("company").issue(folder, "login");
     var server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(serving(files)));
+    server.setHttpsConfigurator(new HttpsConfigurator(Authority.serverContext(files)));
     server.start();
     try {
       HTTPRequest request = get("https", server.getAddress().getPort());
@@ -72,22 +62,5 @@ class ProviderHttpTest {
                       .send(request, Duration.ofMillis(50)))
           .hasMessageContaining("didn't answer within");
     }
-  }
-
-  static SSLContext serving(TlsFiles files) throws Exception {
-    String base64 = Files.readString(files.key()).replaceAll("-----.*-----", "");
-    var key = new PKCS8EncodedKeySpec(Base64.getMimeDecoder().decode(base64));
-    KeyStore store = KeyStore.getInstance("PKCS12");
-    store.load(null, null);
-    try (InputStream pem = Files.newInputStream(files.certificate())) {
-      Certificate[] chain = {CertificateFactory.getInstance("X.509").generateCertificate(pem)};
-      store.setKeyEntry(
-          "k", KeyFactory.getInstance("EC").generatePrivate(key), "key".toCharArray(), chain);
-    }
-    KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
-    keys.init(store, "key".toCharArray());
-    SSLContext context = SSLContext.getInstance("TLS");
-    context.init(keys.getKeyManagers(), null, null);
-    return context;
   }
 }

@@ -152,6 +152,11 @@ class ThroughProxyTest {
   }
 
   @Test
+  void the_answer_of_the_proxy_has_a_limit() {
+    assertThat(results.get("endless.test")).contains("limit of 131072 reached");
+  }
+
+  @Test
   void a_variable_for_other_programs_is_ignored() {
     assertThat(results).containsEntry("socks", "Optional.empty");
     assertThat(output).contains("HTTPS_PROXY is ignored");
@@ -159,7 +164,7 @@ class ThroughProxyTest {
 
   private void startServer(TlsFiles files) throws Exception {
     server = HttpsServer.create(new InetSocketAddress(LOOPBACK, 0), 0);
-    server.setHttpsConfigurator(new HttpsConfigurator(ProviderHttpTest.serving(files)));
+    server.setHttpsConfigurator(new HttpsConfigurator(Authority.serverContext(files)));
     byte[] body =
         "{\"meta\":{\"termsOfService\":\"https://ca.test/terms\"}}"
             .getBytes(StandardCharsets.UTF_8);
@@ -195,6 +200,11 @@ class ThroughProxyTest {
       List<String> head = lines.lines().takeWhile(line -> !line.isEmpty()).toList();
       String wanted = head.getFirst().split(" ")[1];
       tunnels.add(wanted);
+      if (wanted.startsWith("endless")) {
+        String unfinished = "HTTP/1.1 200 OK\r\n" + "Connection: a\r\n".repeat(20_000);
+        client.getOutputStream().write(unfinished.getBytes(StandardCharsets.US_ASCII));
+        return client.getInputStream().read();
+      }
       String status = wanted.startsWith("denied") ? "403 Forbidden" : "200 OK";
       if (!head.contains("Proxy-Authorization: Basic YW5uOmh1c2g=")) {
         status = "407 Proxy Authentication Required\r\nProxy-Authenticate: Basic realm=\"p\"";
@@ -230,7 +240,7 @@ class ThroughProxyTest {
           HttpSettings.from(
               http(
                   "hooks.allowed-targets = [\"https://named.test\", \"https://denied.test\","
-                      + " \"https://*.any.test\"]"));
+                      + " \"https://endless.test\", \"https://*.any.test\"]"));
       OutboundProxy proxy = settings.outboundProxy();
       proxy.log();
       print("provider", () -> ask(proxy, "https://login.test"));
@@ -249,7 +259,8 @@ class ThroughProxyTest {
       }
       var system = ActorSystem.create(Behaviors.empty(), "calls");
       var client = new TargetClient(system, settings.hookTargets(), proxy, Runnable::run);
-      for (String host : List.of("named", "denied", "public.any", "private.any", "unknown.any")) {
+      for (String host :
+          List.of("named", "denied", "endless", "public.any", "private.any", "unknown.any")) {
         print(host + ".test", () -> post(client, URI.create("https://" + host + ".test")));
       }
       Runtime.getRuntime().halt(0);

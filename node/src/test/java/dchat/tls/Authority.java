@@ -9,6 +9,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
@@ -20,7 +21,7 @@ import java.util.Base64;
 import java.util.Date;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.KeyManager;
+import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 import org.bouncycastle.asn1.ASN1EncodableVector;
@@ -100,13 +101,19 @@ public final class Authority {
     return new TlsFiles(cert, key, Optional.of(ca));
   }
 
-  /** Returns the context of a server for 127.0.0.1 that presents this certificate. */
+  /** Returns the context of a server that presents this certificate. */
   public static SSLContext serverContext(TlsFiles files)
       throws GeneralSecurityException, IOException {
-    KeyMaterial keys =
-        KeyMaterial.of(files, files.read(), Credentials.Use.CLIENTS, "127.0.0.1", Instant.now());
+    X509Certificate own =
+        Pem.certificates(files.read().certificate(), files.certificate()).getFirst();
+    PrivateKey key = Pem.key(files.read().key(), files.key(), own.getPublicKey());
+    KeyStore store = KeyStore.getInstance("PKCS12");
+    store.load(null, null);
+    store.setKeyEntry("own", key, new char[0], new X509Certificate[] {own});
+    KeyManagerFactory keys = KeyManagerFactory.getInstance("SunX509");
+    keys.init(store, new char[0]);
     SSLContext context = SSLContext.getInstance("TLS");
-    context.init(new KeyManager[] {keys.keyManager()}, null, null);
+    context.init(keys.getKeyManagers(), null, null);
     return context;
   }
 

@@ -14,7 +14,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.http.impl.engine.client.HttpsProxyGraphStage;
 import org.apache.pekko.http.javadsl.ClientTransport;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.http.javadsl.OutgoingConnection;
@@ -24,18 +26,27 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.HttpCredentials;
 import org.apache.pekko.http.javadsl.model.headers.UserAgent;
 import org.apache.pekko.http.javadsl.settings.ClientConnectionSettings;
+import org.apache.pekko.stream.Attributes;
+import org.apache.pekko.stream.javadsl.BidiFlow;
 import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.stream.javadsl.Keep;
 import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
+import scala.jdk.javaapi.OptionConverters;
 
 /**
  * Sends requests to other programs, each on its own connection, and only to addresses that are
  * allowed. Doesn't follow redirects.
  */
 public final class TargetClient {
-  /** For all that a connection receives, because Pekko has no limit for the head of an answer. */
+  /** Limits everything that a connection receives, because Pekko has no limit for a head. */
   private static final int MAX_RECEIVED_BYTES = 128 << 10;
+
+  /** Pekko would log one for each malformed answer. Callers report failures in one line. */
+  private static final Attributes NO_STACK_TRACES =
+      Attributes.createLogLevels(
+          Attributes.logLevelOff(), Attributes.logLevelOff(), Attributes.logLevelOff());
 
   private final ActorSystem<?> system;
   private final AllowedTargets allowed;
@@ -89,7 +100,7 @@ public final class TargetClient {
             .withClientConnectionSettings(
                 ClientConnectionSettings.create(ClientSockets.of(system))
                     .withUserAgentHeader(Optional.of(UserAgent.create("DChat")))
-                    .withTransport(limited(transport(url))));
+                    .withTransport(transport(url)));
     var hasResponse = new AtomicBoolean();
     return Source.single(request)
         .via(url.getScheme().equalsIgnoreCase("https") ? connection.https() : connection.http())
@@ -103,43 +114,11 @@ public final class TargetClient {
         .onErrorComplete(failure -> hasResponse.get())
         .mapAsync(1, reading::apply)
         .completionTimeout(within)
+        .addAttributes(NO_STACK_TRACES)
         .runWith(Sink.head(), system);
   }
 
-  private static ClientTransport limited(ClientTransport transport) {
-    return new ClientTransport() {
-      @Override
-      public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> connectTo(
-          String host,
-          int port,
-          ClientConnectionSettings settings,
-          org.apache.pekko.actor.ActorSystem classic) {
-        return transport
-            .connectTo(host, port, settings, classic)
-            .limitWeighted(MAX_RECEIVED_BYTES, bytes -> (long) bytes.size());
-      }
-    };
-  }
-
   private ClientTransport transport(URI url) {
-    return proxy
-        .serverFor(url)
-        .map(server -> allowed.names(url) ? tunnel(server) : tunnelToCheckedAddress(server, url))
-        .orElseGet(() -> ClientTransport.withCustomResolver((host, port) -> lookUp(url)));
-  }
-
-  private static ClientTransport tunnel(ProxyRules.Server server) {
-    return server
-        .credentials()
-        .map(
-            token ->
-                ClientTransport.httpsProxy(
-                    server.address(), HttpCredentials.create("Basic", token)))
-        .orElseGet(() -> ClientTransport.httpsProxy(server.address()));
-  }
-
-  /** Given the name, the proxy would look it up again, and might get a private address. */
-  private ClientTransport tunnelToCheckedAddress(ProxyRules.Server server, URI url) {
     return new ClientTransport() {
       @Override
       public Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> connectTo(
@@ -147,15 +126,46 @@ public final class TargetClient {
           int port,
           ClientConnectionSettings settings,
           org.apache.pekko.actor.ActorSystem classic) {
+        Optional<ProxyRules.Server> server = proxy.serverFor(url);
+        Flow<ByteString, ByteString, CompletionStage<OutgoingConnection>> socket =
+            ClientTransport.withCustomResolver(
+                    (name, number) ->
+                        server.isEmpty()
+                            ? lookUp(url)
+                            : CompletableFuture.completedFuture(server.get().address()))
+                .connectTo(host, port, settings, classic)
+                .limitWeighted(MAX_RECEIVED_BYTES, bytes -> (long) bytes.size());
+        if (server.isEmpty()) {
+          return socket;
+        }
+        // Given the name, the proxy would look it up again, and might get a private address.
+        CompletionStage<String> target =
+            allowed.names(url)
+                ? CompletableFuture.completedFuture(host)
+                : lookUp(url).thenApply(checked -> literal(checked.getAddress()));
         return Flow.completionStageFlow(
-                lookUp(url)
-                    .thenApply(
-                        checked ->
-                            tunnel(server)
-                                .connectTo(literal(checked.getAddress()), port, settings, classic)))
+                target.thenApply(
+                    to -> tunnel(server.get(), to, port, settings).join(socket, Keep.right())))
             .mapMaterializedValue(connected -> connected.thenCompose(Function.identity()));
       }
     };
+  }
+
+  /** Pekko's public transport for proxies opens its own socket, which has no limit. */
+  private static BidiFlow<ByteString, ByteString, ByteString, ByteString, NotUsed> tunnel(
+      ProxyRules.Server server, String host, int port, ClientConnectionSettings settings) {
+    return HttpsProxyGraphStage.apply(
+            host,
+            port,
+            (org.apache.pekko.http.scaladsl.settings.ClientConnectionSettings) settings,
+            OptionConverters.toScala(
+                server
+                    .credentials()
+                    .map(
+                        token ->
+                            (org.apache.pekko.http.scaladsl.model.headers.HttpCredentials)
+                                HttpCredentials.create("Basic", token))))
+        .asJava();
   }
 
   private static String literal(InetAddress address) {
