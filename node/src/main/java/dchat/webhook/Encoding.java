@@ -35,7 +35,7 @@ final class Encoding {
     return type.getCharsetOption().map(charset -> named(charset.value())).orElse(UTF_8);
   }
 
-  /** The same for the name of a charset. */
+  /** Returns the charset with this name. */
   static Charset named(String name) {
     Charset charset;
     try {

@@ -1,5 +1,6 @@
 package dchat.webhook;
 
+import dchat.http.message.ProblemType;
 import dchat.slack.Values;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -29,6 +30,8 @@ public record HookBody(ContentType type, byte[] bytes) {
           ThreadFields.STATE,
           ThreadFields.BROADCAST);
 
+  static final int MAX_FIELDS = 100;
+
   /**
    * @param gitHubEvent the header {@code X-GitHub-Event}
    * @throws dchat.http.message.ProblemException if the body isn't valid
@@ -56,6 +59,7 @@ public record HookBody(ContentType type, byte[] bytes) {
     if (content.isEmpty()) {
       return Optional.empty();
     }
+    requireFewFields(fields.size());
     ProgramMessage message = ProgramMessage.of(content.get(), gitHubEvent);
     List<String> lines = new ArrayList<>(List.of(message.text()));
     for (Map.Entry<String, String> field : rest) {
@@ -71,6 +75,12 @@ public record HookBody(ContentType type, byte[] bytes) {
             message.user().or(() -> take(rest, "username")),
             message.channel().or(() -> take(rest, "channel")),
             message.thread().or(ThreadFields.of(name -> take(rest, name).orElse("")))));
+  }
+
+  static void requireFewFields(int count) {
+    if (count > MAX_FIELDS) {
+      throw ProblemType.BAD_REQUEST.exception("A form may have up to " + MAX_FIELDS + " fields.");
+    }
   }
 
   private static boolean isUnderstood(Map.Entry<String, String> field) {

@@ -1,8 +1,6 @@
 package dchat.webhook;
 
 import dchat.http.api.Request;
-import dchat.http.message.Problem;
-import dchat.http.message.ProblemType;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -28,30 +26,23 @@ final class LargeBodies {
     this.forLarge = forLarge;
   }
 
-  /**
-   * Reads a request's body and passes it on. It counts until {@code use} has completed.
-   *
-   * @throws dchat.http.message.ProblemException if the budget is used up
-   */
+  /** Reads a body and passes it on. It counts against the budget until {@code use} completes. */
   <T> CompletionStage<T> read(Request request, Function<byte[], CompletionStage<T>> use) {
-    long expected = Math.min(request.contentLength().orElse(Long.MAX_VALUE), MAX_BYTES);
-    var held = new AtomicInteger(expected > SMALL_BYTES ? (int) expected : 0);
-    if (!freeBytes.tryAcquire(held.get())) {
-      // Alertmanager retries after 503, but not after 429.
-      throw Problem.of(ProblemType.NOT_READY, "Too many large bodies at once. Retry in a second.")
-          .with("Retry-After", "1")
-          .asException();
-    }
-    CompletionStage<byte[]> reading = request.body(MAX_BYTES);
-    return reading
-        .thenCompose(
-            body -> {
-              if (body.length > SMALL_BYTES) {
-                return reading.thenComposeAsync(use, forLarge);
-              }
-              freeBytes.release(held.getAndSet(0));
-              return reading.thenComposeAsync(use, forSmall);
-            })
+    var held = new AtomicInteger();
+    CompletionStage<byte[]> body = request.body(MAX_BYTES, size -> reserve(size, held));
+    return body.thenCompose(
+            bytes -> body.thenComposeAsync(use, bytes.length > SMALL_BYTES ? forLarge : forSmall))
         .whenComplete((result, failure) -> freeBytes.release(held.get()));
+  }
+
+  /** A refused body frees its share at once, so that the others can finish. */
+  private boolean reserve(int size, AtomicInteger held) {
+    int more = Math.max(0, size - SMALL_BYTES - held.get());
+    if (freeBytes.tryAcquire(more)) {
+      held.addAndGet(more);
+      return true;
+    }
+    freeBytes.release(held.getAndSet(0));
+    return false;
   }
 }

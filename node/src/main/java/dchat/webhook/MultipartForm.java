@@ -19,9 +19,7 @@ import org.apache.pekko.http.javadsl.model.ContentType;
  * limit and on the threads that serve all clients. A form can keep it busy for minutes.
  */
 final class MultipartForm {
-  private static final int MAX_PARTS = 100;
-
-  /** The headers of a part, which must not be longer than this, and the blank line after them. */
+  /** The headers of a part, at most 4 KiB, and the blank line after them. */
   private static final Pattern HEAD = Pattern.compile("(?s)(.{1,4096}?)\r?\n(\r?\n|\\z)");
 
   private static final Pattern NAME = parameter("Content-Disposition", "name");
@@ -32,7 +30,8 @@ final class MultipartForm {
 
   private static Pattern parameter(String header, String name) {
     return Pattern.compile(
-        "(?i)\n%s:[^\n]*?;[ \t]*+%s=(?:\"([^\"\n]*+)\"|([^;\\s]++))".formatted(header, name));
+        "(?i)\n%s:[^\n]*?;[ \t]*+%s[ \t]*+=[ \t]*+(?:\"([^\"\n]*+)\"|([^;\\s]++))"
+            .formatted(header, name));
   }
 
   /** Returns the fields in their order. Unknown ones may be files, so their values are left out. */
@@ -41,10 +40,8 @@ final class MultipartForm {
         value(BOUNDARY, "\nContent-Type: " + type).orElseThrow(MultipartForm::invalid);
     String[] pieces =
         Pattern.compile("\r?\n--" + Pattern.quote(boundary) + "(?=--|\r?\n)")
-            .split("\n" + new String(body, ISO_8859_1), MAX_PARTS + 3);
-    if (pieces.length > MAX_PARTS + 2) {
-      throw ProblemType.BAD_REQUEST.exception("A form may have up to " + MAX_PARTS + " parts.");
-    }
+            .split("\n" + new String(body, ISO_8859_1), HookBody.MAX_FIELDS + 3);
+    HookBody.requireFewFields(pieces.length - 2);
     if (pieces.length < 2 || !pieces[pieces.length - 1].startsWith("--")) {
       throw invalid();
     }
@@ -56,7 +53,8 @@ final class MultipartForm {
     if (!head.lookingAt()) {
       throw invalid();
     }
-    String headers = new String(head.group(1).getBytes(ISO_8859_1), UTF_8);
+    String headers =
+        new String(head.group(1).getBytes(ISO_8859_1), UTF_8).replaceAll("\r?\n[ \t]", " ");
     String name = value(NAME, headers).orElseThrow(MultipartForm::invalid);
     if (!HookBody.FIELDS.contains(name)) {
       return Map.entry(name, "");

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -202,7 +203,8 @@ class HooksTest extends HttpTest {
         a preamble
         --b (1)
         content-type: text/plain; charset="UTF-8"
-        CONTENT-DISPOSITION: form-data; filename="a.txt"; name=text
+        CONTENT-DISPOSITION: form-data; filename="a.txt";
+          name = text
 
         Köln
         --b (1) is no boundary
@@ -228,19 +230,23 @@ class HooksTest extends HttpTest {
   @Test
   void large_bodies_share_a_budget_that_small_ones_do_not_need() throws IOException {
     String path = add("alerts");
-    String head =
-        "POST %s HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\nExpect: 100-continue\r\n\r\n"
-            .formatted(path, 1 << 20);
-    String large = "{\"text\":\"large\"" + " ".repeat(20_000) + "}";
+    String unfinished =
+        "POST %s HTTP/1.1\r\nHost: localhost\r\nContent-Length: %d\r\n\r\n%s"
+            .formatted(path, 1 << 20, " ".repeat((1 << 20) - 1));
+    String large = " ".repeat(1 << 20);
     List<Socket> senders = new ArrayList<>();
     try {
-      for (int i = 0; i < 32; i++) {
-        var sender = new Socket("127.0.0.1", node.uri("").getPort());
-        senders.add(sender);
-        sender.getOutputStream().write(head.getBytes(StandardCharsets.US_ASCII));
-        assertThat(sender.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
-      }
-      Reply refused = post(path, large);
+      // A probe may take the room that a sender needs, so add senders until the budget is used up.
+      Reply refused =
+          Await.value(
+              "a large body is refused",
+              Duration.ofSeconds(30),
+              () -> {
+                do {
+                  senders.add(send(unfinished));
+                } while (senders.size() < 32);
+                return Optional.of(post(path, large)).filter(reply -> reply.status() != 400);
+              });
       assertProblem(refused, 503, "not-ready");
       assertThat(refused.header("Retry-After")).hasValue("1");
       assertThat(post(path, "small").body()).isEqualTo("ok");
@@ -252,8 +258,41 @@ class HooksTest extends HttpTest {
     Await.until(
         "the budget is free again",
         Duration.ofSeconds(30),
-        () -> post(path, large).status() == 200);
+        () -> post(path, "large" + large.substring(5)).status() == 200);
     assertThat(messages("ops")).containsExactly("alerts: small", "alerts: large");
+  }
+
+  @Test
+  void a_body_that_has_not_arrived_takes_nothing_from_the_budget() throws IOException {
+    String path = add("alerts");
+    String head =
+        "POST %s HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: chunked\r\nExpect: 100-continue\r\n\r\n"
+            .formatted(path);
+    List<Socket> senders = Stream.generate(() -> send(head)).limit(40).toList();
+    for (Socket sender : senders) {
+      assertThat(sender.getInputStream().readNBytes(12)).asString().isEqualTo("HTTP/1.1 100");
+    }
+    assertThat(post(path, "large" + " ".repeat(1_000_000)).body()).isEqualTo("ok");
+    for (Socket sender : senders) {
+      sender.close();
+    }
+  }
+
+  private Socket send(String bytes) {
+    try {
+      var socket = new Socket("127.0.0.1", node.uri("").getPort());
+      socket.getOutputStream().write(bytes.getBytes(StandardCharsets.US_ASCII));
+      return socket;
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void a_form_with_too_many_fields_is_refused() {
+    String type = "application/x-www-form-urlencoded";
+    Reply reply = post(add("alerts"), "text=x" + "&a=".repeat(100), "Content-Type", type);
+    assertProblem(reply, 400, "bad-request");
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntPredicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -76,10 +77,10 @@ public final class Request {
     return bodies.read(http);
   }
 
-  /** Reads a body that may be larger than a command. Call it once. */
-  public CompletionStage<byte[]> body(int maxBytes) {
+  /** Reads a body that may be larger than a command; see {@link RequestBody}. Call it once. */
+  public CompletionStage<byte[]> body(int maxBytes, IntPredicate hasRoom) {
     bodyRead = true;
-    return bodies.read(http, maxBytes);
+    return bodies.read(http, maxBytes, hasRoom);
   }
 
   /** Returns the body as it arrives, whatever its length. Call it once. */

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.function.IntPredicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -33,11 +34,15 @@ public final class RequestBody {
 
   /** Fails with a {@link ProblemException} if the body is too large or too slow. */
   public CompletionStage<byte[]> read(HttpRequest request) {
-    return read(request, maxBytes);
+    return read(request, maxBytes, size -> true);
   }
 
-  /** The same with another limit. */
-  public CompletionStage<byte[]> read(HttpRequest request, int maxBytes) {
+  /**
+   * The same with another limit.
+   *
+   * @param hasRoom is asked for each size that a streamed body reaches
+   */
+  public CompletionStage<byte[]> read(HttpRequest request, int maxBytes, IntPredicate hasRoom) {
     if (request.entity() instanceof HttpEntity.Strict strict) {
       return strict.getData().size() <= maxBytes
           ? CompletableFuture.completedFuture(strict.getData().toArrayUnsafe())
@@ -49,11 +54,18 @@ public final class RequestBody {
         .getDataBytes()
         .completionTimeout(timeout)
         .limitWeighted(Math.max(maxBytes, MAX_DRAINED_BYTES), part -> (long) part.size())
-        .runFold(Received.NOTHING, (received, part) -> received.and(part, maxBytes), system)
+        .runFold(
+            Received.NOTHING, (received, part) -> received.and(part, maxBytes, hasRoom), system)
         .thenApply(
             received -> {
               if (received.bytes() > maxBytes) {
                 throw tooLarge(maxBytes);
+              }
+              if (received.kept().size() < received.bytes()) {
+                // Alertmanager retries after 503, but not after 429.
+                throw Problem.of(ProblemType.NOT_READY, "Too many large bodies at once. Try again.")
+                    .with("Retry-After", "1")
+                    .asException();
               }
               return received.kept().toArrayUnsafe();
             })
@@ -71,9 +83,10 @@ public final class RequestBody {
   private record Received(ByteString kept, long bytes) {
     static final Received NOTHING = new Received(ByteString.emptyByteString(), 0);
 
-    Received and(ByteString part, int max) {
+    Received and(ByteString part, int max, IntPredicate hasRoom) {
       long all = bytes + part.size();
-      return new Received(all <= max ? kept.concat(part) : ByteString.emptyByteString(), all);
+      boolean keeps = kept.size() == bytes && all <= max && hasRoom.test((int) all);
+      return new Received(keeps ? kept.concat(part) : ByteString.emptyByteString(), all);
     }
   }
 

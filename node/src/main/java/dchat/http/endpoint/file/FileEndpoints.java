@@ -248,7 +248,7 @@ public final class FileEndpoints extends Endpoint {
   private HttpResponse addPreview(Request request, Caller member, String given) {
     request.parameters();
     String id = Valid.id("id", given);
-    byte[] jpeg = await(request.body(AddPreview.MAX_BYTES));
+    byte[] jpeg = await(request.body(AddPreview.MAX_BYTES, size -> true));
     requireSpace(jpeg.length);
     Supplier<Optional<Found>> complete =
         () -> history.findUnsent(id, member.id()).filter(Found::isComplete);
