@@ -55,7 +55,10 @@ final class RequestFramer {
   private ByteString pending = ByteString.emptyByteString();
   private Part part = Part.HEAD;
 
-  /** The bytes that the body or the current chunk still has. */
+  /** Where the first incomplete line of a head begins. */
+  private int lineStart;
+
+  /** Bytes left in the body or the current chunk. */
   private long remaining;
 
   RequestFramer(ParserSettings settings) {
@@ -63,10 +66,13 @@ final class RequestFramer {
     nameTooLong = "x".repeat(settings.getMaxHeaderNameLength() + 2);
   }
 
-  /** Leaves room for a URL or a header of the configured length. */
+  /**
+   * Leaves room for a URL or a header of the configured length. With twice the default, the
+   * connections of one address could fill the chart's default heap.
+   */
   static int maxHeadBytes(ParserSettings settings) {
     int longest = Math.max(settings.getMaxUriLength(), settings.getMaxHeaderValueLength());
-    return Math.clamp(2L * longest, 64 << 10, Integer.MAX_VALUE);
+    return Math.clamp(longest + (8L << 10), 32 << 10, Integer.MAX_VALUE);
   }
 
   /** Returns the pieces that these bytes complete. Each is only cut when it is asked for. */
@@ -91,16 +97,20 @@ final class RequestFramer {
   }
 
   private ByteString head() {
-    if (pending.head() < 'A') {
+    // Some clients end a body with a line end (RFC 9112, section 2.2).
+    while (pending.nonEmpty() && (pending.head() == '\r' || pending.head() == '\n')) {
+      take(1);
+    }
+    if (pending.nonEmpty() && pending.head() < 'A') {
       // For example a TLS handshake, whose sender would wait for an answer.
       return refuse(take(1).decodeString(ISO_8859_1) + " ");
     }
-    int start = 0;
-    for (int end = lineEnd(start); end >= 0 && end < maxHeadBytes; end = lineEnd(start)) {
-      if (end == start || end == start + 1 && pending.apply(start) == '\r') {
+    for (int end = lineEnd(lineStart); end >= 0 && end < maxHeadBytes; end = lineEnd(lineStart)) {
+      if (end == lineStart || end == lineStart + 1 && pending.apply(lineStart) == '\r') {
+        lineStart = 0;
         return request(take(end + 1).decodeString(ISO_8859_1).split("\n"));
       }
-      start = end + 1;
+      lineStart = end + 1;
     }
     return pending.size() < maxHeadBytes
         ? ByteString.emptyByteString()

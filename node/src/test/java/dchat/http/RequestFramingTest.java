@@ -94,7 +94,8 @@ class RequestFramingTest extends HttpTest {
       String end = random.nextBoolean() ? "\r\n" : "\n";
       sent.append("PUT /%d HTTP/1.1%sHost: a%sX-Note: n%d%s".formatted(i, end, end, i, end))
           .append(random.nextBoolean() ? "User-Agent: caf\u00e9" + end : "")
-          .append(random.nextBoolean() ? withLength(body, end) : chunked(body, end, random));
+          .append(random.nextBoolean() ? withLength(body, end) : chunked(body, end, random))
+          .append(random.nextInt(4) == 0 ? "\r\n" : "");
       expected.add("</%d n%d %d>".formatted(i, i, body.hashCode()));
     }
     var framed = new StringBuilder();
@@ -143,7 +144,7 @@ class RequestFramingTest extends HttpTest {
 
   static Stream<Named<String>> tooLarge() {
     return Stream.of(
-        Named.of("an unfinished head", ("X-Long: " + "a".repeat(4_000) + "\r\n").repeat(17)),
+        Named.of("an unfinished head", ("X-Long: " + "a".repeat(4_000) + "\r\n").repeat(9)),
         Named.of("one long list", "Connection: " + "a,".repeat(32) + "b\r\n\r\n"),
         Named.of("many lists", "Connection: a\r\n".repeat(33) + "\r\n"),
         Named.of("many charsets", "Content-Type: a/b" + ";charset=x".repeat(32) + "\r\n\r\n"));
@@ -154,7 +155,7 @@ class RequestFramingTest extends HttpTest {
   void large_headers_are_refused_after_the_earlier_request_is_answered(String headers)
       throws IOException {
     assertThat(exchange(START + "\r\n" + START + headers))
-        .containsSubsequence("</a  0>", "HTTP/1.1 431 ", "65536 bytes in all");
+        .containsSubsequence("</a  0>", "HTTP/1.1 431 ", "32768 bytes in all");
   }
 
   static Stream<Named<String>> malformed() {
