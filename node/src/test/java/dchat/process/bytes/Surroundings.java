@@ -11,10 +11,12 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ServerSocketFactory;
 
 /** A node with two accounts, a file, webhooks, and mocks of all the servers that it calls. */
@@ -26,6 +28,7 @@ final class Surroundings implements AutoCloseable {
    */
   record Callee(String name, MockServer server, List<Message> samples, Runnable cause) {}
 
+  private static final Duration CAUSE_AGAIN_AFTER = Duration.ofSeconds(3);
   private static final String NO_CONTENT = "HTTP/1.1 204 No Content\r\nConnection: close\r\n\r\n";
 
   /** Keeps the node from ordering again by itself. */
@@ -160,14 +163,15 @@ final class Surroundings implements AutoCloseable {
   void answer(Callee callee, Transmission answer) throws IOException {
     try {
       callee.server().answerNext(answer);
-      callee.cause().run();
+      // The node may ignore a cause, for example while it still waits for an earlier answer.
+      var nextCauseNanos = new AtomicLong(System.nanoTime());
       Await.until(
           "the node calls the " + callee.name(),
           ExposedNode.TIMEOUT,
           () -> {
-            if (callee.name().equals("CA") && !callee.server().hasAnswered()) {
-              // An order that was under way may have written the record again.
-              forgetOrders();
+            if (System.nanoTime() - nextCauseNanos.get() >= 0) {
+              callee.cause().run();
+              nextCauseNanos.set(System.nanoTime() + CAUSE_AGAIN_AFTER.toNanos());
             }
             return callee.server().hasAnswered() || !node.isRunning();
           });
