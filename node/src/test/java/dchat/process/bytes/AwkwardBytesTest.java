@@ -9,6 +9,7 @@ import dchat.process.bytes.Surroundings.Callee;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -147,11 +148,13 @@ class AwkwardBytesTest {
                 tls.isPresent() ? "with" : "without",
                 differ ? "different messages with a repeated " + part : all.getFirst());
     var crowd = new Crowd(port, tls, all, random.nextBoolean());
+    // Pipelined requests can keep a node busy for minutes.
+    Duration longest = part == Part.WHOLE_MESSAGE ? Duration.ofSeconds(2) : ExposedNode.LONG_WORK;
     try (crowd) {
-      node.awaitQuiet();
+      node.awaitQuiet(longest);
       chat.post("hello");
     }
-    node.awaitQuiet();
+    node.awaitQuiet(longest);
   }
 
   private static Usage awaitUsage(ExposedNode node, Usage before) {

@@ -110,7 +110,7 @@ class ExpensiveRequestsTest {
         for (Future<?> sender : senders) {
           sender.get();
         }
-        chat.node().awaitQuiet();
+        chat.node().awaitQuiet(ExposedNode.LONG_WORK);
       }
     }
   }

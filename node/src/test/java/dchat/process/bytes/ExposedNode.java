@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,12 +35,14 @@ import javax.net.ssl.SSLContext;
 final class ExposedNode implements AutoCloseable {
   static final Duration TIMEOUT = Duration.ofMinutes(3);
 
+  /** Enough to fill the heap, if a message can. */
+  static final Duration LONG_WORK = Duration.ofSeconds(20);
+
   /** The test's own requests come from here. Everything from 127.0.0.1 has a stranger's limits. */
   private static final String OWN_ADDRESS = "127.0.0.2";
 
   private static final String HEAP = "-Xmx460m";
-  private static final Duration QUIET_FOR = Duration.ofMillis(100);
-  private static final Duration LONGEST_WORK = Duration.ofSeconds(4);
+  private static final int QUIET_LOOKS = 3;
   private static final Path JDK =
       Path.of(System.getProperty("dchat.bytes.java", System.getProperty("java.home")));
 
@@ -196,42 +199,31 @@ final class ExposedNode implements AutoCloseable {
     }
   }
 
-  /** Waits until the node has processed what it will, or has worked on it for several seconds. */
-  void awaitQuiet() {
+  /** Waits until the node has processed what it will, or until this time is over. */
+  void awaitQuiet(Duration longest) {
     long begun = System.nanoTime();
-    var busy =
-        new Object() {
-          long atNanos = begun;
-          Duration cpu = cpuTime();
-        };
+    var quietLooks = new AtomicInteger();
     Await.until(
         "the node is quiet",
         TIMEOUT,
-        () -> {
-          long now = System.nanoTime();
-          Duration cpu = cpuTime();
-          if (cpu.minus(busy.cpu).abs().compareTo(QUIET_FOR.dividedBy(3)) > 0) {
-            busy.cpu = cpu;
-            busy.atNanos = now;
-          }
-          return now - busy.atNanos > QUIET_FOR.toNanos() || now - begun > LONGEST_WORK.toNanos();
-        });
+        () ->
+            quietLooks.updateAndGet(looks -> isWorking() ? 0 : looks + 1) >= QUIET_LOOKS
+                || System.nanoTime() - begun > longest.toNanos());
   }
 
-  /** Leaves out the JIT compilers, which stay busy for a long time. */
-  private Duration cpuTime() {
-    long ticks = 0;
+  /** Returns whether a thread is running or wants to. The JIT compilers stay busy for minutes. */
+  private boolean isWorking() {
     try (Stream<Path> threads = Files.list(Path.of("/proc/" + process.pid(), "task"))) {
       for (Path thread : threads.toList()) {
         String stat = Files.readString(thread.resolve("stat"));
-        String[] fields = stat.substring(stat.lastIndexOf(')')).split(" ");
-        ticks +=
-            stat.contains("Compiler") ? 0 : Long.parseLong(fields[12]) + Long.parseLong(fields[13]);
+        if (stat.contains(") R ") && !stat.contains("Compiler")) {
+          return true;
+        }
       }
     } catch (IOException | UncheckedIOException e) {
       // A thread or the whole process has just ended.
     }
-    return Duration.ofMillis(10 * ticks);
+    return false;
   }
 
   Usage usage() {

@@ -175,7 +175,7 @@ final class Surroundings implements AutoCloseable {
             }
             return callee.server().hasAnswered() || !node.isRunning();
           });
-      node.awaitQuiet();
+      node.awaitQuiet(ExposedNode.LONG_WORK);
     } finally {
       callee.server().hangUp();
     }
