@@ -40,7 +40,7 @@ final class WarningCheck implements Check {
               kind, periods, "operate/troubleshooting", "No node reports a duplicate any more.");
       case CRASHES ->
           new WarningCheck(
-              kind, periods, "operate/troubleshooting", "No node keeps restarting any more.");
+              kind, periods, "operate/troubleshooting", "The repeated restarts have stopped.");
       case JOB ->
           new WarningCheck(
               kind, periods, "operate/monitoring", "No background job is failing any more.");

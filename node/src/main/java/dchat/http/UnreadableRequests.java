@@ -26,7 +26,8 @@ public final class UnreadableRequests extends ParsingErrorHandler {
 
   /** Names all limits, because Pekko doesn't know which one {@link RequestFramer} has applied. */
   private static String headerLimits(ParserSettings limits) {
-    return ("The headers are too large, perhaps because of cookies. The limits are %d bytes in all,"
+    return ("The headers are too large. In a browser, delete this site's cookies. The limits are"
+            + " %d bytes in all,"
             + " %d for a value, %d for a name, and %d list items in Connection, Content-Type and"
             + " similar headers")
         .formatted(

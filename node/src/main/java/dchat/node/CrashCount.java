@@ -29,6 +29,9 @@ record CrashCount(int crashes, Instant started) {
       Path file = folder.resolve(FILE);
       try {
         count = new CrashCount(read(file).map(last -> last.crashesAt(now) + 1).orElse(0), now);
+        if (count.crashes > 0) {
+          log.info("the last run crashed or was killed ({} in a row)", count.crashes);
+        }
         Files.writeString(file, count.crashes + " " + now.getEpochSecond());
       } catch (IOException e) {
         log.warn("can't count crashes in {}: {}", file, e.toString());

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
@@ -161,7 +162,11 @@ final class PushClient {
   }
 
   private Result failure(Throwable failure) {
-    String why = RootCause.describe(failure);
+    // RootCause would blame the disk for a timeout.
+    String why =
+        RootCause.of(failure) instanceof TimeoutException
+            ? "it took too long"
+            : RootCause.describe(failure);
     return RootCause.of(failure) instanceof TargetClient.RefusedException
         ? new Result.Refused(why)
         : new Result.Later(why, Optional.empty());

@@ -37,6 +37,9 @@ public record HookBody(ContentType type, byte[] bytes) {
    * @throws dchat.http.message.ProblemException if the body isn't valid
    */
   ProgramMessage read(Optional<String> gitHubEvent) {
+    if (bytes.length > 1 && bytes[0] == 0x1f && bytes[1] == (byte) 0x8b) {
+      throw ProblemType.BAD_REQUEST.exception("The body is compressed. Send it without gzip.");
+    }
     if (type.mediaType().isMultipart()) {
       return ofForm(MultipartForm.fields(type, bytes), gitHubEvent)
           .orElseGet(() -> new ProgramMessage(""));

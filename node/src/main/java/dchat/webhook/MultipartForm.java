@@ -69,6 +69,7 @@ final class MultipartForm {
   }
 
   private static ProblemException invalid() {
-    return ProblemType.BAD_REQUEST.exception("The body isn't valid multipart/form-data.");
+    return ProblemType.BAD_REQUEST.exception(
+        "The body isn't valid multipart/form-data, or a part has more than 4 KiB of headers.");
   }
 }

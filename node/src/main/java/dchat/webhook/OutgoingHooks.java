@@ -22,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -164,11 +165,13 @@ public final class OutgoingHooks {
   private static EndHookCall failed(Hook hook, Hook.Call call, Throwable failure) {
     Throwable reason = failure instanceof CompletionException e ? e.getCause() : failure;
     String why = reason instanceof NoAnswerException ? reason.getMessage() : "an unexpected error";
+    Throwable root = RootCause.of(reason);
+    // RootCause would blame the disk for a timeout.
+    boolean isExplained = root instanceof NoAnswerException || root instanceof TimeoutException;
     LOG.warn(
-        "The program of the webhook {} didn't answer: {} ({})",
+        "The program of the webhook {} didn't answer: {}",
         hook.name(),
-        why,
-        RootCause.describe(reason));
+        isExplained ? why : why + " (" + RootCause.describe(root) + ")");
     return end(hook, call, hook.name() + " didn't answer: " + why + ".", true);
   }
 

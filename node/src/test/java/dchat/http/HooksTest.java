@@ -281,10 +281,20 @@ class HooksTest extends HttpTest {
   private Socket send(String bytes) {
     try {
       var socket = new Socket("127.0.0.1", node.uri("").getPort());
-      socket.getOutputStream().write(bytes.getBytes(StandardCharsets.US_ASCII));
+      socket.getOutputStream().write(bytes.getBytes(StandardCharsets.ISO_8859_1));
       return socket;
     } catch (IOException e) {
       throw new AssertionError(e);
+    }
+  }
+
+  @Test
+  void a_compressed_body_is_named_as_the_cause() throws IOException {
+    String request =
+        "POST %s HTTP/1.0\r\nHost: a\r\nContent-Length: 3\r\n\r\n\u001f\u008b\b"
+            .formatted(add("alerts"));
+    try (Socket sender = send(request)) {
+      assertThat(sender.getInputStream().readAllBytes()).asString().contains("without gzip");
     }
   }
 

@@ -132,7 +132,7 @@ class ExitCodesTest {
     node.terminate();
     assertThat(node.awaitExit()).isZero();
     start();
-    awaitMessage(olga, "No node keeps restarting any more.");
+    awaitMessage(olga, "The repeated restarts have stopped.");
   }
 
   private void awaitMessage(ApiClient owner, String text) {
