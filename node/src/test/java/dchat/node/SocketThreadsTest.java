@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.ActorAttributes;
 import org.apache.pekko.stream.javadsl.Flow;
@@ -27,7 +28,7 @@ class SocketThreadsTest {
   private static final String SETTINGS =
       """
       pekko.actor.provider = local
-      pekko.actor.default-dispatcher.fork-join-executor { parallelism-min = 1, parallelism-max = 1 }
+      pekko.actor.default-dispatcher.thread-pool-executor.fixed-pool-size = 1
       """;
 
   private final ActorSystem node =
@@ -51,6 +52,30 @@ class SocketThreadsTest {
   @Test
   void sockets_of_clients_dont_use_the_thread_of_consensus() throws Exception {
     assertEchoes(clients, DEFAULT, RAFT);
+  }
+
+  @Test
+  void a_busy_connection_lets_work_from_other_threads_take_its_turn() throws Exception {
+    var served = new CompletableFuture<Integer>();
+    var turns = new AtomicInteger();
+    clients
+        .dispatcher()
+        .execute(
+            new Runnable() {
+              @Override
+              public void run() {
+                if (turns.incrementAndGet() == 1) {
+                  busy.acquireUninterruptibly();
+                }
+                if (turns.get() < 1_000) {
+                  clients.dispatcher().execute(this);
+                }
+              }
+            });
+    node.dispatcher().execute(() -> served.complete(turns.get()));
+    busy.release();
+
+    assertThat(served.get(30, TimeUnit.SECONDS)).isEqualTo(1);
   }
 
   @Test
