@@ -6,7 +6,7 @@
 import assert from 'node:assert/strict';
 import { onEvent } from '../state/events.js';
 import { chatIn } from '../state/lines.js';
-import { chatOf } from '../state/model.js';
+import { chatOf, isLooking } from '../state/model.js';
 import { MAIN } from '../state/panes.js';
 import { hasNew, isFollowing, summaryOf } from '../threads/threads.js';
 import { READER, breaksThrough } from './node.js';
@@ -38,11 +38,11 @@ function checkMessage(referee, before, after, message, notifications) {
   const isNews = user !== READER && !deleted && !(isInRoom && index <= Math.max(old.marker, old.seenTo));
   const isMention = cause && cause !== 'thread';
   const isOpen = before.panes[MAIN].chat === key;
-  const isWatched = before.visible && isOpen;
+  const isWatched = isLooking(before) && isOpen;
   // For a reader at the end, a message is read on arrival, before it is painted.
   const { atEnd, screen } = before.panes[MAIN];
   const fits = !screen || now.lines.filter((line) => line.index > screen.to).length <= ROWS;
-  if (isWatched && atEnd && fits && isInRoom && !isMention && !old.unread) referee.shown.add(index);
+  if (referee.isVisible() && isOpen && atEnd && fits && isInRoom && !isMention && !old.unread) referee.shown.add(index);
   const level = old.level ?? (from ? 'all' : 'mentions');
   const concerns = isNews && (cause || (level === 'all' && isInRoom && old.joined !== false));
   const notifies = concerns && !isSilenced(referee, before, old, index);

@@ -5,9 +5,10 @@ import { isObsolete } from '../notifications/shown.js';
 import { MAIN, openThread } from '../state/panes.js';
 import { READER, breaksThrough, keyOf } from './node.js';
 import { pathOf } from './others.js';
+import { cover } from './reader.js';
 
-/** @param {{page: object, network: object, referee: object, dice: object, calmDown: () => Promise<void>}} world */
-export async function runErrand({ page, network, referee, dice, calmDown }) {
+/** @param {{page: object, network: object, referee: object, dice: object, calmDown: () => Promise<void>, idle: Function}} world */
+export async function runErrand({ page, network, referee, dice, calmDown, idle }) {
   const node = network.leader;
   const joined = node.readable().filter((one) => one.joined && page.model.chats[keyOf(one)]);
   const here = joined.find((one) => keyOf(one) === page.model.panes[MAIN].chat);
@@ -15,6 +16,7 @@ export async function runErrand({ page, network, referee, dice, calmDown }) {
     network.commit({ user, method, path: pathOf(where, user) + path, body }).data.index;
   const post = (where, body) => commit('bob', 'PUT', where, `/messages/m${node.index}`, { text: 'hello', ...body });
   const perform = (message, tell = page.dispatch) => {
+    page.pressKey();
     tell(message);
     return calmDown();
   };
@@ -120,7 +122,7 @@ export async function runErrand({ page, network, referee, dice, calmDown }) {
   async function stayAway() {
     const where = dice.pick(joined);
     const id = `m${node.index}`;
-    page.setVisible(false);
+    await dice.pick([() => page.setFocus(false), () => cover(page, dice), idle])();
     post(where);
     await calmDown();
     const isWanted = where.level !== 'nothing' && (!node.hasQuietHours || breaksThrough(where));
@@ -148,9 +150,10 @@ export async function runErrand({ page, network, referee, dice, calmDown }) {
   }
 
   if (!page.isVisible) {
-    page.setVisible(true);
+    page.comeBack();
     await calmDown();
   }
+  page.pressKey();
   await dice.weighted([
     [3, openUnread],
     [3, openUnreadThread],

@@ -11,6 +11,7 @@ import { Markers } from '../messages/markers.js';
 import { linkedBy } from '../messages/quotes.js';
 import { offline } from '../offline/offline.js';
 import { presented } from '../offline/reading.js';
+import { watchAttention, withAttention } from '../page/attention.js';
 import { requests } from '../page/requests.js';
 import { counts } from '../reading/counts.js';
 import { effects } from '../state/effects.js';
@@ -22,6 +23,8 @@ import { READER } from './node.js';
 import { URLS } from './network.js';
 
 export const ROWS = 6;
+/** How long the person stays after their last input. */
+const ATTENTION = 120_000;
 const ME = { name: READER, token: 'token' };
 
 /** What outlasts a page: localStorage, and an IndexedDB that drops the writes that a closing page begins. */
@@ -48,7 +51,10 @@ export class Page {
   listeners = [];
   /** The position of each pane's timeline. */
   screens = new Map();
-  isVisible = true;
+  hasFocus = true;
+  /** When the person leaves. Nobody is there when a page loads. */
+  leavesAt = 0;
+  isCovered = false;
   /** The texts of the notifications that the browser was asked to show. */
   notifications = [];
 
@@ -74,7 +80,7 @@ export class Page {
     this.markers.onChanged = () => this.run({ do: 'unread', own: true });
     this.keeper.follow(this.model, this.model);
     this.markers.resume(ME.token, () => this.connection.run());
-    this.dispatch({ type: 'visible', visible: true });
+    watchAttention(world);
   }
 
   install() {
@@ -92,8 +98,8 @@ export class Page {
       Notification,
       location: { origin: URLS[0] },
       navigator: {},
-      document: { hasFocus: () => this.isVisible, getElementById: () => null, addEventListener() {} },
-      addEventListener: (type, listener) => type === 'pagehide' && this.listeners.push(listener),
+      document: { hasFocus: () => this.hasFocus, getElementById: () => null, addEventListener() {} },
+      addEventListener: (type, listener) => this.listeners.push({ type, listener }),
       BroadcastChannel: class {},
       localStorage: {
         getItem: (key) => local.get(key),
@@ -106,10 +112,12 @@ export class Page {
   }
 
   dispatch = (message, handlers) => {
-    const before = this.model;
+    const before = withAttention(this.model);
     const [next, commands] = this.copy.update(before, { now: Date.now(), ...message }, handlers);
     this.trace(message, commands, before, next);
     this.model = next;
+    // A link that was slow to open closes what is in front.
+    this.isCovered &&= Boolean(next.dialog || next.admin || next.panel || next.drawer || next.obscured);
     this.copy.follow(message);
     this.keeper.follow(before, next);
     this.connection?.widen();
@@ -117,10 +125,38 @@ export class Page {
     commands.forEach(this.run);
   };
 
-  setVisible(visible) {
-    this.isVisible = visible;
-    if (visible) for (const one of this.views()) this.noteShown(one);
-    this.dispatch({ type: 'visible', visible });
+  /** Whether the person sees the messages, regardless of what the client believes. */
+  get isVisible() {
+    return this.hasFocus && !this.isCovered && Date.now() < this.leavesAt;
+  }
+
+  fire(type, event) {
+    if (this.isVisible) for (const one of this.views()) this.noteShown(one);
+    for (const one of this.listeners) if (one.type === type) one.listener(event);
+  }
+
+  pressKey() {
+    this.leavesAt = Date.now() + ATTENTION;
+    this.fire('keydown');
+  }
+
+  setFocus(hasFocus) {
+    this.hasFocus = hasFocus;
+    this.fire(hasFocus ? 'focus' : 'blur');
+  }
+
+  /** @param {object} change puts something in front of the messages */
+  cover(change) {
+    this.isCovered = true;
+    this.dispatch({ type: 'set', change });
+  }
+
+  comeBack() {
+    const change = { dialog: null, admin: null, panel: null, drawer: false, narrow: false, obscured: false };
+    if (this.isCovered) this.dispatch({ type: 'set', change });
+    this.isCovered = false;
+    this.setFocus(true);
+    this.pressKey();
   }
 
   /** Returns the indexes of the messages that those on the screen link to. */
@@ -129,7 +165,7 @@ export class Page {
 
   close() {
     this.profile.isClosing = true;
-    for (const listener of this.listeners) listener();
+    this.fire('pagehide');
     this.keeper.leave(this.model);
     // If its last requests fail, the closed page would otherwise connect again.
     this.connection.read = () => new Promise(() => {});

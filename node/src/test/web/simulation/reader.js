@@ -7,8 +7,21 @@ import { MAIN } from '../state/panes.js';
 import { READER } from './node.js';
 import { writing } from './writer.js';
 
+const COVERS = [
+  { dialog: { kind: 'picture' } },
+  { dialog: { kind: 'switch' } },
+  { admin: 'admin' },
+  { narrow: true, drawer: true },
+  { panelCovers: true, panel: 'activity' },
+  { obscured: true },
+];
+
+export const cover = (page, dice) => page.cover(dice.pick(COVERS));
+
 /** Does one random thing on a page, and tells the referee what that permits. */
 export function act(page, dice, referee) {
+  if (!page.isVisible) return dice.chance(0.3) && page.comeBack();
+  page.pressKey();
   const { model } = page;
   const view = dice.pick(page.views());
   const { chat, pane, screen, tell } = view;
@@ -35,7 +48,6 @@ export function act(page, dice, referee) {
     tell({ type: 'catch-up' });
   }
 
-  if (!page.isVisible) return dice.chance(0.3) && page.setVisible(true);
   return dice.weighted([
     [6, () => open(dice.pick(Object.keys(model.chats))), 'open'],
     [5, () => page.scroll(view, dice.pick([-4, -2, 2, 4, 4])), 'scroll'],
@@ -48,6 +60,7 @@ export function act(page, dice, referee) {
     ...writing(page, view, dice, referee),
     [0.5, () => model.chats[chat.key] && markRead(), 'mark read'],
     [1, () => pane.id === MAIN && model.started && catchUp(), 'catch up'],
-    [1, () => page.setVisible(false), 'absence'],
+    [1, () => page.setFocus(false), 'absence'],
+    [1, () => cover(page, dice), 'covers'],
   ])();
 }

@@ -23,7 +23,8 @@ const SITUATIONS = `badge, unread thread, muted and unread, mention in an unjoin
   notification, notification for a mention, notification for an edit, notification for a reminder, silent by level,
   silent by pause, silent by quiet hours, post with replyTo, post with files, post with alsoInRoom, edit, delete, react,
   unreact, forwarded message, repeated request, rejection, retry, drop, rewrite, draft reloaded, outbox reloaded,
-  opened at unread, thread opened at unread, link followed, marked unread, older page, flood`.split(/,\s+/);
+  opened at unread, thread opened at unread, link followed, marked unread, older page, flood,
+  arrival while idle, arrival while covered, sleep`.split(/,\s+/);
 const reached = {};
 
 /** Returns the violated invariants. */
@@ -35,11 +36,14 @@ async function simulate(seed, trace) {
   network.onChange = (request) => referee.beforeChange(request);
   console.error = (error) => referee.problems.push(error);
   let page;
+  referee.isVisible = () => page.isVisible;
 
   const onShown = ({ index }) => referee.shown.add(index);
 
   function onUpdate(message, commands, before, after) {
     trace(message, commands);
+    if (message.events?.some(({ type, data }) => type === 'chat' && `#${data.room}` === before.panes[MAIN].chat))
+      referee.count(`arrival while ${page.isCovered ? 'covered' : 'idle'}`, page.hasFocus, !page.isVisible);
     referee.check(() => referee.checkUpdate(message, commands, before, after));
   }
 
@@ -52,6 +56,21 @@ async function simulate(seed, trace) {
   function load(profile, current) {
     network.forgetPage();
     page = new Page({ profile, current, origin: dice.pick(URLS), onShown, trace: onUpdate, upload });
+    if (dice.chance(0.7)) page.pressKey();
+  }
+
+  /** The person leaves the desk. Neither the focus nor a resting pointer shows that they are back. */
+  async function idle() {
+    while (Date.now() < page.leavesAt) await calmDown();
+    page.setFocus(true);
+    page.fire('pointermove', { screenX: 1, screenY: 1 });
+  }
+
+  /** The laptop wakes up unattended, and messages may arrive before any timer runs. */
+  function sleep() {
+    referee.count('sleep', page.isVisible);
+    page.leavesAt = 0;
+    network.now += dice.pick([20_000, 600_000]);
   }
 
   /** The page has to show what it has stored before a node answers. */
@@ -137,6 +156,8 @@ async function simulate(seed, trace) {
     [0.5, () => change(randomReminder), 'reminders'],
     [0.4, () => change(shortPause), 'pauses'],
     [0.5, join, 'joins'],
+    [0.3, idle, 'idleness'],
+    [0.3, sleep, 'sleep'],
   ];
   // Frequent rests reveal mistakes before something repairs them. Rare ones allow long races.
   const betweenRests = dice.pick([20, 25, 40, 80, 200]);
@@ -146,7 +167,7 @@ async function simulate(seed, trace) {
     await calmDown();
     compare();
     if (referee.problems.length || dice.chance(0.5)) continue;
-    await runErrand({ page, network, referee, dice, calmDown });
+    await runErrand({ page, network, referee, dice, calmDown, idle });
     compare();
   }
   return referee.problems;

@@ -13,7 +13,7 @@ import { Keeper, UNSAVED } from './storage/keeper.js';
 import { Markers } from './messages/markers.js';
 import { calls, firstModel, isModerator, threadsCalling, whoOf } from './state/model.js';
 import { Nodes } from './api/nodes.js';
-import { isSeen } from './notifications/notify.js';
+import { watchAttention, withAttention } from './page/attention.js';
 import { presented } from './offline/reading.js';
 import { offline } from './offline/offline.js';
 import { Outbox, newId } from './composer/outbox.js';
@@ -254,7 +254,7 @@ const panelBeside = () => (matchMedia('(max-width: 1000px)').matches ? null : mo
 /** @param {import('./state/update.js').Message} message @param {import('./state/update.js').Handlers} [handlers] */
 function dispatch(message, handlers) {
   const before = model;
-  const [next, commands] = copy.update(model, { now: Date.now(), ...message }, handlers);
+  const [next, commands] = copy.update(withAttention(model), { now: Date.now(), ...message }, handlers);
   model = next;
   copy.follow(message);
   if (model !== before) {
@@ -379,12 +379,7 @@ addEventListener('keydown', (event) => {
 watchFocus();
 
 addEventListener('online', () => nodes.check());
-for (const event of ['visibilitychange', 'focus', 'blur']) {
-  addEventListener(event, () => {
-    dispatch({ type: 'visible', visible: isSeen() });
-    if (event === 'visibilitychange') people();
-  });
-}
+addEventListener('visibilitychange', people);
 addEventListener('pagehide', () => keeper.leave(model));
 addEventListener('beforeunload', (event) => {
   if (model.outbox.some((line) => line.state !== 'sent' && line.stored === false)) event.preventDefault();
@@ -410,7 +405,7 @@ else followCode();
 
 // The network and the store work while the first screen is drawn.
 world.markers.resume(model.me?.token ?? '', () => connection.run());
-dispatch({ type: 'visible', visible: isSeen() });
+watchAttention(world);
 keeper.follow(model, model);
 people();
 // Another tab may follow the chat for this one.

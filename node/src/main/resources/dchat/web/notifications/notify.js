@@ -4,6 +4,7 @@
 import { isSilent } from './push.js';
 import { track } from './shown.js';
 import { conversationOf, isGroup } from '../state/conversation.js';
+import { isLooking } from '../state/model.js';
 /** @import { Key } from '../state/conversation.js' */
 
 /** After a laptop has slept, many messages arrive at once. */
@@ -17,12 +18,12 @@ const TOGETHER = 400;
 /** A notification replaces the one with the same tag. @param {News} news */
 const tagOf = ({ chat, thread, reminder }) => (reminder || thread ? `${chat} ${reminder ?? thread}` : chat);
 
-/** Returns a function that notifies of the latest message in a conversation or a thread. @param {Open} open */
-export function notifier(open) {
+/** Returns a function that notifies of the latest message in a conversation or a thread. @param {() => import('../state/model.js').Model} model @param {Open} open */
+export function notifier(model, open) {
   /** @type {Map<string, News>} */ const latest = new Map();
   navigator.serviceWorker?.addEventListener('message', ({ data }) => data.open && open(data.open, { ...data.line, thread: data.thread }));
   return (/** @type {News} */ news) => {
-    if (isSeen() || !('Notification' in window) || Notification.permission !== 'granted' || isSilent()) return;
+    if (isLooking(model(), news.thread) || !('Notification' in window) || Notification.permission !== 'granted' || isSilent()) return;
     const tag = tagOf(news);
     if (!latest.has(tag)) setTimeout(() => show(/** @type {News} */ (latest.get(tag))), TOGETHER);
     latest.set(tag, news);
@@ -34,12 +35,9 @@ export function notifier(open) {
     const worker = (await navigator.serviceWorker?.getRegistration())?.active;
     // The worker knows whether another tab is being read, and what this browser has shown already.
     if (worker) worker.postMessage({ news });
-    else if (!isSeen()) showAlone(news, open);
+    else if (!isLooking(model(), news.thread)) showAlone(news, open);
   }
 }
-
-/** The page is on the screen, and the reader is using it. Beside an editor, it would be visible all day. */
-export const isSeen = () => !document.hidden && document.hasFocus();
 
 /** @param {News} news @param {Open} open */
 function showAlone(news, open) {

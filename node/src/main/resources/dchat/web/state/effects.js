@@ -3,7 +3,8 @@
 
 import { PEOPLE } from '../accounts/directory.js';
 import { isShort, whoOf } from './model.js';
-import { isSeen, notifier } from '../notifications/notify.js';
+import { notifier } from '../notifications/notify.js';
+import { isAttended } from '../page/attention.js';
 import { newId } from '../composer/outbox.js';
 import { focusInput } from '../page/focus.js';
 import { requests } from '../page/requests.js';
@@ -89,7 +90,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
       if (start) await commands.load({ chat, around: start - 1 });
       else if (!known?.gone && (isBehind || (!known?.lines.length && known?.older !== false))) await commands.load({ chat, latest: true });
       else if (model().fallback && known && isShort(known) && !known.loading) await commands.load({ chat });
-      dispatch({ type: 'visible', visible: isSeen() });
+      dispatch({ type: 'visible', visible: isAttended() });
     },
 
     async load({ chat, newer = false, latest = false, around }) {
@@ -187,7 +188,7 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
     focus: ({ pane }) => queueMicrotask(() => focusInput(pane)),
 
     remind: (event) => announce(event, { model, ask: get, notice: (reminder) => set({ reminder }), notify: commands.notify }),
-    notify: notifier((chat, line) => dispatch(line.thread ? { type: 'link', index: line.index } : { type: 'open', chat, line })),
+    notify: notifier(model, (chat, line) => dispatch(line.thread ? { type: 'link', index: line.index } : { type: 'open', chat, line })),
   };
 
   return (command) => {

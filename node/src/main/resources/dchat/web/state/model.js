@@ -168,9 +168,11 @@ export const firstModel = ({ now, me, current, panel, cluster, demo, urls = [], 
   /** The index of the message to which a link leads, until it is found. */ linked: 0,
   /** The sidebar also lists older direct conversations. */ allDirects: false,
   /** The screen is so small that the list or a panel covers the conversation. */ narrow: false,
+  /** A panel lies over the conversation, as on a tablet. */ panelCovers: false,
+  /** A keyboard or pinch zoom may hide the messages. */ obscured: false,
   offersNotifications: false,
   /** The reader has just created the account. */ newcomer: false,
-  /** The page is on the screen and has the focus. */ visible: true,
+  /** The page is on the screen, and has the focus and recent input. */ visible: true,
   link: { phase: 'connecting', since: now, node: '', leader: '', term: 0, urls, /** The node is catching up. */ stale: false },
   /** Members that work, but not from this browser. @type {string[]} */ hidden: [],
   hiddenSeen: false,
@@ -340,11 +342,20 @@ export function conversations(model) {
   };
 }
 
-/** Whether the reader sees the middle of the page. @param {Model} model */
-export const isPageSeen = (model) => model.visible && !model.admin && !(model.narrow && (model.drawer || model.panel));
+/**
+ * Decides whether the messages on the screen count as seen: the reader is there, and nothing covers them.
+ *
+ * @param {Model} model @param {string} [thread] the id of their root, if they are in a thread
+ */
+export function isLooking(model, thread) {
+  const { visible, obscured, dialog, admin, narrow, drawer, panel, panelCovers } = model;
+  const open = openThread(model);
+  const isCovered = obscured || dialog || admin || (narrow && drawer) || ((narrow || panelCovers) && panel);
+  return visible && !isCovered && (!open?.covers || open.id === thread);
+}
 
-/** Whether the reader sees the conversations there. @param {Model} model */
-export const isLooking = (model) => isPageSeen(model) && !openThread(model)?.covers;
+/** @param {Model} model */
+export const isPageSeen = (model) => isLooking(model, openThread(model)?.id);
 
 /** Whether the reader sees the newest line of a conversation. @param {Model} model @param {Key} key */
 export const isWatching = (model, key) =>
