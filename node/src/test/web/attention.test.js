@@ -374,8 +374,9 @@ test('reading a room leaves the notifications of its threads and reminders', () 
 test('the title of a hidden page changes without a frame or a timer', (t) => {
   globalThis.navigator ??= {};
   globalThis.document = {};
+  globalThis.addEventListener ??= () => {};
   t.after(() => delete globalThis.document);
-  indicators(() => ({ ...signedIn(AWAY), visible: false }))(signedIn({}));
+  indicators(() => ({ ...signedIn(AWAY), visible: false }))();
   assert.equal(globalThis.document.title, '(1) #general – DChat');
 });
 

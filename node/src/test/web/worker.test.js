@@ -5,8 +5,13 @@ import { runInNewContext } from 'node:vm';
 
 const SOURCE = readFileSync(new URL('./worker.js', import.meta.url), 'utf8').replace('{{files}}', '/web/1/icon.png');
 
-/** A browser: its disk and the notifications on the screen stay when the worker is stopped. */
-function browser() {
+/**
+ * A browser: its disk and the notifications on the screen stay when the worker is stopped. In Safari, a tag replaces
+ * nothing, and a notification can't be closed during its first 30 seconds.
+ */
+function browser({ safari = false } = {}) {
+  const clock = { time: 0, now: () => clock.time };
+  const Notification = { prototype: safari ? {} : { renotify: false } };
   const disk = new Map();
   const shown = new Map();
   const heard = [];
@@ -16,6 +21,7 @@ function browser() {
     open: async (name) => ({
       match: async (key) => disk.get(name + key)?.clone(),
       put: async (key, response) => void disk.set(name + key, response),
+      delete: async (key) => disk.delete(name + key),
     }),
   };
   const appearing = new Set();
@@ -24,7 +30,8 @@ function browser() {
       appearing.add(options);
       for (let i = 0; i < 20; i++) await new Promise(setImmediate);
       if (!appearing.delete(options)) return;
-      shown.set(options.tag, { title, ...options, close: () => shown.delete(options.tag) });
+      const [key, closable] = safari ? [Symbol(), clock.time + 30_000] : [options.tag, 0];
+      shown.set(key, { title, ...options, close: () => clock.time >= closable && shown.delete(key) });
       if (!options.silent) heard.push(`${title}: ${options.body}`);
     },
     /** As in Chromium, what isn't on the screen yet is forgotten. */
@@ -37,15 +44,15 @@ function browser() {
   const badges = [];
   const navigator = { setAppBadge: async (count) => badges.push(count) };
   return {
-    badges, navigator, shown, heard, pages, opened, caches, clients, registration,
+    clock, badges, navigator, shown, heard, pages, opened, caches, clients, registration,
     /** Starts a worker. Returns how to send it an event, and waits until it is done. */
     start() {
       const listeners = {};
-      runInNewContext(SOURCE, { addEventListener: (type, listener) => (listeners[type] = listener), caches, registration, clients, navigator, Response, URL });
+      runInNewContext(SOURCE, { addEventListener: (type, listener) => (listeners[type] = listener), caches, registration, clients, navigator, Response, URL, Notification, Date: clock });
       return async (type, event) => {
-        let done;
-        listeners[type]({ waitUntil: (promise) => (done = promise), ...event });
-        await done;
+        const work = [];
+        listeners[type]({ waitUntil: (promise) => work.push(promise), ...event });
+        await Promise.all(work);
       };
     },
   };
@@ -116,7 +123,7 @@ test('while the chat is being read, a tab shows nothing and a push makes no soun
   const laptop = browser();
   laptop.pages.push({ focused: true, postMessage() {} });
   const send = laptop.start();
-  await send('message', { data: { news: news('m0') } });
+  for (const id of ['m1', 'm2']) await send('message', { data: { news: news(id), isLooking: true }, source: laptop.pages[0] });
   assert.equal(laptop.shown.size, 0);
   await send('push', pushed('m1'));
   await send('push', pushed('m2'));
@@ -124,6 +131,58 @@ test('while the chat is being read, a tab shows nothing and a push makes no soun
   laptop.pages.length = 0;
   await send('push', pushed('m1'));
   assert.deepEqual(laptop.heard, []);
+});
+
+test('a focused tab that nobody looks at notifies, whichever tab reports the message first', async () => {
+  const laptop = browser();
+  laptop.pages.push({ id: 'behind', postMessage() {} }, { id: 'front', focused: true, postMessage() {} });
+  const send = laptop.start();
+  for (const [id, isLooking] of [['m1', true], ['m2', false]])
+    for (const source of laptop.pages) await send('message', { data: { news: news(id), isLooking: isLooking && source.focused }, source });
+  await send('push', pushed('m3'));
+  assert.deepEqual(laptop.heard, ['ann: text of m2', 'ann: text of m3']);
+});
+
+/** Returns the worker's answer to a page that starts or becomes visible. */
+async function listed(send, more) {
+  const answers = [];
+  await send('message', { data: { list: true, ...more }, source: { postMessage: (answer) => answers.push(answer) } });
+  return Object.assign({}, ...answers);
+}
+
+const bodies = ({ shown }) => [...shown.values()].map(({ body }) => body);
+
+test('Safari keeps one notification per conversation', async () => {
+  const phone = browser({ safari: true });
+  await phone.start()('push', pushed('other', { chat: '@bob' }));
+  for (const index of [1, 2, 3, 3, 2]) {
+    phone.clock.time += 35_000;
+    await phone.start()('push', pushed(`m${index}`, { index }));
+  }
+  assert.deepEqual(bodies(phone), ['text of other', 'text of m3']);
+});
+
+test('what Safari refused to close goes when it is read, or when a page asks again', async () => {
+  const phone = browser({ safari: true });
+  const send = phone.start();
+  for (const index of [1, 2, 4, 3]) await send('push', pushed(`m${index}`, { index }));
+  phone.clock.time += 31_000;
+  await send('message', { data: { close: { tag: '@ann', line: { index: 2 } } } });
+  assert.deepEqual(bodies(phone), ['text of m4', 'text of m3']);
+  const { shown } = await listed(send);
+  assert.deepEqual([shown.length, shown[0].line.index, bodies(phone)], [1, 4, ['text of m4']]);
+});
+
+test('a page that has missed a tap gets its target, until one has opened it or time has passed', async () => {
+  for (const end of [(phone) => phone.start()('message', { data: { opened: true } }), (phone) => (phone.clock.time += 60_000)]) {
+    const phone = browser({ safari: true });
+    await phone.start()('push', pushed('m1'));
+    await phone.start()('notificationclick', { notification: [...phone.shown.values()][0] });
+    assert.equal((await listed(phone.start(), { isRetry: true })).open, undefined);
+    assert.equal((await listed(phone.start())).open, '@ann');
+    await end(phone);
+    assert.equal((await listed(phone.start())).open, undefined);
+  }
 });
 
 test('a page learns of earlier and new pushes, and closes only the notification that it means', async () => {

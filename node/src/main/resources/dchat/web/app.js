@@ -260,7 +260,7 @@ function dispatch(message, handlers) {
   if (model !== before) {
     keeper.follow(before, model);
     push.follow(before, model);
-    indicate(before);
+    indicate();
     connection.widen();
     // A marker that waits would also pass a mention that an edit adds after the reader has left.
     if (Object.values(before.panes).some(({ id, chat }) => model.panes[id]?.chat !== chat)) world.markers.send();

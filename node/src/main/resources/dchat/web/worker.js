@@ -58,8 +58,9 @@ async function fetchPage(request) {
 
 /** A message of which nobody knows yet: from an open tab, or from the nodes if there is none. */
 addEventListener('message', (event) => {
-  if (event.data.news) event.waitUntil(notify(event.data.news, false));
-  if (event.data.list) event.waitUntil(inTurn(async () => event.source.postMessage({ shown: (await registration.getNotifications()).map(({ tag, data }) => ({ ...data, tag })) })));
+  if (event.data.news) event.waitUntil(notify(event.data.news, { id: event.source?.id, isLooking: event.data.isLooking }));
+  if (event.data.list) event.waitUntil(inTurn(() => list(event.source, event.data.isRetry)));
+  if (event.data.opened) event.waitUntil(inTurn(async () => (await caches.open(SHOWN)).delete('/tap')));
   if (event.data.close) event.waitUntil(inTurn(() => closeRead(event.data.close)));
   if (event.data.badge) event.waitUntil(inTurn(() => keepBadge(event.data.badge)));
 });
@@ -68,7 +69,7 @@ addEventListener('push', (event) => event.waitUntil(receive(event.data)));
 
 async function receive(data) {
   try {
-    await notify(data.json(), true);
+    await notify(data.json());
   } catch {
     await registration.showNotification('DChat', { body: 'New message', tag: 'dchat', icon: ICON, data: {} });
   }
@@ -94,7 +95,7 @@ async function isNew(key) {
 let latest = Promise.resolve();
 
 /** Shows one after the other. Copies may arrive together, and a notification that Chromium is still showing loses its data when a copy asks for it. */
-const notify = (news, pushed) => inTurn(() => show(news, pushed));
+const notify = (news, tab) => inTurn(() => show(news, tab));
 
 function inTurn(action) {
   const done = latest.then(action);
@@ -115,35 +116,63 @@ async function raiseBadge({ chat, cause = 'thread', index }) {
   if (index > cursor) await keepBadge({ count: count + 1, cursor });
 }
 
-async function show({ chat, user, reminder, text = reminder ? 'A saved message' : 'New message', id, index, thread, cause }, pushed) {
-  const fresh = await isNew(reminder ? `${reminder} ${id}` : `${chat} ${id}`);
+/** A push has no `tab`. */
+async function show({ chat, user, reminder, text = reminder ? 'A saved message' : 'New message', id, index, thread, cause }, tab) {
   const pages = await clients.matchAll({ type: 'window' });
-  const silent = !fresh || pages.some((page) => page.focused);
-  if (pushed && !silent && !reminder) await raiseBadge({ chat, cause, index }).catch(() => {});
-  if (silent && !pushed) return;
+  // The focused tab gets the message too, and only it knows whether anybody is looking.
+  const focused = pages.filter((page) => page.focused);
+  if (tab && focused.length && !focused.some((page) => page.id === tab.id)) return;
+  const fresh = await isNew(reminder ? `${reminder} ${id}` : `${chat} ${id}`);
+  if (!tab && fresh && !reminder) await raiseBadge({ chat, cause, index }).catch(() => {});
+  if (tab && (!fresh || tab.isLooking)) return;
   // Each thread and each reminder has a notification apart from its conversation's, because it is read apart.
   const tag = reminder || thread ? `${chat} ${reminder ?? thread}` : chat;
   const place = chat.startsWith('#') || chat.includes(',') ? ` in ${chat}` : '';
   // A repetition must not replace a newer message, so it shows the present notification again.
-  const [shown] = fresh ? [] : await registration.getNotifications({ tag });
+  const earlier = fresh && REPLACES ? [] : await newestFirst({ tag });
+  const [shown] = fresh ? [] : earlier;
   const { title, body, data } = shown ?? {
     title: (reminder ? `Reminder: ${user}` : thread ? `${user} replied in a thread` : user) + place,
     body: text.slice(0, 200),
     data: { chat, line: { id, index }, thread, reminder },
   };
-  await registration.showNotification(title, { body, tag, icon: ICON, data, ...(silent ? { silent } : { renotify: true }) });
+  if (!REPLACES) for (const one of earlier) one.close();
+  await registration.showNotification(title, { body, tag, icon: ICON, data, ...(fresh ? { renotify: true } : { silent: true }) });
   // Only pages know when it has been read.
   for (const page of pages) page.postMessage({ shown: [{ ...data, tag }] });
 }
 
+/** Safari, which lacks this option, doesn't replace a notification that has the same tag. */
+const REPLACES = 'renotify' in (globalThis.Notification?.prototype ?? {});
+/** How long a page may take to start after a tap. */
+const TAP_TIMEOUT = 30_000;
+
+const indexOf = ({ data }) => data?.line?.index ?? 0;
+const newestFirst = async (filter) => [...await registration.getNotifications(filter)].sort((a, b) => indexOf(b) - indexOf(a));
+
+/** Sends a page any tap that it has missed, and the newest notification of each tag. Closes the others. */
+async function list(page, isRetry) {
+  const tap = await caches.open(SHOWN).then(async (store) => (await store.match('/tap'))?.json()).catch(() => {});
+  if (tap && !isRetry && Date.now() - tap.at < TAP_TIMEOUT) page.postMessage(tap);
+  const shown = [];
+  for (const one of await newestFirst()) {
+    if (shown.some(({ tag }) => tag === one.tag)) one.close();
+    else shown.push({ ...one.data, tag: one.tag });
+  }
+  page.postMessage({ shown, isRetry });
+}
+
 /** A newer message may have replaced the notification meanwhile. */
 async function closeRead({ tag, line }) {
-  for (const shown of await registration.getNotifications({ tag })) if (shown.data?.line?.index === line?.index) shown.close();
+  for (const shown of await registration.getNotifications({ tag })) if (indexOf(shown) <= (line?.index ?? 0)) shown.close();
 }
 
 addEventListener('notificationclick', (event) => {
   const { chat, line, thread } = event.notification.data;
   event.notification.close();
+  // iOS may ignore the URL, or list a window that can't receive messages yet.
+  const tap = new Response(JSON.stringify({ open: chat, line, thread, at: Date.now() }));
+  event.waitUntil(inTurn(async () => (await caches.open(SHOWN)).put('/tap', tap)));
   event.waitUntil((async () => {
     const [open] = await clients.matchAll({ type: 'window' });
     if (!chat) return open ? open.focus() : clients.openWindow('/');

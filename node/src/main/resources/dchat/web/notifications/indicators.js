@@ -15,6 +15,9 @@ import { closeNotifications, isObsolete, tellWorker, track } from './shown.js';
 /** A message that arrives on the screen is read a frame later, and shouldn't flash in the title. */
 const DELAY = 100;
 
+/** Safari refuses to close a notification during its first 30 seconds. */
+const RETRY = 31_000;
+
 /** Returns the function to call after each change of the model. @param {() => Model} current */
 export function indicators(current) {
   /** @type {ReturnType<typeof setTimeout> | undefined} */ let timer;
@@ -28,12 +31,14 @@ export function indicators(current) {
   }
   navigator.serviceWorker?.addEventListener('message', ({ data }) => {
     for (const one of data.shown ?? []) track(one);
+    if (data.shown?.length && !data.isRetry) setTimeout(() => tellWorker({ list: true, isRetry: true }), RETRY);
     refresh();
   });
   tellWorker({ list: true });
-  return (/** @type {Model} */ before) => {
-    // A suspended page may have missed the worker's reports.
-    if (current().visible && !before.visible) tellWorker({ list: true });
+  // A suspended page may have missed the worker's reports.
+  for (const type of ['visibilitychange', 'focus'])
+    addEventListener(type, () => document.hidden || tellWorker({ list: true }));
+  return () => {
     if (current().visible) timer ??= setTimeout(refresh, DELAY);
     else refresh();
   };

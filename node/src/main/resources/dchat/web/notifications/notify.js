@@ -2,7 +2,8 @@
 /** Notifications about messages that nobody sees. Phones allow only a service worker to show them. */
 
 import { isSilent } from './push.js';
-import { track } from './shown.js';
+import { tellWorker, track } from './shown.js';
+import { noteInput } from '../page/attention.js';
 import { conversationOf, isGroup } from '../state/conversation.js';
 import { isLooking } from '../state/model.js';
 /** @import { Key } from '../state/conversation.js' */
@@ -20,22 +21,30 @@ const tagOf = ({ chat, thread, reminder }) => (reminder || thread ? `${chat} ${r
 
 /** Returns a function that notifies of the latest message in a conversation or a thread. @param {() => import('../state/model.js').Model} model @param {Open} open */
 export function notifier(model, open) {
-  /** @type {Map<string, News>} */ const latest = new Map();
-  navigator.serviceWorker?.addEventListener('message', ({ data }) => data.open && open(data.open, { ...data.line, thread: data.thread }));
+  /** @type {Map<string, [News, boolean]>} */ const latest = new Map();
+  navigator.serviceWorker?.addEventListener('message', ({ data }) => data.open && tapped(data.open, { ...data.line, thread: data.thread }));
   return (/** @type {News} */ news) => {
-    if (isLooking(model(), news.thread) || !('Notification' in window) || Notification.permission !== 'granted' || isSilent()) return;
+    if (!('Notification' in window) || Notification.permission !== 'granted' || isSilent()) return;
     const tag = tagOf(news);
-    if (!latest.has(tag)) setTimeout(() => show(/** @type {News} */ (latest.get(tag))), TOGETHER);
-    latest.set(tag, news);
+    if (!latest.has(tag)) setTimeout(() => show(.../** @type {[News, boolean]} */ (latest.get(tag))), TOGETHER);
+    latest.set(tag, [news, isLooking(model(), news.thread)]);
   };
 
-  /** @param {News} news */
-  async function show(news) {
+  /** The input comes last, so that it doesn't count for the conversation that was open before. @type {Open} */
+  function tapped(chat, line) {
+    tellWorker({ opened: true });
+    open(chat, line);
+    noteInput();
+  }
+
+  /** @param {News} news @param {boolean} wasLooking when it arrived */
+  async function show(news, wasLooking) {
     latest.delete(tagOf(news));
     const worker = (await navigator.serviceWorker?.getRegistration())?.active;
-    // The worker knows whether another tab is being read, and what this browser has shown already.
-    if (worker) worker.postMessage({ news });
-    else if (!isLooking(model(), news.thread)) showAlone(news, open);
+    const looks = wasLooking || isLooking(model(), news.thread);
+    // The worker knows whether another tab has the focus, and what this browser has shown already.
+    if (worker) worker.postMessage({ news, isLooking: looks });
+    else if (!looks) showAlone(news, tapped);
   }
 }
 

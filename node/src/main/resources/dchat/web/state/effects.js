@@ -188,7 +188,11 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
     focus: ({ pane }) => queueMicrotask(() => focusInput(pane)),
 
     remind: (event) => announce(event, { model, ask: get, notice: (reminder) => set({ reminder }), notify: commands.notify }),
-    notify: notifier(model, (chat, line) => dispatch(line.thread ? { type: 'link', index: line.index } : { type: 'open', chat, line })),
+    notify: notifier(model, (chat, line) => {
+      if (model().dialog?.kind === 'picture') set({ dialog: null });
+      const panel = model().panelCovers ? null : model().panel;
+      dispatch(line.thread || !model().started ? { type: 'link', index: line.index } : { type: 'open', chat, line, panel });
+    }),
   };
 
   return (command) => {

@@ -351,7 +351,9 @@ export function isLooking(model, thread) {
   const { visible, obscured, dialog, admin, narrow, drawer, panel, panelCovers } = model;
   const open = openThread(model);
   const isCovered = obscured || dialog || admin || (narrow && drawer) || ((narrow || panelCovers) && panel);
-  return visible && !isCovered && (!open?.covers || open.id === thread);
+  // A tapped notification leads elsewhere in a moment. For a guest, a link may wait until they sign in.
+  const isLeaving = model.linked && model.me?.token;
+  return visible && !isLeaving && !isCovered && (!open?.covers || open.id === thread);
 }
 
 /** @param {Model} model */
