@@ -323,6 +323,10 @@ function watchPeople() {
 watchPeople();
 
 let routed = false;
+/** The history's current entry was added for a dialog or the drawer. It stays when they close, because removing it would race with the next step. */
+let isOverlayEntry = false;
+
+const hasOverlay = () => model.dialog || (model.narrow && model.drawer);
 
 function showRoute() {
   // The link has to outlast a reload before the reader signs in.
@@ -334,8 +338,14 @@ function showRoute() {
     // Neither the first address nor a former name of this room is a step to which anybody wants to go back.
     const renamed = shown.chat && shown.chat !== key && presentKey(model, shown.chat) === key;
     const pushed = routed && !renamed && !shown.linked;
-    history[pushed ? 'pushState' : 'replaceState']({ pushed }, '', hash);
+    history[pushed && !history.state?.overlay ? 'pushState' : 'replaceState']({ pushed }, '', hash);
   }
+  if (hasOverlay() && !history.state?.overlay) {
+    // A link's entry has no state, and that is how following a link differs from Back.
+    history.replaceState({ ...history.state }, '');
+    history.pushState({ ...history.state, overlay: true }, '');
+  }
+  isOverlayEntry = Boolean(history.state?.overlay);
   routed = true;
 }
 
@@ -356,8 +366,13 @@ function followCode() {
   if (code) actions.dialog({ kind: 'approve', code, next: { kind: 'approve', code } });
 }
 
-addEventListener('popstate', () => {
-  if (model.dialog?.kind === 'picture') actions.dialog(null);
+addEventListener('popstate', ({ state }) => {
+  const leavesOverlay = isOverlayEntry && state && !state.overlay && location.hash === hashOf(model);
+  isOverlayEntry = Boolean(state?.overlay);
+  if (leavesOverlay && !hasOverlay()) return history.back();
+  // A stray swipe must not lose what can't be shown again.
+  if (!document.querySelector('dialog [data-shown-once]')) actions.set(model.dialog ? { dialog: null, problem: '' } : { drawer: false });
+  if (leavesOverlay) return paint();
   followCode();
   const { chat, panel = null, thread, linked, admin } = routeOf(location.hash);
   if (admin) actions.set({ admin, drawer: false, problem: '', dialog: null });
