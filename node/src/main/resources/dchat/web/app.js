@@ -14,6 +14,7 @@ import { Markers } from './messages/markers.js';
 import { calls, firstModel, isModerator, threadsCalling, whoOf } from './state/model.js';
 import { Nodes } from './api/nodes.js';
 import { watchAttention, withAttention } from './page/attention.js';
+import { watchViewport } from './page/viewport.js';
 import { presented } from './offline/reading.js';
 import { offline } from './offline/offline.js';
 import { Outbox, newId } from './composer/outbox.js';
@@ -62,10 +63,12 @@ let model = firstModel({
 });
 
 const narrow = matchMedia('(max-width: 700px)');
-model = { ...model, narrow: narrow.matches, linked: route.linked, admin: route.admin ?? null };
+const medium = matchMedia('(max-width: 1000px)');
+const layout = () => ({ narrow: narrow.matches, panelCovers: medium.matches });
+model = { ...model, ...layout(), linked: route.linked, admin: route.admin ?? null };
 model = withPane(model, MAIN, route.line ? { ...startAt(route.line.index), jump: { id: route.line.id } } : formerPosition());
 if (route.thread) [model] = update(model, { type: 'thread', thread: route.thread });
-narrow.addEventListener('change', () => actions.set({ narrow: narrow.matches }));
+for (const width of [narrow, medium]) width.addEventListener('change', () => actions.set(layout()));
 
 const nodes = new Nodes(location.origin, recall('nodes', []));
 const current = () => model;
@@ -249,7 +252,7 @@ const actions = actionsIn(MAIN);
 acceptFiles((files, pane, thread = openThread(model)) => actionsIn(thread?.covers ? threadPane(thread.id) : pane).attachHere(files));
 
 /** On a small screen, a panel covers the conversation, so it closes when one is opened. */
-const panelBeside = () => (matchMedia('(max-width: 1000px)').matches ? null : model.panel);
+const panelBeside = () => (model.panelCovers ? null : model.panel);
 
 /** @param {import('./state/update.js').Message} message @param {import('./state/update.js').Handlers} [handlers] */
 function dispatch(message, handlers) {
@@ -392,6 +395,7 @@ addEventListener('keydown', (event) => {
   event.preventDefault();
 });
 watchFocus();
+watchViewport(world);
 
 addEventListener('online', () => nodes.check());
 addEventListener('visibilitychange', people);

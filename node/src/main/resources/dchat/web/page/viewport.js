@@ -1,0 +1,26 @@
+// @ts-check
+/** Fits the page above an on-screen keyboard. Safari would slide it up instead, and hide the messages at its top. */
+
+import { isTouch } from './input.js';
+
+/** Safari zooms in a little by itself when an input gets the focus. */
+const MAX_SCALE = 1.2;
+
+/** Below this height, the header and the input leave no room for a message. */
+const MIN_HEIGHT = 180;
+
+/** @param {Pick<import('./requests.js').World, 'model' | 'dispatch'>} world */
+export function watchViewport({ model, dispatch }) {
+  function fit() {
+    const { style, clientHeight } = document.documentElement;
+    const { height = clientHeight, offsetTop = 0, scale = 1 } = visualViewport ?? {};
+    const hasKeyboard = scale <= MAX_SCALE && height * scale < clientHeight - 1;
+    for (const [name, pixels] of Object.entries({ '--height': height, '--top': offsetTop, '--bottom': 0 }))
+      style.setProperty(name, hasKeyboard ? `${pixels}px` : null);
+    const obscured = scale > MAX_SCALE || (height < MIN_HEIGHT && isTouch());
+    if (obscured !== model().obscured) dispatch({ type: 'set', change: { obscured } });
+  }
+  for (const type of ['resize', 'scroll']) visualViewport?.addEventListener(type, fit);
+  // Safari may report a resize before it has the new height, or not at all when the app resumes.
+  setInterval(fit, 500);
+}
