@@ -13,7 +13,7 @@ import { Keeper, UNSAVED } from './storage/keeper.js';
 import { Markers } from './messages/markers.js';
 import { calls, firstModel, isModerator, threadsCalling, whoOf } from './state/model.js';
 import { Nodes } from './api/nodes.js';
-import { watchAttention, withAttention } from './page/attention.js';
+import { idleTime, watchAttention, withAttention } from './page/attention.js';
 import { watchViewport } from './page/viewport.js';
 import { presented } from './offline/reading.js';
 import { offline } from './offline/offline.js';
@@ -309,6 +309,7 @@ setInterval(() => {
   dispatch({ type: 'set', change: { now: Date.now() } });
   // Other tabs may have been closed before they could send their lines.
   if (model.link.phase !== 'offline') run({ do: 'deliver' });
+  if (model.me?.token && model.link.phase === 'live' && idleTime() < 10_000) run({ do: 'active' });
 }, 1000);
 
 async function people() {

@@ -18,12 +18,12 @@ import { api } from '../api/calls.js';
 const ROLES = ['owner', 'moderator', 'bot', 'member'];
 
 /**
- * @typedef {{name: string, role: string, online: boolean, lastUsed: string | null, createdAt: string, restrictions: Restriction[]}} Account
+ * @typedef {{name: string, role: string, online: boolean, idle?: boolean, lastUsed: string | null, createdAt: string, restrictions: Restriction[]}} Account
  * @typedef {{id: string, kind: string, account?: string, guest?: string, address?: string, room?: string, until?: string, reason?: string}} Restriction
  */
 
 /** @param {Account} account @param {number} now */
-export const lastUse = ({ online, lastUsed }, now) => (online ? 'here now' : lastUsed ? `last here ${dayIn(lastUsed, now)}` : 'signed out');
+export const lastUse = ({ online, idle, lastUsed }, now) => (idle ? 'idle' : online ? 'here now' : lastUsed ? `last here ${dayIn(lastUsed, now)}` : 'signed out');
 
 /** What has to be read again after a change to a person. @param {import('../state/model.js').Model} model */
 const shown = (model) => readFrom(model, api.accounts(), api.restrictions());

@@ -86,6 +86,7 @@ export const api = {
   me: () => get('/v1/accounts/me'),
   people: () => get('/v1/people'),
   activeUsers: () => get('/v1/users/active'),
+  reportActive: () => post('/v1/users/active'),
   accounts: (parameters = {}) => get(`/v1/accounts${query(parameters)}`),
   register: (account) => post('/v1/accounts', account),
   deleteAccount: (password) => remove('/v1/accounts/me', { password }),

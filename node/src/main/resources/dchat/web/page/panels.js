@@ -13,13 +13,17 @@ import { api } from '../api/calls.js';
 /** @param {{model: import('../state/model.js').Model, actions: any}} props */
 export function PeoplePanel({ model, actions }) {
   const { connected, spoke } = model.people;
+  const idle = new Set(model.people.idle?.filter((name) => name !== model.me?.name));
+  const here = connected.filter((name) => !idle.has(name));
+  const row = (name) => h('li', { key: name }, person(name, true, model, actions));
   const others = spoke.filter(({ user, member }) => !member || !connected.includes(user));
   return h('div', { class: 'people-list' },
-    h('h3', null, `Here now, ${connected.length + others.length}`),
+    h('h3', null, `Here now, ${here.length + others.length}`),
     h('ul', null,
-      connected.map((name) => h('li', { key: name }, person(name, true, model, actions))),
+      here.map(row),
       others.map(({ user, member = false }) => h('li', { key: `~${user}` }, person(user, member, model, actions)))),
-    h('p', { class: 'faint' }, 'People who are signed in, and anyone who has posted in the last five minutes.'),
+    h('p', { class: 'faint' }, 'People who have used the chat in the last five minutes.'),
+    idle.size > 0 && [h('h3', null, `Idle, ${idle.size}`), h('ul', null, [...idle].map(row))],
     isModerator(model)
       ? h(Everyone, { model, actions })
       : model.me?.token && h(Remote, { model, actions, call: api.policy(), show: ({ registration }) => registration !== 'open' && h(Everyone, { model, actions }) }));

@@ -22,7 +22,8 @@ import { nextUnread, sections } from './sections.js';
 /** @param {Props} props */
 export function Sidebar({ model, actions }) {
   const { calling, starred, directs, rooms, omitted } = sections(model);
-  const online = new Set(model.people.connected);
+  const online = new Map(model.people.connected.map((name) => [name, 'here']));
+  for (const name of model.people.idle ?? []) online.set(name, 'idle');
   const member = model.me?.token;
   const stop = model.chats[actions.current()] ?? rooms[0];
   /** @param {Chat[]} chats */
@@ -130,15 +131,16 @@ function moveFocus(event) {
   entries[to]?.focus();
 }
 
-/** @param {Chat} chat @param {Set<string>} online */
+/** @param {Chat} chat @param {Map<string, string>} online */
 function signOf(chat, online) {
   if (chat.kind === 'room') {
     const title = chat.archived ? 'archived' : chat.private ? 'private' : undefined;
     return h('span', { class: 'hash', title }, chat.archived ? icon('archive') : chat.private ? icon('lock') : '#');
   }
+  const presence = online.get(chat.name) ?? 'away';
   return isGroup(chat)
     ? h('span', { class: 'group', title: `${chat.people.length} people and you` }, chat.people.length)
-    : h('span', { class: online.has(chat.name) ? 'here' : 'away', title: online.has(chat.name) ? 'online' : 'away' });
+    : h('span', { class: presence, title: presence === 'here' ? 'online' : presence });
 }
 
 /** On a phone, the list opens at what needs the reader. @param {HTMLElement | null} nav */
@@ -147,7 +149,7 @@ const rewind = (nav) => nav?.querySelector('.lists')?.scrollTo(0, 0);
 /** Preact calls this once when an entry becomes the open one, so the reader can still scroll away. @param {HTMLElement | null} button */
 const reveal = (button) => button?.scrollIntoView({ block: 'nearest' });
 
-/** @param {Props} props @param {Chat} chat @param {Set<string>} online @param {boolean} isTabStop */
+/** @param {Props} props @param {Chat} chat @param {Map<string, string>} online @param {boolean} isTabStop */
 function entry({ model, actions }, chat, online, isTabStop) {
   const muted = isMuted(model, chat);
   const current = chat.key === actions.current() && !model.admin;

@@ -162,6 +162,8 @@ export function effects({ nodes, outbox, markers, reach, model, dispatch, restar
       if (token()) sendOnce(nodes, api.typing(chat, thread), { token: token() });
     }),
 
+    active: sometimes(60_000, () => sendOnce(nodes, api.reportActive(), { token: token() })),
+
     'know-nodes'({ nodes: urls, named = false }) {
       nodes.named = named;
       if (nodes.learn(urls)) keep('nodes', urls);
