@@ -126,7 +126,7 @@ test('while the chat is being read, a tab shows nothing and a push makes no soun
   for (const id of ['m1', 'm2']) await send('message', { data: { news: news(id), isLooking: true }, source: laptop.pages[0] });
   assert.equal(laptop.shown.size, 0);
   await send('push', pushed('m1'));
-  await send('push', pushed('m2'));
+  await send('push', pushed('m2', { index: 8 }));
   assert.equal(laptop.shown.get('@ann').body, 'text of m2');
   laptop.pages.length = 0;
   await send('push', pushed('m1'));

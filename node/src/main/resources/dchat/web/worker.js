@@ -130,7 +130,7 @@ async function show({ chat, user, reminder, text = reminder ? 'A saved message' 
   const place = chat.startsWith('#') || chat.includes(',') ? ` in ${chat}` : '';
   // A repetition must not replace a newer message, so it shows the present notification again.
   const earlier = fresh && REPLACES ? [] : await newestFirst({ tag });
-  const [shown] = fresh ? [] : earlier;
+  const [shown] = fresh ? [] : earlier.filter((one) => indexOf(one) >= index);
   const { title, body, data } = shown ?? {
     title: (reminder ? `Reminder: ${user}` : thread ? `${user} replied in a thread` : user) + place,
     body: text.slice(0, 200),

@@ -1,0 +1,97 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { indicators } from './notifications/indicators.js';
+import { notifier } from './notifications/notify.js';
+import { isAttended, watchAttention, withAttention } from './page/attention.js';
+import { PeoplePanel } from './page/panels.js';
+import { MEMBER, after, opened, wordsIn } from './sample.js';
+import { isLooking } from './state/model.js';
+
+const settle = () => new Promise(setImmediate);
+
+/** Returns a page that has just loaded and has the focus. */
+function loaded(t) {
+  const listeners = [];
+  const page = { now: 0, model: opened({ me: MEMBER }), toWorker: [], timers: [] };
+  const addEventListener = (type, listener) => listeners.push({ type, listener });
+  const ready = Promise.resolve({ active: { postMessage: (message) => page.toWorker.push(message) } });
+  const Notification = { permission: 'granted' };
+  const globals = {
+    addEventListener,
+    Notification,
+    window: { Notification },
+    document: { hasFocus: () => true },
+    navigator: { serviceWorker: { addEventListener, ready, getRegistration: () => ready } },
+  };
+  for (const [name, value] of Object.entries(globals))
+    Object.defineProperty(globalThis, name, { value, configurable: true });
+  t.mock.method(Date, 'now', () => page.now);
+  t.mock.method(globalThis, 'setTimeout', (action) => page.timers.push(action));
+  page.current = () => page.model;
+  page.fire = (type, event) => listeners.filter((one) => one.type === type).forEach((one) => one.listener(event));
+  page.runTimers = () => Promise.all(page.timers.splice(0).map((action) => action()));
+  page.isLookingAfter = (seconds, step = 1) => {
+    for (let left = seconds; left > 0; left -= step) {
+      page.now += step * 1000;
+      page.model = withAttention(page.model);
+    }
+    return isLooking(page.model);
+  };
+  watchAttention({ model: page.current, dispatch: (message) => (page.model = after(page.model, message)) });
+  return page;
+}
+
+test('input counts for two minutes, but loading, the focus and a resting pointer are no input', (t) => {
+  const page = loaded(t);
+  for (const type of ['visibilitychange', 'focus', 'pointermove', 'pointermove']) page.fire(type, { screenX: 5 });
+  assert.equal(page.isLookingAfter(0), false);
+  page.fire('pointermove', { screenX: 6 });
+  assert.deepEqual([page.isLookingAfter(0), page.isLookingAfter(119), page.isLookingAfter(1)], [true, true, false]);
+});
+
+test('even a short sleep requires new input', (t) => {
+  const page = loaded(t);
+  page.fire('keydown');
+  assert.deepEqual([page.isLookingAfter(20, 20), page.isLookingAfter(5)], [false, false]);
+  page.fire('wheel');
+  assert.equal(page.isLookingAfter(5), true);
+});
+
+test('a tapped notification is input, but not for the conversation that it leaves', (t) => {
+  const page = loaded(t);
+  notifier(page.current, (chat, { index }) => {
+    assert.equal(isAttended(), false);
+    page.model = after(page.model, { type: 'link', index });
+  });
+  page.fire('message', { data: { open: '@bob', line: { index: 7 } } });
+  assert.deepEqual([isAttended(), page.isLookingAfter(1)], [true, false]);
+});
+
+test('messages that arrive together notify once for each conversation', async (t) => {
+  const page = loaded(t);
+  const notify = notifier(page.current, () => {});
+  ['@bob', '@carl', '@bob'].forEach((chat, index) => notify({ chat, index }));
+  await page.runTimers();
+  assert.deepEqual(page.toWorker, [
+    { news: { chat: '@bob', index: 2 }, isLooking: false },
+    { news: { chat: '@carl', index: 1 }, isLooking: false },
+  ]);
+});
+
+test('a page tries once more to close a notification, because Safari may have refused', async (t) => {
+  const page = loaded(t);
+  page.model = { ...page.model, me: null };
+  indicators(page.current);
+  page.fire('message', { data: { shown: [{ tag: '@bob' }] } });
+  await page.runTimers();
+  page.fire('message', { data: { shown: [{ tag: '@bob' }], isRetry: page.toWorker.at(-1).isRetry } });
+  await settle();
+  assert.deepEqual([page.toWorker.filter(({ close }) => close).length, page.timers], [2, []]);
+});
+
+test('idle people are listed apart, unless the node is too old to name them', () => {
+  const listed = (idle) =>
+    wordsIn(PeoplePanel({ model: { ...opened(), people: { connected: ['bob', 'carl'], spoke: [], idle } } }));
+  assert.match(listed(['bob']), /^Here now, 1 carl .* Idle, 1 bob$/);
+  assert.match(listed(undefined), /^Here now, 2 bob carl /);
+});
