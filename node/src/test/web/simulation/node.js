@@ -9,6 +9,7 @@ export const keyOf = ({ direct, name }) => (direct ? '@bob' : `#${name}`);
 
 /** Every other room notifies during quiet hours. */
 export const breaksThrough = ({ direct, id }) => !direct && id % 2 === 0;
+export const MAX_UNREAD = 100;
 const AT = '2026-11-20T12:00:00.000Z';
 
 const ok = (data) => ({ status: 200, data });
@@ -121,7 +122,7 @@ export class SimulatedNode {
   }
 
   join(room, joined) {
-    if (joined && !room.joined) room.since = this.index;
+    if (joined && !room.joined) room.since = room.joinIndex = this.index;
     return this.prefer(room, { joined });
   }
 
@@ -142,7 +143,7 @@ export class SimulatedNode {
       for (const reply of root.replies) reply.followed ||= reply.index >= index && isNews(reply);
       return this.prefer(root, { following: true, marker });
     }
-    Object.assign(where, { marker, since: Math.min(marker, where.since) });
+    Object.assign(where, { marker, joinIndex: undefined, since: Math.min(marker, where.since) });
     return this.emit('read', where, { ...(where.direct ? { user: 'bob' } : { room: where.name }), marker, back: true });
   }
 
@@ -376,15 +377,26 @@ export class SimulatedNode {
   news = ({ messages, marker, since }) =>
     messages.filter((one) => one.index > Math.max(marker, since) && isInRoom(one) && isNews(one));
 
+  indexes(messages, items) {
+    const mentionItems = items
+      .map(({ index, message }) => ({ index, messageIndex: message?.index }))
+      .sort((a, b) => (a.messageIndex ?? a.index) - (b.messageIndex ?? b.index));
+    return {
+      unreadIndexes: messages.length ? messages.map(({ index }) => index) : undefined,
+      mentionItems: items.length ? mentionItems : undefined,
+    };
+  }
+
   counts(where) {
     const unread = this.news(where);
     const items = where.items.filter(({ read, message }) => !read && (!message || isInRoom(message)));
     const firstMention = items.length ? Math.min(...items.map((item) => (item.message ?? item).index)) : undefined;
     const shared = { level: where.level, conversationId: where.id, mentions: items.length, firstMention };
+    Object.assign(shared, this.indexes(unread.slice(where.direct ? -MAX_UNREAD : -1), items));
     const lastIndex = where.messages.at(-1)?.index ?? 0;
-    if (where.direct) return { user: 'bob', lastIndex, unread: unread.length, marker: where.marker, ...shared };
+    if (where.direct) return { user: 'bob', lastIndex, unread: Math.min(unread.length, MAX_UNREAD), marker: where.marker, ...shared };
     const marker = Math.max(where.marker, unread.length ? unread[0].index - 1 : lastIndex);
-    const room = { room: where.name, joined: where.joined };
+    const room = { room: where.name, joined: where.joined, joinIndex: where.joinIndex };
     return { ...room, unread: Math.min(1, unread.length), marker, ...shared };
   }
 
@@ -393,9 +405,10 @@ export class SimulatedNode {
     const threads = roots.flatMap((root) => {
       const { where, index, id } = root;
       const mentions = where.items.filter((one) => !one.read && one.message?.root === root && !one.message.alsoInRoom);
-      const unread = Math.max(this.unreadIn(root).length, mentions.length);
+      const replies = this.unreadIn(root).slice(-MAX_UNREAD);
+const unread = Math.max(replies.length, mentions.length);
       const place = where.direct ? { user: 'bob' } : { room: where.name };
-      return unread ? { root: index, id, ...place, unread, mentions: mentions.length } : [];
+      return unread ? { root: index, id, ...place, unread, mentions: mentions.length, ...this.indexes(replies, mentions) } : [];
     });
     return {
       cursor: this.index,

@@ -3831,6 +3831,8 @@ components:
               unread: {type: integer, description: "replies, up to 100"}
               orMore: {type: boolean}
               mentions: {type: integer, description: unread items of your activity that are only in this thread}
+              unreadIndexes: {$ref: "#/components/schemas/UnreadIndexes"}
+              mentionItems: {$ref: "#/components/schemas/MentionItems"}
         more: {type: boolean}
     More:
       type: boolean
@@ -3850,6 +3852,8 @@ components:
         marker: {type: integer, format: int64, description: index of the last message read; 0 if there is none}
         mentions: {type: integer, description: the number of your unread items of activity there}
         firstMention: {type: integer, format: int64, description: "the index of the oldest one's message"}
+        unreadIndexes: {$ref: "#/components/schemas/UnreadIndexes"}
+        mentionItems: {$ref: "#/components/schemas/MentionItems"}
         level: {type: string, enum: [all, mentions, muted, nothing]}
         starred: {type: boolean}
     Directs:
@@ -3910,6 +3914,19 @@ components:
       required: [messages]
       properties:
         messages: {type: array, items: {$ref: "#/components/schemas/Event"}}
+    UnreadIndexes:
+      type: array
+      description: "the newest unread messages, ascending: one for a room, otherwise up to 100. Conversations have it only with `scope=joined`"
+      items: {type: integer, format: int64}
+    MentionItems:
+      type: array
+      description: the oldest 100 of the items that `mentions` counts
+      items:
+        type: object
+        required: [index]
+        properties:
+          index: {type: integer, format: int64, description: "the item's index: that of the message, or of the edit that added the mention"}
+          messageIndex: {type: integer, format: int64, description: absent if the item says that you were added to the room}
     Unread:
       type: object
       required: [cursor, rooms, dms]
@@ -3929,8 +3946,11 @@ components:
               orMore: {type: boolean}
               marker: {type: integer, format: int64}
               joined: {type: boolean}
+              joinIndex: {type: integer, format: int64, description: "where you last joined, if known. When it grows, a stream with `scope=joined` may have skipped messages"}
               mentions: {type: integer, description: the number of your unread items of activity there}
               firstMention: {type: integer, format: int64, description: "the index of the oldest one's message"}
+              unreadIndexes: {$ref: "#/components/schemas/UnreadIndexes"}
+              mentionItems: {$ref: "#/components/schemas/MentionItems"}
               level: {type: string, enum: [all, mentions, muted, nothing]}
               starred: {type: boolean}
         dms: {type: array, items: {$ref: "#/components/schemas/Direct"}}
@@ -3948,6 +3968,8 @@ components:
               unread: {type: integer, description: "replies, up to 100"}
               orMore: {type: boolean}
               mentions: {type: integer, description: unread items of your activity that are only in this thread}
+              unreadIndexes: {$ref: "#/components/schemas/UnreadIndexes"}
+              mentionItems: {$ref: "#/components/schemas/MentionItems"}
         activity: {type: integer, description: the number of unread items of your activity}
     Active:
       type: object

@@ -7,6 +7,7 @@ import dchat.http.HttpFixture.Reply;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -79,6 +80,33 @@ class ActivityTest extends HttpTest {
     assertThat(ops(bob).path("mentions").asInt()).isZero();
     assertThat(ops(bob).path("unread").asInt()).isOne();
     assertThat(bob.values("/v1/activity", "read")).containsExactly("true");
+  }
+
+  @Test
+  void a_room_lists_its_newest_unread_message_and_its_oldest_hundred_mentions() {
+    List<Long> mentions = Stream.generate(() -> say(ann, "@bob")).limit(101).toList();
+    say(bob, "my own message");
+    JsonNode room = ops(bob);
+    assertThat(room.path("unreadIndexes"))
+        .map(JsonNode::asLong)
+        .containsExactly(mentions.getLast());
+    assertThat(room.path("mentions").asInt()).isEqualTo(101);
+    assertThat(room.findValues("messageIndex"))
+        .map(JsonNode::asLong)
+        .isEqualTo(mentions.subList(0, 100));
+  }
+
+  @Test
+  void joining_again_raises_the_join_index_and_marking_as_unread_does_not() {
+    done(bob.delete(OPS + "/members/me"));
+    long missed = say(ann, "missed");
+    done(bob.put(OPS + "/members/me", ""));
+    assertThat(ops(bob).path("joinIndex").asLong()).isEqualTo(missed + 1);
+    say(ann, "first");
+    long second = say(ann, "second");
+    done(bob.put(OPS + "/read-marker", index(second)));
+    done(bob.put(OPS + "/unread", index(second)));
+    assertThat(ops(bob).has("joinIndex")).isFalse();
   }
 
   @Test

@@ -72,6 +72,7 @@ final class LeakReads {
       Map.of(
           "/v1/rooms", List.of("", "", "?archived=true"),
           "/v1/threads", List.of("", "", "?unread=true"),
+          "/v1/unread", List.of("", "?scope=joined"),
           "/v1/activity", List.of("", "", "?unread=true"),
           "/v1/rooms/{room}/preview", List.of("?retention=1d"),
           "/v1/policy/preview", List.of("?retention=1d"));

@@ -54,6 +54,9 @@ record LeakTraces(LeakModel model, String reader) {
         found.add("the number of hidden messages");
       }
     }
+    if (List.of("/v1/unread", "/v1/threads").contains(route) && listsHidden(reply.json())) {
+      found.add("the index of a hidden message");
+    }
     if ("/v1/activity".equals(route)
         && !reply.json().path("more").asBoolean()
         && reply.json().path("unread").asInt() > reply.json().path("items").size()) {
@@ -65,6 +68,14 @@ record LeakTraces(LeakModel model, String reader) {
   /** A person's export includes their bans. */
   private boolean knows(Place room, Way way) {
     return room.insiders.contains(reader) || way == Way.EXPORT && room.everBanned.contains(reader);
+  }
+
+  private boolean listsHidden(JsonNode answer) {
+    List<JsonNode> indexes = new ArrayList<>(answer.findValues("messageIndex"));
+    answer.findValues("unreadIndexes").forEach(list -> list.forEach(indexes::add));
+    return model.messages.stream()
+        .filter(it -> isFromClosedTime(it) || !model.enters(reader, it.place))
+        .anyMatch(it -> indexes.stream().anyMatch(index -> index.asLong() == it.index));
   }
 
   private boolean countsTooMany(Place room, JsonNode answer) {

@@ -30,6 +30,8 @@ final class ComparedNodes {
           "matches",
           "sentence",
           "joined",
+          "joinIndex",
+          "unreadIndexes",
           "level",
           "groups",
           "new-rooms",
@@ -50,7 +52,7 @@ final class ComparedNodes {
 
   /** Messages from before the upgrade mention nobody, so a migrated node has fewer of these. */
   private static final Set<String> ACTIVITY_FIELDS =
-      Set.of("mentions", "firstMention", "cause", "activity");
+      Set.of("mentions", "firstMention", "mentionItems", "cause", "activity");
 
   record Answer(int status, JsonNode body) {
     boolean isSuccess() {

@@ -33,6 +33,9 @@ final class ObservedNode {
       Set.of(
           "index",
           "lastIndex",
+          "joinIndex",
+          "messageIndex",
+          "unreadIndexes",
           "marker",
           "cursor",
           "indexedUpTo",

@@ -37,21 +37,20 @@ public final class ActivityHistory {
           + Visibility.readable("y.thread")
           + ")";
 
-  /** Selects {@code conversation}, {@code mentions} and {@code first_message} for {@code :me}. */
-  public static final String UNREAD_BY_CONVERSATION =
-      "SELECT y.conversation, count(*) AS mentions, min(y.message) AS first_message FROM "
-          + ITEMS
-          + " AND "
-          + IS_UNREAD
-          + " AND y.thread IS NULL GROUP BY y.conversation";
+  /** Sums up unread items by conversation and thread. {@link UnreadIndexes} parses the list. */
+  private static final String UNREAD =
+      """
+      SELECT conversation, thread, count(*) AS mentions, min(message) AS first_message,
+        max(log_index) AS last_item, string_agg(CASE WHEN place <= :most THEN
+          log_index || ' ' || CASE WHEN cause = 'added' THEN 0 ELSE message END END, ',') AS items
+      FROM (SELECT y.conversation, y.thread, y.message, y.log_index, y.cause,
+          row_number() OVER (PARTITION BY y.conversation, y.thread ORDER BY y.message) AS place
+        FROM %s AND %s AND y.thread IS %s) AS unread
+      GROUP BY conversation, thread
+      """;
 
-  /** Selects the root, the number of unread items and the last one's index, for {@code :me}. */
-  public static final String UNREAD_BY_THREAD =
-      "SELECT y.thread, count(*), max(y.log_index) FROM "
-          + ITEMS
-          + " AND "
-          + IS_UNREAD
-          + " AND y.thread IS NOT NULL GROUP BY y.thread";
+  public static final String UNREAD_BY_CONVERSATION = UNREAD.formatted(ITEMS, IS_UNREAD, "NULL");
+  public static final String UNREAD_BY_THREAD = UNREAD.formatted(ITEMS, IS_UNREAD, "NOT NULL");
 
   private static final String MESSAGES =
       EventRows.MESSAGES

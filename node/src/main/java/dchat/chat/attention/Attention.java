@@ -7,4 +7,9 @@ package dchat.chat.attention;
  * @param firstMention the log index of the oldest one's message; 0 if there is none
  */
 public record Attention(
-    boolean joined, boolean starred, String level, int mentions, long firstMention) {}
+    boolean joined,
+    boolean starred,
+    String level,
+    int mentions,
+    long firstMention,
+    UnreadIndexes indexes) {}

@@ -39,8 +39,10 @@ public final class ConversationHistory {
    * A room and its number of unread messages, at most {@link #MAX_UNREAD}.
    *
    * @param marker log index up to which the account has read; 0 if never
+   * @param joinIndex log index at which the account last joined; 0 if unknown
    */
-  public record RoomUnread(Room room, int unread, long marker, Attention attention) {}
+  public record RoomUnread(
+      Room room, int unread, long marker, long joinIndex, Attention attention) {}
 
   /**
    * A direct conversation.

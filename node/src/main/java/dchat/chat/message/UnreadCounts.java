@@ -6,6 +6,7 @@ import dchat.chat.attention.Attention;
 import dchat.chat.attention.QuietHours;
 import dchat.chat.attention.Reminders;
 import dchat.chat.attention.Subscriptions;
+import dchat.chat.attention.UnreadIndexes;
 import dchat.chat.command.Conversation;
 import dchat.chat.conversation.Conversations;
 import dchat.chat.conversation.Room;
@@ -65,64 +66,66 @@ public final class UnreadCounts {
 
   private static final String JOINED = Subscriptions.joined(":me");
 
-  private static final String ALL = select(count(LATER, ":most"), "0", "");
+  private static final String COUNT = newest("count(*)", LATER, ":most");
 
-  private static final String DIRECT = select(count(LATER, ":most"), "0", " AND c.id < 0");
+  private static final String ALL = select(COUNT, "NULL", "0", "");
+
+  private static final String DIRECT = select(COUNT, "NULL", "0", " AND c.id < 0");
 
   private static final String OWN =
       select(
-          "CASE WHEN c.id < 0 THEN "
-              + count(COLLAPSED_LATER, ":most")
-              + " ELSE "
-              + count(COLLAPSED_LATER, "1")
-              + " END",
-          "CASE WHEN c.id < 0 AND NOT "
-              + BEGINS_WITH_IMPORT
-              + " THEN 0 WHEN "
-              + count(COLLAPSED_LATER, "1")
-              + " > 0 THEN "
-              + FIRST_UNREAD
-              + " - 1 ELSE coalesce("
-              + LAST_MESSAGE
-              + ", 0) END",
+          "0",
+          "CASE WHEN c.id < 0 THEN %s ELSE %s END".formatted(indexes(":most"), indexes("1")),
+          """
+          CASE WHEN c.id < 0 AND NOT %s THEN 0 WHEN %s IS NOT NULL THEN %s - 1
+            ELSE coalesce(%s, 0) END
+          """
+              .formatted(BEGINS_WITH_IMPORT, indexes("1"), FIRST_UNREAD, LAST_MESSAGE),
           " AND (y.mentions > 0 OR " + JOINED + ")");
 
   private UnreadCounts() {}
 
-  private static String count(String later, String most) {
-    return "(SELECT count(*) FROM (SELECT 1 FROM (SELECT account, log_index FROM "
-        + later
-        + " ORDER BY log_index DESC LIMIT :newest) AS chat_event WHERE "
-        + IS_NEWS
-        + " LIMIT "
-        + most
-        + ") AS unread)";
+  private static String indexes(String most) {
+    return newest("string_agg(CAST(log_index AS TEXT), ',')", COLLAPSED_LATER, most);
+  }
+
+  private static String newest(String aggregate, String later, String most) {
+    return """
+    (SELECT %s FROM (SELECT log_index
+      FROM (SELECT account, log_index FROM %s ORDER BY log_index DESC LIMIT :newest) AS chat_event
+      WHERE %s ORDER BY log_index DESC LIMIT %s) AS unread)
+    """
+        .formatted(aggregate, later, IS_NEWS, most);
   }
 
   /**
+   * Builds a query that either counts the unread messages or lists their indexes.
+   *
    * @param read an index up to which nothing is unread, even if the marker is lower
    */
-  private static String select(String count, String read, String condition) {
-    return "SELECT c.id, c.name, c.created_at, c.topic, c.last_index, coalesce(m.marker, 0), "
-        + count
-        + ", "
-        + Conversations.participantsOf("c.id")
-        + ", c.id < 0 AND NOT EXISTS (SELECT 1 FROM chat_membership p JOIN chat_account a ON a.id ="
-        + " p.account WHERE p.conversation = c.id AND a.id <> :me AND a.deleted_at IS NULL), "
-        + JOINED
-        + ", s.starred, "
-        + Subscriptions.level(":me")
-        + ", y.mentions, y.first_message, "
-        + read
-        + " FROM chat_conversation c LEFT JOIN chat_membership m ON m.conversation = c.id AND"
-        + " m.account = :me LEFT JOIN chat_subscription s ON s.conversation = c.id AND s.account ="
-        + " :me LEFT JOIN ("
-        + ActivityHistory.UNREAD_BY_CONVERSATION
-        + ") y ON y.conversation = c.id WHERE c.state = 'active' AND (c.id >= 0 OR c.last_index >"
-        + " 0) AND "
-        + Visibility.ALL_KNOWN
-        + condition
-        + " ORDER BY c.last_index DESC, c.id";
+  private static String select(String count, String indexes, String read, String condition) {
+    return """
+    SELECT c.id, c.name, c.created_at, c.topic, c.last_index, coalesce(m.marker, 0), %s, %s,
+      c.id < 0 AND NOT EXISTS (SELECT 1 FROM chat_membership p JOIN chat_account a ON a.id = p.account
+        WHERE p.conversation = c.id AND a.id <> :me AND a.deleted_at IS NULL),
+      %s, s.starred, %s, y.mentions, y.first_message, %s, %s AS indexes, y.items,
+      CASE WHEN s.unread_after > coalesce(s.back_index, 0) THEN s.unread_after END AS join_index
+    FROM chat_conversation c
+      LEFT JOIN chat_membership m ON m.conversation = c.id AND m.account = :me
+      LEFT JOIN chat_subscription s ON s.conversation = c.id AND s.account = :me
+      LEFT JOIN (%s) y ON y.conversation = c.id
+    WHERE c.state = 'active' AND (c.id >= 0 OR c.last_index > 0) AND %s
+    ORDER BY c.last_index DESC, c.id
+    """
+        .formatted(
+            count,
+            Conversations.participantsOf("c.id"),
+            JOINED,
+            Subscriptions.level(":me"),
+            read,
+            indexes,
+            ActivityHistory.UNREAD_BY_CONVERSATION,
+            Visibility.ALL_KNOWN + condition);
   }
 
   /** Counts in all conversations that the account can see. */
@@ -171,11 +174,13 @@ public final class UnreadCounts {
   }
 
   private static RoomUnread room(ResultSet row) throws SQLException {
+    Attention attention = attention(row);
     return new RoomUnread(
         new Room(row.getString(2), row.getLong(1), row.getLong(3), row.getString(4)),
-        row.getInt(7),
+        row.getInt(7) + attention.indexes().messages().size(),
         Math.max(row.getLong(6), row.getLong(15)),
-        attention(row));
+        row.getLong("join_index"),
+        attention);
   }
 
   private static Attention attention(ResultSet row) throws SQLException {
@@ -184,7 +189,8 @@ public final class UnreadCounts {
         row.getLong(11) == 1,
         row.getString(12),
         row.getInt(13),
-        row.getLong(14));
+        row.getLong(14),
+        UnreadIndexes.parse(row.getString("indexes"), row.getString("items")));
   }
 
   private static DirectUnread direct(ResultSet row, long account) throws SQLException {
@@ -192,6 +198,7 @@ public final class UnreadCounts {
     Conversation with = Conversation.among(all, account);
     String ownName =
         all.stream().filter(one -> one.partner() == account).findAny().orElseThrow().name();
+    Attention attention = attention(row);
     return new DirectUnread(
         // The stored id of a pair is too large for JavaScript's numbers.
         with instanceof Conversation.With one ? one.partner() : -row.getLong(1),
@@ -199,8 +206,8 @@ public final class UnreadCounts {
         with.participants(ownName),
         all.size() > 1 && row.getBoolean(9),
         row.getLong(5),
-        row.getInt(7),
+        row.getInt(7) + attention.indexes().messages().size(),
         Math.max(row.getLong(6), row.getLong(15)),
-        attention(row));
+        attention);
   }
 }

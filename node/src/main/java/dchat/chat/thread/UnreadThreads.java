@@ -1,6 +1,7 @@
 package dchat.chat.thread;
 
 import dchat.chat.attention.ActivityHistory;
+import dchat.chat.attention.UnreadIndexes;
 import dchat.chat.command.Conversation;
 import dchat.chat.conversation.Visibility;
 import dchat.chat.event.ChatEvent;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jdbi.v3.core.Handle;
+import org.jdbi.v3.core.generic.GenericType;
 
 /** Counts what is unread in an account's threads. */
 public final class UnreadThreads {
@@ -45,12 +47,13 @@ public final class UnreadThreads {
           + " f.last_reply AND y.account = :me) AND "
           + LAST_IS_READABLE;
 
-  private static final String COUNTS =
+  private static final String REPLIES =
       """
-      SELECT f.root, (SELECT count(*) FROM (SELECT 1 FROM chat_event e
+      SELECT f.root, (SELECT string_agg(CAST(log_index AS TEXT), ',') FROM (
+        SELECT e.log_index FROM chat_event e
         WHERE e.thread = f.root AND e.log_index > f.marker AND e.log_index <= f.last_reply
           AND e.type = 'chat' AND e.text IS NOT NULL AND e.account IS DISTINCT FROM :me AND %s
-        LIMIT :most) AS unread)
+        ORDER BY e.log_index DESC LIMIT :most) AS unread) AS replies
       FROM chat_follower f WHERE f.root IN (<roots>) AND f.account = :me AND f.last_reply > f.marker
       """
           .formatted(Visibility.readableMessage("e"));
@@ -64,7 +67,8 @@ public final class UnreadThreads {
    * @param unread at most {@link ConversationHistory#MAX_UNREAD}
    * @param mentions the unread items of activity that are only in this thread
    */
-  public record Entry(ChatEvent root, Conversation where, int unread, int mentions) {}
+  public record Entry(
+      ChatEvent root, Conversation where, int unread, int mentions, UnreadIndexes indexes) {}
 
   /**
    * The threads in which something is unread.
@@ -74,7 +78,7 @@ public final class UnreadThreads {
    */
   public record Overview(List<Entry> newest, int items) {}
 
-  private record Mentioned(long root, int items, long last) {}
+  private record Mentioned(long root, int items, long last, String list) {}
 
   public static Overview of(Handle handle, long account) {
     Map<Long, Mentioned> mentioned = mentioned(handle, account);
@@ -117,7 +121,10 @@ public final class UnreadThreads {
     return handle
         .createQuery(ActivityHistory.UNREAD_BY_THREAD)
         .bind("me", account)
-        .map((row, context) -> new Mentioned(row.getLong(1), row.getInt(2), row.getLong(3)))
+        .bind("most", ConversationHistory.MAX_UNREAD)
+        .map(
+            (row, context) ->
+                new Mentioned(row.getLong(2), row.getInt(3), row.getLong(5), row.getString(6)))
         .collect(Collectors.toMap(Mentioned::root, thread -> thread));
   }
 
@@ -130,14 +137,15 @@ public final class UnreadThreads {
 
   private static List<Entry> entries(
       Handle handle, long account, List<Long> roots, Map<Long, Mentioned> mentioned) {
-    Map<Long, Integer> counts =
+    Map<Long, String> replies =
         handle
-            .createQuery(COUNTS)
+            .createQuery(REPLIES)
             .bind("me", account)
             .bind("most", ConversationHistory.MAX_UNREAD)
             .bindList("roots", roots)
-            .map((row, context) -> Map.entry(row.getLong(1), row.getInt(2)))
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+            .setMapKeyColumn("root")
+            .setMapValueColumn("replies")
+            .collectInto(new GenericType<Map<Long, String>>() {});
     record Found(ChatEvent root, Conversation where) {}
     Map<Long, Found> messages =
         handle
@@ -153,13 +161,11 @@ public final class UnreadThreads {
         .filter(messages::containsKey)
         .map(
             root -> {
-              int mentions = mentioned.containsKey(root) ? mentioned.get(root).items() : 0;
-              int unread =
-                  Math.max(
-                      counts.getOrDefault(root, 0),
-                      Math.min(mentions, ConversationHistory.MAX_UNREAD));
-              return new Entry(
-                  messages.get(root).root(), messages.get(root).where(), unread, mentions);
+              Mentioned mentions = mentioned.getOrDefault(root, new Mentioned(root, 0, 0, null));
+              var indexes = UnreadIndexes.parse(replies.get(root), mentions.list());
+              int unread = Math.max(indexes.messages().size(), indexes.mentions().size());
+              Found found = messages.get(root);
+              return new Entry(found.root(), found.where(), unread, mentions.items(), indexes);
             })
         .toList();
   }

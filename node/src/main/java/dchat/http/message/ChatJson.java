@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dchat.chat.attention.Attention;
 import dchat.chat.attention.Mentioned;
 import dchat.chat.attention.QuietHours;
+import dchat.chat.attention.UnreadIndexes;
 import dchat.chat.attention.WeeklyHours;
 import dchat.chat.command.SharedFile;
 import dchat.chat.conversation.Room;
@@ -279,6 +280,9 @@ public final class ChatJson {
       writeCount(json, room.unread());
       json.writeNumberField("marker", room.marker());
       json.writeBooleanField("joined", room.attention().joined());
+      if (room.joinIndex() > 0) {
+        json.writeNumberField("joinIndex", room.joinIndex());
+      }
       writeAttention(json, room.attention());
       json.writeNumberField("conversationId", room.room().createdIndex());
       json.writeEndObject();
@@ -337,9 +341,28 @@ public final class ChatJson {
     if (attention.mentions() > 0) {
       json.writeNumberField("firstMention", attention.firstMention());
     }
+    writeIndexes(json, attention.indexes());
     json.writeStringField("level", attention.level());
     if (attention.starred()) {
       json.writeBooleanField("starred", true);
+    }
+  }
+
+  static void writeIndexes(JsonGenerator json, UnreadIndexes indexes) throws IOException {
+    if (!indexes.messages().isEmpty()) {
+      json.writeObjectField("unreadIndexes", indexes.messages());
+    }
+    if (!indexes.mentions().isEmpty()) {
+      json.writeArrayFieldStart("mentionItems");
+      for (UnreadIndexes.Item item : indexes.mentions()) {
+        json.writeStartObject();
+        json.writeNumberField("index", item.index());
+        if (item.message() > 0) {
+          json.writeNumberField("messageIndex", item.message());
+        }
+        json.writeEndObject();
+      }
+      json.writeEndArray();
     }
   }
 

@@ -90,5 +90,6 @@ final class ThreadJson {
       throws IOException {
     ChatJson.writeCount(json, thread.unread());
     json.writeNumberField("mentions", thread.mentions());
+    ChatJson.writeIndexes(json, thread.indexes());
   }
 }
