@@ -18,6 +18,7 @@ import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Slash;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Draft;
+import dchat.client.tui.model.Gaze;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Link;
 import dchat.client.tui.model.Mode;
@@ -341,6 +342,8 @@ public final class PlainChat {
     // A script leaves messages unread unless it asks to page through them.
     if (text.strip().matches("/more|/next")) {
       update = new Update(view, ids::next, echo.isPossible(), true);
+      // Otherwise this key would first read a screen that was never printed.
+      model = model.ui(model.ui().gaze(new Gaze(model.now(), model.chat().lastIndex(), false)));
     }
     if (model.pane().mode() instanceof Mode.Asking) {
       apply(new Msg.Pressed(text.isEmpty() ? Key.of(Key.Name.ESCAPE) : Key.ofChar(text)), effects);

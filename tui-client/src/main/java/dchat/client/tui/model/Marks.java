@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,9 +46,6 @@ public record Marks(
    * cause as many requests as it has readers.
    */
   private static final Duration TOGETHER = Duration.ofSeconds(30);
-
-  /** If no key was pressed for this long, the reader may be away, so new messages stay unread. */
-  private static final Duration ATTENTION = Duration.ofMinutes(1);
 
   /** Moves a marker if necessary. */
   public static Step update(Model model) {
@@ -159,22 +155,6 @@ public record Marks(
   /** Returns the state after the reader has read messages that were waiting. */
   public Marks hurried() {
     return since(Instant.EPOCH);
-  }
-
-  /** Returns whether the reader is probably looking at the screen. */
-  public static boolean isAttentive(Model model) {
-    return Duration.between(model.ui().touched(), model.now()).compareTo(ATTENTION) < 0;
-  }
-
-  /** Returns whether the reader probably sees a message that arrives now. */
-  public static boolean isWatching(Model model, Predicate<Place> showsIt) {
-    return isAttentive(model)
-        && model.visible().stream()
-            .anyMatch(
-                pane ->
-                    showsIt.test(pane.place())
-                        && pane.anchor().isEmpty()
-                        && model.chat().in(pane.place()).loaded().live());
   }
 
   private static Model onMarked(Model model, Request.Marker marker, Outcome<Reply> outcome) {

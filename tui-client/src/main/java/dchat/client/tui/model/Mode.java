@@ -14,6 +14,14 @@ import java.util.stream.Collectors;
 
 /** What the keyboard is used for. */
 public sealed interface Mode {
+  /** Returns whether a page or a list takes the place of the panes. */
+  default boolean isPage() {
+    return this instanceof Help
+        || this instanceof Choosing
+        || this instanceof Preview
+        || this instanceof ClusterView;
+  }
+
   /** Writing messages and commands. */
   record Typing() implements Mode {}
 

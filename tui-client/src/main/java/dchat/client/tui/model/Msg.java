@@ -30,8 +30,16 @@ public sealed interface Msg {
   /** Text was pasted. */
   record Pasted(String text) implements Msg {}
 
-  /** The window has got or lost the keyboard. */
-  record Focused(boolean here) implements Msg {}
+  /**
+   * The window has got or lost the keyboard.
+   *
+   * @param isReliable whether the next change is sure to be reported, too
+   */
+  record Focused(boolean here, boolean isReliable) implements Msg {
+    public Focused(boolean here) {
+      this(here, true);
+    }
+  }
 
   record Resized(int columns, int rows) implements Msg {}
 

@@ -1,14 +1,15 @@
 package dchat.client.tui.model;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * The reader's window, apart from its panes.
  *
- * @param touched when a key was last pressed
+ * @param touched when a key was last pressed, or the client started
  * @param quitAsked when the reader last tried to leave
- * @param rang when a message last rang
+ * @param rang the times of the latest notifications, by what they are limited for
  * @param awaited the request that may still move the keyboard, because no key was pressed since
  * @param isOwner whether the reader owns the chat
  */
@@ -18,9 +19,10 @@ public record Ui(
     Settings settings,
     Instant touched,
     Instant quitAsked,
-    Instant rang,
+    Map<String, Instant> rang,
     Optional<String> awaited,
-    boolean isOwner) {
+    boolean isOwner,
+    Gaze gaze) {
   /** The size of the screen in cells; at least 1 each. */
   public record Size(int columns, int rows) {
     public Size {
@@ -39,41 +41,54 @@ public record Ui(
         settings,
         now,
         Instant.EPOCH,
-        Instant.EPOCH,
+        Map.of(),
         Optional.empty(),
-        false);
+        false,
+        Gaze.AWAY);
   }
 
   public Ui size(int columns, int rows) {
     return new Ui(
-        new Size(columns, rows), sidebars, settings, touched, quitAsked, rang, awaited, isOwner);
+        new Size(columns, rows),
+        sidebars,
+        settings,
+        touched,
+        quitAsked,
+        rang,
+        awaited,
+        isOwner,
+        gaze);
   }
 
   public Ui sidebars(Sidebars next) {
-    return new Ui(size, next, settings, touched, quitAsked, rang, awaited, isOwner);
+    return new Ui(size, next, settings, touched, quitAsked, rang, awaited, isOwner, gaze);
   }
 
   public Ui quitAsked(Instant asked) {
-    return new Ui(size, sidebars, settings, touched, asked, rang, awaited, isOwner);
+    return new Ui(size, sidebars, settings, touched, asked, rang, awaited, isOwner, gaze);
   }
 
-  public Ui rang(Instant at) {
-    return new Ui(size, sidebars, settings, touched, quitAsked, at, awaited, isOwner);
+  public Ui rang(Map<String, Instant> at) {
+    return new Ui(size, sidebars, settings, touched, quitAsked, at, awaited, isOwner, gaze);
   }
 
   public Ui touched(Instant at) {
-    return new Ui(size, sidebars, settings, at, quitAsked, rang, awaited, isOwner);
+    return new Ui(size, sidebars, settings, at, quitAsked, rang, awaited, isOwner, gaze);
   }
 
   public Ui settings(Settings next) {
-    return new Ui(size, sidebars, next, touched, quitAsked, rang, awaited, isOwner);
+    return new Ui(size, sidebars, next, touched, quitAsked, rang, awaited, isOwner, gaze);
   }
 
   public Ui owner(boolean is) {
-    return new Ui(size, sidebars, settings, touched, quitAsked, rang, awaited, is);
+    return new Ui(size, sidebars, settings, touched, quitAsked, rang, awaited, is, gaze);
   }
 
   public Ui awaited(Optional<String> request) {
-    return new Ui(size, sidebars, settings, touched, quitAsked, rang, request, isOwner);
+    return new Ui(size, sidebars, settings, touched, quitAsked, rang, request, isOwner, gaze);
+  }
+
+  public Ui gaze(Gaze next) {
+    return new Ui(size, sidebars, settings, touched, quitAsked, rang, awaited, isOwner, next);
   }
 }

@@ -15,9 +15,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * The terminal: reads keys, shows frames, and restores everything at the end. Only this class uses
@@ -208,7 +210,7 @@ public final class TerminalDevice implements AutoCloseable {
     try {
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
         List<Msg> messages = decoder.feed(buffer, n);
-        messages.forEach(events);
+        messages.stream().map(msg -> checkFocus(msg, System.getenv())).forEach(events);
         if (decoder.hasClicked()) {
           select(true);
         } else if (!messages.isEmpty()) {
@@ -222,6 +224,19 @@ public final class TerminalDevice implements AutoCloseable {
       // Treat an error like the end of the input.
     }
     events.accept(new Msg.Closed());
+  }
+
+  /**
+   * Distrusts the focus where its loss may go unreported. By default, tmux reports attaching but
+   * not switching windows, and a dead SSH connection reports nothing.
+   */
+  static Msg checkFocus(Msg msg, Map<String, String> environment) {
+    return msg instanceof Msg.Focused focus
+            && (Stream.of("TMUX", "STY", "ZELLIJ", "SSH_CONNECTION", "SSH_TTY")
+                    .anyMatch(environment::containsKey)
+                || environment.getOrDefault("TERM", "").matches("(tmux|screen).*"))
+        ? new Msg.Focused(focus.here(), false)
+        : msg;
   }
 
   private static boolean comesSoon(InputStream in) throws IOException {

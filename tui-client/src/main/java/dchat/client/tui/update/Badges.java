@@ -245,7 +245,8 @@ final class Badges {
                     model.chat(
                         EventChanges.apply(
                             model.chat(), event, model.reader(), model.now(), false)),
-                    event))
+                    event,
+                    m -> event.index() <= Seen.upTo(m, Place.of(id))))
         .orElseGet(() -> Step.of(model));
   }
 

@@ -5,11 +5,11 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.EventChanges;
 import dchat.client.tui.model.Identity;
-import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Renames;
 import dchat.client.tui.model.Step;
+import dchat.client.tui.view.Timeline;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 final class Events {
   private Events() {}
 
-  static Step apply(Model model, ChatEvent event) {
-    return onEvent(reloadFormerOwner(followName(model, event), event), event);
+  static Step apply(Model model, ChatEvent event, Timeline timeline) {
+    return onEvent(reloadFormerOwner(followName(model, event), event), event, timeline);
   }
 
   /**
@@ -56,7 +56,7 @@ final class Events {
         .equals(Optional.of(rename.conversation()));
   }
 
-  private static Step onEvent(Model model, ChatEvent event) {
+  private static Step onEvent(Model model, ChatEvent event, Timeline timeline) {
     ConversationId conversation = event.conversation();
     if (conversation.isDirect() && !(model.identity() instanceof Identity.Member)) {
       return Step.of(model);
@@ -96,7 +96,11 @@ final class Events {
             && model.reader().is(event.user())
             && model.link().isNew(event.index())
             && model.chat().isOpen(conversation);
-    return Notifications.onEvent(model, Badges.onEvent(model, after, event), event)
+    return Notifications.onEvent(
+            model,
+            Badges.onEvent(model, after, event),
+            event,
+            m -> Seen.includes(timeline, m, event))
         .then(m -> wrote ? OwnRooms.joinIfVisiting(m, conversation) : Step.of(m))
         .then(m -> RoomLookup.check(m, reappeared(model, event)))
         .then(m -> Posting.onEvent(m, event))
@@ -120,7 +124,7 @@ final class Events {
           event.type() == ChatEvent.Type.CHAT
               && !model.reader().is(event.user())
               && pane.place().shows(event)
-              && !(model.isVisible(pane.place()) && Marks.isAttentive(model));
+              && event.index() > Seen.upTo(model, pane.place());
       marked = missed ? marked.change(pane.place(), there -> there.missed(event.index())) : marked;
     }
     return marked;

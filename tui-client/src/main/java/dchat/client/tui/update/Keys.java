@@ -75,13 +75,13 @@ public final class Keys {
       return Step.of(model, new Cmd.Suspend());
     }
     boolean isWheel = key.name() == Key.Name.WHEEL_UP || key.name() == Key.Name.WHEEL_DOWN;
-    if (isWheel && !(isPage(model.pane().mode()))) {
+    if (isWheel && !model.pane().mode().isPage()) {
       return Step.of(
           scrolling.scroll(model, key.name() == Key.Name.WHEEL_UP ? WHEEL_ROWS : -WHEEL_ROWS));
     }
     Mode mode = model.pane().mode();
     if (leadsOn(model, key)
-        && (isPage(mode) || mode instanceof Mode.Picking || mode instanceof Mode.Browsing)) {
+        && (mode.isPage() || mode instanceof Mode.Picking || mode instanceof Mode.Browsing)) {
       return typing(Prompts.back(model), key);
     }
     return switch (model.pane().mode()) {
@@ -110,7 +110,7 @@ public final class Keys {
       return switch (mode) {
         case Mode.Choosing list -> isCommand && list.filter().isEmpty();
         case Mode.Browsing any -> isCommand;
-        default -> isPage(mode);
+        default -> mode.isPage();
       };
     }
     return switch (key.name()) {
@@ -120,13 +120,6 @@ public final class Keys {
       case F4, F6 -> true;
       default -> key.equals(Key.control('g'));
     };
-  }
-
-  static boolean isPage(Mode mode) {
-    return mode instanceof Mode.Help
-        || mode instanceof Mode.Choosing
-        || mode instanceof Mode.Preview
-        || mode instanceof Mode.ClusterView;
   }
 
   Step paste(Model untouched, String text) {

@@ -14,9 +14,7 @@ import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Line;
-import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
-import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Settings;
 import dchat.client.tui.model.Step;
 import dchat.client.unicode.Grapheme;
@@ -24,8 +22,12 @@ import dchat.client.unicode.Sanitizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 
 /** Decides which messages ring, and has the commands that change it. */
 final class Notifications {
@@ -42,8 +44,8 @@ final class Notifications {
   private Notifications() {}
 
   /** Rings for an event if it should. It has been applied to {@code model} already. */
-  static Step onEvent(Model before, Model model, ChatEvent event) {
-    if (!isWanted(before, event) || !isNews(before, event)) {
+  static Step onEvent(Model before, Model model, ChatEvent event, Predicate<Model> isSeen) {
+    if (!isWanted(before, event) || !isNews(before, event) || isSeen.test(model)) {
       return Step.of(model);
     }
     return model.ui().settings().ringing() == Settings.Ringing.NONE
@@ -92,7 +94,7 @@ final class Notifications {
 
   /**
    * Returns whether an event may draw attention: it is young, unread on all devices, and the reader
-   * neither looks at it nor has paused notifications, nor has quiet hours.
+   * has neither a pause nor quiet hours.
    */
   private static boolean isNews(Model model, ChatEvent event) {
     ConversationId conversation = event.conversation();
@@ -105,12 +107,9 @@ final class Notifications {
             && !event.isOnlyInThread()
             && model.chat().has(conversation)
             && model.chat().room(conversation).main().isMarked(event.index());
-    boolean seen =
-        Marks.isWatching(model, place -> shows(model, place, event))
-            && !Keys.isPage(model.pane().mode());
+
     return young
         && !read
-        && !seen
         && model.chat().attention().pause(model.now()).isEmpty()
         && !isQuiet(model, conversation);
   }
@@ -122,44 +121,49 @@ final class Notifications {
     return quiet.include(model.now()) && !quiet.allow(id, permanentId);
   }
 
-  /** An edit doesn't name its thread, so only the message itself shows that it is on the screen. */
-  private static boolean shows(Model model, Place place, ChatEvent event) {
-    return event.type() == ChatEvent.Type.MESSAGE_EDIT
-        ? place.conversation().equals(event.conversation())
-            && model.chat().in(place).message(event.id()).isPresent()
-        : place.shows(event);
-  }
-
   /** The reader has chosen the time, so only a pause or a silent device keeps a reminder quiet. */
   static Step onReminder(Model model, ChatEvent message) {
     return model.chat().attention().pause(model.now()).isPresent()
             || model.ui().settings().ringing() == Settings.Ringing.NONE
         ? Step.of(model)
-        : ring(model, "reminder: ", message);
+        : Step.of(model, new Cmd.Bell(), notification(model, "reminder: ", message));
   }
 
-  /** Rings once for messages that come at the same time. */
+  /**
+   * Limits the bell to one a second, and notifications to one a second for each conversation.
+   * Messages that are meant for the reader have a limit for each sender, so that nobody hides
+   * another's.
+   */
   private static Step ring(Model model, ChatEvent event) {
-    return model.ui().rang().plus(BETWEEN_RINGS).isAfter(model.now())
-        ? Step.of(model)
-        : ring(model, "", event);
+    boolean isPersonal =
+        event.conversation().isDirect()
+            || event.cause().isPresent()
+            || model.reader().isCalledBy(Line.of(event));
+    String source = event.conversation().key() + "/" + (isPersonal ? event.user() : "");
+    Map<String, Instant> rang = new HashMap<>(model.ui().rang());
+    rang.values().removeIf(at -> !at.plus(BETWEEN_RINGS).isAfter(model.now()));
+    if (rang.putIfAbsent(source, model.now()) != null) {
+      return Step.of(model);
+    }
+    Cmd notification = notification(model, "", event);
+    boolean rings = rang.putIfAbsent("bell", model.now()) == null;
+    return new Step(
+        model.ui(model.ui().rang(Map.copyOf(rang))),
+        rings ? List.of(new Cmd.Bell(), notification) : List.of(notification));
   }
 
-  private static Step ring(Model model, String kind, ChatEvent event) {
+  private static Cmd notification(Model model, String kind, ChatEvent event) {
     ConversationId id = event.conversation();
     String room =
         id.isDirect() && !id.isGroup() ? "" : DisplayNames.NONE.label(id, LONGEST_GROUP) + " ";
     String text = event.type() == ChatEvent.Type.ROOM_ADD ? event.deed() : event.text();
-    return Step.of(
-        model.ui(model.ui().rang(model.now())),
-        new Cmd.Bell(),
-        new Cmd.Notify(
-            kind
-                + room
-                + model.chat().displayNames().of(event.user())
-                + (event.root().isPresent() ? " in a thread" : ""),
-            Grapheme.fit(Sanitizer.line(text), LONGEST_TEXT),
-            model.ui().settings().notifyCommand()));
+    return new Cmd.Notify(
+        kind
+            + room
+            + model.chat().displayNames().of(event.user())
+            + (event.root().isPresent() ? " in a thread" : ""),
+        Grapheme.fit(Sanitizer.line(text), LONGEST_TEXT),
+        model.ui().settings().notifyCommand());
   }
 
   /** Says how to turn notifications on, at the first message that would have rung. */

@@ -1,12 +1,13 @@
 package dchat.client.tui.update;
 
+import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.messages.Cause;
 import dchat.client.api.rooms.Activity;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Gaze;
 import dchat.client.tui.model.Line;
-import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.Place;
@@ -35,10 +36,30 @@ final class ReadingPosition {
     this.timeline = timeline;
   }
 
+  /** Records that the user is looking, and reads the screen before their key changes it. */
+  Step attend(Model model, boolean hasFocus) {
+    Gaze gaze = isWatched ? new Gaze(model.now(), model.chat().lastIndex(), hasFocus) : Gaze.AWAY;
+    Model looking = model.ui(model.ui().gaze(gaze));
+    if (Seen.upTo(model, model.chat().place()) == gaze.index()) {
+      return Step.of(looking);
+    }
+    // An edit may have added a mention to a message that was checked already.
+    looking = looking.attention(old -> old.checked(Set.of()));
+    ConversationId id = model.chat().current();
+    // A push notification is about to be sent for a message that has waited.
+    return update(model, looking)
+        .then(
+            m ->
+                Step.of(
+                    m.listing().badge(id) < model.listing().badge(id)
+                        ? m.marks(m.marks().hurried())
+                        : m));
+  }
+
   /** Follows a change of the model, in each pane on the screen. */
   Step update(Model before, Model after) {
     Step step = Step.of(after);
-    boolean isCovered = !isWatched || Keys.isPage(after.pane().mode());
+
     for (Pane pane : after.visible()) {
       Place place = pane.place();
       if (after.chat().in(place).isCounted()) {
@@ -49,7 +70,7 @@ final class ReadingPosition {
                         isSame(before, m)
                             ? Step.of(m)
                             : Step.of(scrolling.settle(m))
-                                .then(settled -> isCovered ? Step.of(settled) : look(settled)))
+                                .then(settled -> look(settled, Seen.upTo(after, place))))
                 .then(m -> Step.of(m.focus(after.chat().place())));
       }
     }
@@ -142,7 +163,7 @@ final class ReadingPosition {
     return isComplete && mentions(model) > known;
   }
 
-  private Step look(Model before) {
+  private Step look(Model before, long upTo) {
     Model model = withOlderMention(before);
     PlaceState room = model.chat().shown();
     Reading reading = room.reading();
@@ -155,16 +176,11 @@ final class ReadingPosition {
         !room.loaded().isJumping() && (room.loaded().last().isPresent() || !room.loaded().older());
     if (!(skips || reading.phase() == Reading.Phase.READING && hasMore)
         || !isLoaded
-        || !Marks.isAttentive(model)) {
+        || upTo == Line.LOCAL) {
       return Step.of(model);
     }
-    // A page or the reader's own message can be ahead of the stream. Then the messages above it
-    // aren't counted yet.
-    List<Line> shown =
-        Viewport.of(timeline, model).shown().stream()
-            .filter(line -> line.index() <= model.chat().lastIndex())
-            .toList();
-    Step step = readMentions(model, shown);
+    List<Line> shown = Seen.messages(timeline, model, model.chat().place());
+    Step step = readMentions(model, shown, upTo);
     if (shown.isEmpty()) {
       return step;
     }
@@ -219,7 +235,7 @@ final class ReadingPosition {
   }
 
   /** Marks the items of Activity that are on the screen as read, wherever the marker is. */
-  private static Step readMentions(Model model, List<Line> shown) {
+  private static Step readMentions(Model model, List<Line> shown, long upTo) {
     PlaceState room = model.chat().shown();
     if (!model.hasOwnRooms() || mentions(model) == 0) {
       return Step.of(model);
@@ -233,7 +249,7 @@ final class ReadingPosition {
         !room.loaded().older() && (all.isEmpty() || shown.getFirst() == all.getFirst());
     boolean atEnd = room.loaded().live() && (all.isEmpty() || shown.getLast() == all.getLast());
     long from = atStart ? 0 : shown.getFirst().index();
-    long to = atEnd ? model.chat().lastIndex() : shown.getLast().index();
+    long to = atEnd ? upTo : shown.getLast().index();
     Set<Long> items =
         LongStream.concat(
                 shown.stream().filter(model.reader()::isCalledBy).mapToLong(Line::index),
@@ -247,7 +263,7 @@ final class ReadingPosition {
             from,
             to,
             shown.stream().map(Line::index).collect(Collectors.toSet()),
-            model.chat().lastIndex());
+            upTo);
     return model.chat().attention().checked().containsAll(items)
         ? Step.of(model)
         : Step.of(

@@ -11,6 +11,7 @@ import dchat.client.tui.input.Key;
 import dchat.client.tui.model.ApiAction;
 import dchat.client.tui.model.Chat;
 import dchat.client.tui.model.Cmd;
+import dchat.client.tui.model.Gaze;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Lines;
@@ -75,8 +76,10 @@ public final class Update {
   }
 
   public Step apply(Model model, Msg msg) {
+    boolean isKey = msg instanceof Msg.Pressed || msg instanceof Msg.Pasted;
     Step step =
-        react(model, msg)
+        (isKey ? position.attend(model, model.ui().gaze().hasFocus()) : Step.of(model))
+            .then(m -> react(m, msg))
             .then(m -> Step.of(asksForPasswords ? SigningIn.askWhenDue(m) : m))
             .then(m -> Step.of(Audiences.askWhenDue(m)))
             .then(OwnRooms::visit)
@@ -99,8 +102,8 @@ public final class Update {
     return switch (msg) {
       case Msg.Pressed(Key key) -> keys.press(model, key);
       case Msg.Pasted(String text) -> keys.paste(model, text);
-      case Msg.Focused(boolean here) ->
-          Step.of(model.ui(model.ui().touched(here ? model.now() : Instant.EPOCH)));
+      case Msg.Focused(boolean here, boolean isReliable) ->
+          here ? position.attend(model, isReliable) : Step.of(model.ui(model.ui().gaze(Gaze.AWAY)));
       case Msg.Resized(int columns, int rows) -> Step.of(scrolling.resize(model, columns, rows));
       case Msg.Tick(Instant now) -> onTick(model, now);
       case Msg.Streamed(StreamEvent event) -> onStream(model, event);
@@ -184,7 +187,7 @@ public final class Update {
       case StreamEvent.OtherChat o -> onOtherChat(model);
       case StreamEvent.Snapshot snapshot ->
           onSnapshot(Renames.follow(model, snapshot.rooms()), snapshot);
-      case StreamEvent.Happened(ChatEvent happened) -> Events.apply(model, happened);
+      case StreamEvent.Happened(ChatEvent happened) -> Events.apply(model, happened, timeline);
       case StreamEvent.Typing(String user, ConversationId conversation, Optional<String> thread) ->
           Step.of(onTyping(model, user, new Place(conversation, thread)));
       case StreamEvent.PeopleChanged p -> readPeople(model).then(Posting::recheck);
@@ -291,6 +294,7 @@ public final class Update {
             .chat(RoomChanges.afterMove(model.chat()))
             .identity(new Identity.Guest())
             .marks(Marks.START)
+            .ui(model.ui().gaze(Gaze.AWAY))
             .outbox(model.outbox().heldBack(Outbox.OTHER_CHAT));
     Model settled = other.warning("a different chat runs here now; the previous one is gone");
     List<Cmd> commands = new ArrayList<>();

@@ -24,6 +24,12 @@ final class TwoFactorPage {
 
   private TwoFactorPage() {}
 
+  static boolean isShown(Mode mode) {
+    return mode instanceof Mode.Asking(Form form, var typed)
+        && (form instanceof Form.SaveCodes
+            || form instanceof Form.Code code && code.challenge().setup().isPresent());
+  }
+
   /** Draws the page of this mode, and returns whether it has one. */
   static boolean draw(Canvas canvas, Mode mode, Layout layout) {
     if (mode instanceof Mode.Asking(Form.SaveCodes page, var typed)) {

@@ -37,6 +37,12 @@ public final class View {
     return timeline;
   }
 
+  /** Returns whether the screen has room for the panes, and nothing covers them. */
+  public static boolean showsPanes(Model model) {
+    Mode mode = model.pane().mode();
+    return !mode.isPage() && !TwoFactorPage.isShown(mode) && !Layout.of(model).isTooSmall();
+  }
+
   /** Returns the screen. */
   public Frame draw(Model model) {
     Layout layout = Layout.of(model);

@@ -2,13 +2,13 @@ package dchat.client.tui.view;
 
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Line;
-import dchat.client.tui.model.Marks;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Pane;
 import dchat.client.tui.model.PlaceState;
 import dchat.client.tui.text.Row;
 import dchat.client.tui.text.Tone;
 import dchat.client.unicode.Grapheme;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -27,6 +27,8 @@ public record Viewport(
     Timeline timeline, Model model, List<Row> tray, int width, int height, Window window) {
   /** How many rows stay in sight above the first unread message. */
   private static final int CONTEXT = 2;
+
+  private static final Duration NOTICE_TIME = Duration.ofMinutes(1);
 
   public static Viewport of(Timeline timeline, Model model) {
     Layout layout = Layout.of(model);
@@ -247,7 +249,8 @@ public record Viewport(
    */
   public List<Row> notices() {
     PlaceState room = model.chat().shown();
-    if (window.isAtEnd() && room.loaded().live() || !Marks.isAttentive(model)) {
+    if (window.isAtEnd() && room.loaded().live()
+        || !model.ui().touched().plus(NOTICE_TIME).isAfter(model.now())) {
       return List.of();
     }
     List<Row> rows =

@@ -7,17 +7,19 @@ import dchat.client.api.messages.Cause;
 import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.rooms.Level;
 import dchat.client.api.rooms.QuietHours;
-import dchat.client.api.threads.ThreadRoot;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Conversation;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
-import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.model.Settings;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -29,6 +31,7 @@ import java.util.Set;
 final class BellCheck {
   private final Simulation simulation;
   private Instant rang = Instant.EPOCH;
+  private final Map<List<Object>, Instant> notified = new HashMap<>();
 
   /** Later events are live. Empty until the connection's first heartbeat. */
   private OptionalLong backlogEnd = OptionalLong.empty();
@@ -44,7 +47,10 @@ final class BellCheck {
     TestClient c = simulation.c;
     boolean rings = c.commands.contains(new Cmd.Bell());
     switch (msg) {
-      case Msg.Recalled restart -> rang = Instant.EPOCH;
+      case Msg.Recalled restart -> {
+        rang = Instant.EPOCH;
+        notified.clear();
+      }
       case Msg.Streamed(StreamEvent.Live live) -> backlogEnd = OptionalLong.empty();
       case Msg.Streamed(StreamEvent.Heartbeat beat) ->
           backlogEnd = OptionalLong.of(backlogEnd.orElse(beat.appliedIndex()));
@@ -62,17 +68,37 @@ final class BellCheck {
         simulation.count(Situation.BELL_FOR_REMINDER, rings);
       }
       case Msg.Streamed(StreamEvent.Happened(ChatEvent event)) -> {
+        boolean notifies = concernsReader(before, event) && !isSilenced(before, event);
         assertThat(rings)
             .as("6: the bell for %s %d", event.type(), event.index())
-            .isEqualTo(concernsReader(before, event) && !isSilenced(before, event));
+            .isEqualTo(notifies && !before.now().isBefore(rang.plusSeconds(1)));
+        rang = rings ? before.now() : rang;
+        if (notifies) {
+          notified.put(source(event), before.now());
+        }
+        boolean isOpen = before.isVisible(Place.of(event));
+        simulation.count(Situation.NOTIFIED_WITHOUT_BELL, notifies && !rings);
+        simulation.count(
+            Situation.BELL_WHILE_COVERED, rings && isOpen && Simulation.isCovered(before));
+        simulation.count(
+            Situation.BELL_AFTER_LAST_KEY,
+            rings
+                && isOpen
+                && simulation.isLookingAt(before)
+                && event.index() > simulation.witnessed());
         assertThat(c.requested(Cmd.Notify.class))
-            .hasSize(rings ? 1 : 0)
+            .hasSize(notifies ? 1 : 0)
             .allMatch(note -> note.toString().contains(event.text().split(" ")[0]));
         simulation.count(isEdit(event) ? Situation.BELL_FOR_EDIT : Situation.BELL, rings);
       }
       default -> {}
     }
-    rang = rings ? before.now() : rang;
+  }
+
+  /** There is only one sender, whose mentions are limited apart from their other messages. */
+  private static List<Object> source(ChatEvent event) {
+    return List.of(
+        event.conversation(), event.conversation().isDirect() || event.cause().isPresent());
   }
 
   private static boolean isEdit(ChatEvent event) {
@@ -131,12 +157,12 @@ final class BellCheck {
                     event.conversation(), model.chat().permanentId(event.conversation()));
     return isRead
         || model.ui().settings().ringing() == Settings.Ringing.NONE
-        || model.now().isBefore(rang.plusSeconds(1))
+        || model.now().isBefore(notified.getOrDefault(source(event), Instant.EPOCH).plusSeconds(1))
         || simulation.count(Situation.SILENT_WHEN_OLD, isOld)
         || simulation.count(Situation.SILENT_BY_LEVEL, level(model, event) == Level.NOTHING)
         || simulation.count(Situation.SILENT_BY_PAUSE, isPaused(model))
         || simulation.count(Situation.SILENT_BY_QUIET_HOURS, isQuiet)
-        || simulation.count(Situation.SILENT_ON_SCREEN, isOnScreen(model, event));
+        || simulation.count(Situation.SILENT_ON_SCREEN, isOnScreen(simulation.c.model, event));
   }
 
   private static boolean isPaused(Model model) {
@@ -145,19 +171,9 @@ final class BellCheck {
 
   private boolean isOnScreen(Model model, ChatEvent event) {
     return simulation.isLookingAt(model)
+        && event.index() <= simulation.witnessed()
         && model.visible().stream()
-            .filter(pane -> pane.anchor().isEmpty())
-            .map(Pane::place)
-            .filter(
-                place ->
-                    place.conversation().equals(event.conversation())
-                        && model.chat().in(place).loaded().live())
-            .anyMatch(
-                place ->
-                    isEdit(event)
-                        ? model.chat().in(place).message(event.id()).isPresent()
-                        : place.isThread()
-                            ? place.thread().equals(event.root().map(ThreadRoot::id))
-                            : !event.isOnlyInThread());
+            .flatMap(pane -> simulation.reading.shown(model, pane.place()).stream())
+            .anyMatch(line -> line.id().equals(event.id()));
   }
 }

@@ -11,7 +11,6 @@ import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Lines;
 import dchat.client.tui.model.Listing;
 import dchat.client.tui.model.Model;
-import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.PlaceState;
 import dchat.client.tui.model.Request;
@@ -141,7 +140,7 @@ record Errands(Simulation simulation, RandomUser user) {
     if (!counts(id).joined() || counts(id).unread() > 0) {
       return;
     }
-    simulation.send(new Msg.Focused(false));
+    simulation.focus(false);
     List<Long> missed = simulation.colleague.postTwice(id);
     simulation.settle();
     if (simulation.count(Situation.MISSED, !missed.isEmpty())) {
@@ -152,7 +151,7 @@ record Errands(Simulation simulation, RandomUser user) {
           .as("3: missed messages stay unread")
           .isLessThan(missed.getFirst());
     }
-    simulation.send(new Msg.Focused(true));
+    simulation.focus(true);
   }
 
   private void read() {

@@ -12,6 +12,7 @@ import dchat.client.api.messages.Command;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Level;
 import dchat.client.api.threads.ThreadRef;
+import dchat.client.tui.input.Form;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.Line;
@@ -19,6 +20,7 @@ import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Place;
 import dchat.client.tui.model.Request;
+import dchat.client.tui.model.Ui;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.unicode.Sanitizer;
 import java.net.URI;
@@ -63,6 +65,7 @@ final class RandomUser {
                   Ingredient.RESIZING,
                   Ingredient.OTHER_DEVICE,
                   Ingredient.ABSENCE,
+                  Ingredient.COVERS,
                   Ingredient.SETTINGS,
                   Ingredient.REJECTIONS))
           .flatMap(List::stream)
@@ -112,11 +115,35 @@ final class RandomUser {
       case RESIZING ->
           simulation.send(new Msg.Resized(60 + random.nextInt(90), 12 + random.nextInt(20)));
       case OTHER_DEVICE -> readElsewhere();
-      case ABSENCE -> simulation.send(new Msg.Focused(random.nextInt(3) == 0));
+      case ABSENCE -> {
+        if (random.nextBoolean()) {
+          simulation.focus(random.nextBoolean());
+        } else {
+          simulation.idle();
+        }
+      }
+      case COVERS -> cover();
       case SETTINGS -> changeSetting();
       case REJECTIONS -> tidyOutbox();
       default -> press(any(KEYS));
     }
+  }
+
+  /** Hides the messages for a while: behind the help or recovery codes, or in a tiny window. */
+  private void cover() {
+    leaveList();
+    Ui.Size size = c.model.ui().size();
+    switch (random.nextInt(3)) {
+      case 0 -> press(Key.of(Key.Name.F1));
+      case 1 -> simulation.send(new Msg.Resized(10, 3));
+      default -> c.showRecoveryCodes();
+    }
+    simulation.idle();
+    if (c.model.pane().mode() instanceof Mode.Asking(Form.SaveCodes page, var typed)) {
+      c.model = c.model.mode(new Mode.Typing());
+    }
+    simulation.send(new Msg.Resized(size.columns(), size.rows()));
+    leaveList();
   }
 
   <T> T any(List<T> choices) {

@@ -42,7 +42,7 @@ final class ReadingCheck {
   private final TestClient c;
 
   /** The states that the user has looked at. Layout is slow, so it waits until a check needs it. */
-  private final List<Model> screens = new ArrayList<>();
+  private final List<Screen> screens = new ArrayList<>();
 
   /** The latest version of each message in the screens that were laid out. */
   private final Map<String, Long> seen = new HashMap<>();
@@ -57,15 +57,21 @@ final class ReadingCheck {
    */
   private record News(String id, long index, long since, boolean isMention) {}
 
+  private record Screen(Model model, long witnessed) {}
+
   ReadingCheck(Simulation simulation) {
     this.simulation = simulation;
     c = simulation.c;
   }
 
-  void checkStep(Model before, Msg msg) {
-    if (simulation.isLookingAt(c.model)) {
-      screens.add(c.model);
+  void look(Model model) {
+    if (simulation.isLookingAt(model)) {
+      screens.add(new Screen(model, simulation.witnessed()));
     }
+  }
+
+  void checkStep(Model before, Msg msg) {
+    look(c.model);
     boolean skips =
         msg instanceof Msg.Pressed(Key key)
             && (key.name() == Key.Name.END
@@ -180,13 +186,15 @@ final class ReadingCheck {
     for (int i = screens.size() - 1;
         i >= 0 && seen.getOrDefault(news.id(), -1L) < news.since();
         i--) {
-      Model model = screens.get(i);
+      Model model = screens.get(i).model();
+      long witnessed = screens.get(i).witnessed();
       if (model.chat().currentRoom().places().values().stream()
           .anyMatch(place -> place.loaded().has(news.index()))) {
         screens.remove(i);
         model.visible().stream()
             .flatMap(pane -> shown(model, pane.place()).stream())
-            .forEach(line -> seen.merge(line.id(), version(line), Math::max));
+            .filter(line -> line.index() <= witnessed)
+            .forEach(line -> seen.merge(line.id(), Math.min(witnessed, version(line)), Math::max));
       }
     }
     return seen.getOrDefault(news.id(), -1L) >= news.since();
@@ -215,10 +223,15 @@ final class ReadingCheck {
           shown(c.model, pane.place()).stream()
               .filter(line -> line.isOnlyInThread() == pane.place().isThread())
               .map(Line::index)
+              .filter(index -> index <= simulation.witnessed())
               .toList();
       assertThat(unread)
           .as("3: mentions on the screen are read")
-          .noneMatch(news -> news.isMention() && shown.contains(news.index()));
+          .noneMatch(
+              news ->
+                  news.isMention()
+                      && news.since() <= simulation.witnessed()
+                      && shown.contains(news.index()));
       PlaceState state = chat.in(pane.place());
       if (state.unread() > 0
           && state.mentions() == 0

@@ -13,16 +13,19 @@ import dchat.client.api.messages.Command;
 import dchat.client.api.rooms.AttentionCalls;
 import dchat.client.api.rooms.Unread;
 import dchat.client.tui.files.OutboxJson;
+import dchat.client.tui.input.Form;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.Drafts;
 import dchat.client.tui.model.Identity;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Marks;
+import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
 import dchat.client.tui.outbox.Pending;
 import dchat.client.tui.update.SimulationCluster.Numbered;
+import dchat.client.tui.view.Layout;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,7 +66,9 @@ final class Simulation {
   final ReadingCheck reading;
   private final Set<Ingredient> ingredients = EnumSet.noneOf(Ingredient.class);
   private final Map<Situation, Integer> reached = new EnumMap<>(Situation.class);
-  private Instant touched = TestClient.START;
+  private Instant touched = Instant.EPOCH;
+  private long arrivedAtLastKey;
+  private boolean hasFocus;
   private long countedTo;
 
   private final RandomUser user;
@@ -93,7 +98,7 @@ final class Simulation {
         .forEach(ingredients::add);
     colleague = new Colleague(cluster, random, suffix, ingredients);
     session = new Session("ann" + suffix, "token");
-    c = new TestClient(Optional.of(session.name()), 80, 24, suffix);
+    c = new TestClient(Optional.of(session.name()), 80, 24, suffix).restart();
     if (!isWild || random.nextBoolean()) {
       c.model = c.model.identity(new Identity.Member(session, TestClient.START));
     }
@@ -114,7 +119,32 @@ final class Simulation {
 
   /** Returns whether the user was active in the last minute, and nothing covers the messages. */
   boolean isLookingAt(Model model) {
-    return model.now().isBefore(touched.plusSeconds(60)) && !Keys.isPage(model.pane().mode());
+    return model.now().isBefore(touched.plusSeconds(60)) && !isCovered(model);
+  }
+
+  static boolean isCovered(Model model) {
+    return model.ui().size().rows() <= 3
+        || model.pane().mode().isPage()
+        || model.pane().mode() instanceof Mode.Asking(Form.SaveCodes page, var typed);
+  }
+
+  /** Returns the last log index that the user has witnessed. They may leave after any key. */
+  long witnessed() {
+    return hasFocus ? Long.MAX_VALUE : arrivedAtLastKey;
+  }
+
+  /** Without reliable reports, the terminal behaves like tmux, which reports only some changes. */
+  void focus(boolean here) {
+    boolean isReliable = has(Ingredient.FOCUS_REPORTS);
+    if (isReliable || random.nextBoolean()) {
+      send(new Msg.Focused(here, isReliable));
+    }
+  }
+
+  private void touch(Model before) {
+    touched = before.now();
+    arrivedAtLastKey = before.chat().lastIndex();
+    reading.look(before);
   }
 
   /** Returns the highest log index that the client has received counts for. */
@@ -134,6 +164,7 @@ final class Simulation {
   Map<Situation, Integer> run() {
     IntStream.range(0, random.nextInt(30)).forEach(i -> colleague.act());
     connect();
+    focus(random.nextInt(4) > 0);
     // Frequent rests reveal mistakes before something repairs them. Rare ones allow long races.
     int betweenRests = user.any(List.of(4, 10, 10, 30, 80));
     for (int i = 0; i < STEPS; i++) {
@@ -163,6 +194,18 @@ final class Simulation {
     hasFaults = true;
   }
 
+  /** Lets the chat go on for a while without the user. */
+  void idle() {
+    for (int i = random.nextInt(4); i >= 0; i--) {
+      pass(Duration.ofSeconds(random.nextInt(40)));
+      colleague.act();
+      cluster.catchUp(streamNode, Long.MAX_VALUE);
+      fetch();
+      receive(Integer.MAX_VALUE);
+      respond();
+    }
+  }
+
   private void step() {
     int dice = random.nextInt(100);
     if (dice < 30) {
@@ -190,10 +233,14 @@ final class Simulation {
     c.commands.clear();
     c.send(msg);
     switch (msg) {
-      case Msg.Pressed key -> touched = before.now();
-      case Msg.Pasted text -> touched = before.now();
-      case Msg.Recalled start -> touched = before.now();
-      case Msg.Focused(boolean here) -> touched = here ? before.now() : Instant.EPOCH;
+      case Msg.Pressed key -> touch(before);
+      case Msg.Pasted text -> touch(before);
+      case Msg.Focused(boolean here, boolean isReliable) when here -> {
+        hasFocus = isReliable;
+        touch(before);
+      }
+      case Msg.Focused lost -> leave();
+      case Msg.Recalled start -> leave();
       case Msg.Tick(Instant now) -> cluster.setClock(now);
       case Msg.Replied replied
           when replied.outcome().answer().orElse(null) instanceof Reply reply ->
@@ -208,6 +255,11 @@ final class Simulation {
     }
     invariants.checkStep(before, msg);
     List.copyOf(c.commands).forEach(this::execute);
+  }
+
+  private void leave() {
+    touched = Instant.EPOCH;
+    hasFocus = false;
   }
 
   private void pass(Duration time) {

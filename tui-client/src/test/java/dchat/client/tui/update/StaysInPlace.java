@@ -23,9 +23,7 @@ import java.util.stream.Stream;
 /** Checks that one step of a {@link Simulation} doesn't move the message that is being read. */
 record StaysInPlace(View view, Model before, Model after) {
   void check(Msg msg) {
-    if (Keys.isPage(before.pane().mode())
-        || Keys.isPage(after.pane().mode())
-        || msg instanceof Msg.Tick) {
+    if (Simulation.isCovered(before) || Simulation.isCovered(after) || msg instanceof Msg.Tick) {
       return;
     }
     if (msg instanceof Msg.Pressed(Key key)) {

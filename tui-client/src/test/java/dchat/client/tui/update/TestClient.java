@@ -7,6 +7,7 @@ import dchat.client.api.ConversationId;
 import dchat.client.api.Outcome;
 import dchat.client.api.Reply;
 import dchat.client.api.Session;
+import dchat.client.api.accounts.TwoFactor;
 import dchat.client.api.cluster.ClusterStatus;
 import dchat.client.api.cluster.Survey;
 import dchat.client.api.cluster.VerificationStatus;
@@ -15,12 +16,14 @@ import dchat.client.api.messages.ChatEvent;
 import dchat.client.api.messages.MessageDetails;
 import dchat.client.api.rooms.Room;
 import dchat.client.api.rooms.Unread;
+import dchat.client.tui.input.Form;
 import dchat.client.tui.input.Key;
 import dchat.client.tui.input.Secret;
 import dchat.client.tui.model.Cmd;
 import dchat.client.tui.model.DisplayNames;
 import dchat.client.tui.model.Line;
 import dchat.client.tui.model.Mentionable;
+import dchat.client.tui.model.Mode;
 import dchat.client.tui.model.Model;
 import dchat.client.tui.model.Msg;
 import dchat.client.tui.model.Request;
@@ -66,11 +69,22 @@ public final class TestClient {
   TestClient(Optional<String> me, int columns, int rows, String suffix) {
     this.update = new Update(view, () -> "id-" + ++ids + suffix, true);
     this.model = start(me, Optional.empty(), columns, rows, START);
+    // Most tests are about a user who watches a terminal with focus reports.
+    send(new Msg.Focused(true));
   }
 
   /** Runs the client as in a pipe. */
   void unwatched() {
     update = new Update(view, () -> "id-" + ++ids, false, false);
+    restart();
+  }
+
+  void showRecoveryCodes() {
+    model =
+        model.mode(
+            new Mode.Asking(
+                new Form.SaveCodes(new TwoFactor.RecoveryCodes(List.of("code")), false),
+                Secret.EMPTY));
   }
 
   /** Restarts the client for the same user, without the outbox that was in memory. */

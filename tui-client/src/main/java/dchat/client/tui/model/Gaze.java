@@ -1,0 +1,15 @@
+package dchat.client.tui.model;
+
+import java.time.Instant;
+
+/**
+ * The evidence that the user is looking at the screen.
+ *
+ * @param at when they last pressed a key or gave the window the focus, unless it has lost it since
+ * @param index the last log index that had arrived by then
+ * @param hasFocus whether the terminal has reported the focus, and can be trusted to report its
+ *     loss
+ */
+public record Gaze(Instant at, long index, boolean hasFocus) {
+  public static final Gaze AWAY = new Gaze(Instant.EPOCH, Line.LOCAL, false);
+}

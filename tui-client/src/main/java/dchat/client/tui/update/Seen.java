@@ -1,0 +1,48 @@
+package dchat.client.tui.update;
+
+import dchat.client.api.messages.ChatEvent;
+import dchat.client.tui.model.Gaze;
+import dchat.client.tui.model.Line;
+import dchat.client.tui.model.Model;
+import dchat.client.tui.model.Pane;
+import dchat.client.tui.model.Place;
+import dchat.client.tui.view.Timeline;
+import dchat.client.tui.view.View;
+import dchat.client.tui.view.Viewport;
+import java.time.Duration;
+import java.util.List;
+
+/** Decides which messages the user has seen. All others stay unread, and notify. */
+final class Seen {
+  /** A window keeps the focus when the user walks away, and a page may load long after a key. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private Seen() {}
+
+  /** Returns the last log index that the user can have seen in a place, or {@link Line#LOCAL}. */
+  static long upTo(Model model, Place place) {
+    Gaze gaze = model.ui().gaze();
+    boolean isPresent = gaze.at().plus(TIMEOUT).isAfter(model.now());
+    // A page can be ahead of the stream, but its messages aren't counted yet.
+    return isPresent && model.isVisible(place) && View.showsPanes(model)
+        ? Math.min(model.chat().lastIndex(), gaze.hasFocus() ? Long.MAX_VALUE : gaze.index())
+        : Line.LOCAL;
+  }
+
+  /** Returns the messages of a place that are on the screen and count as seen, oldest first. */
+  static List<Line> messages(Timeline timeline, Model model, Place place) {
+    long upTo = upTo(model, place);
+    return Viewport.of(timeline, model.focus(place)).shown().stream()
+        .filter(line -> line.index() <= upTo)
+        .toList();
+  }
+
+  /** Returns whether the user sees the message or the edit that has just been applied. */
+  static boolean includes(Timeline timeline, Model model, ChatEvent event) {
+    return model.visible().stream()
+        .map(Pane::place)
+        .filter(place -> event.index() <= upTo(model, place))
+        .flatMap(place -> messages(timeline, model, place).stream())
+        .anyMatch(line -> line.id().equals(event.id()));
+  }
+}
