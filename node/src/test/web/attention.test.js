@@ -27,7 +27,8 @@ const entry = (room, more) => ({
   mentions: 0,
   ...more,
 });
-const AWAY = { unread: 1, marker: 100, mentions: 1, firstMention: 130 };
+const item = (messageIndex, index = messageIndex) => ({ index, messageIndex });
+const AWAY = { unread: 1, unreadIndexes: [161], marker: 100, mentions: 1, mentionItems: [item(130)] };
 const counts = (ops, more) => ({
   cursor: 1000,
   rooms: [entry('general'), entry('alerts'), entry('ops', ops)],
@@ -61,7 +62,7 @@ test('a mention has its badge although the snapshot has no message of its room',
 test('a room opens at its first unread message or mention, which is loaded however old it is', () => {
   const startOf = (ops) => missingStart(after(signedIn(ops), open('#ops')), '#ops');
   assert.equal(startOf(AWAY), 101);
-  assert.equal(startOf({ ...AWAY, firstMention: 40 }), 40);
+  assert.equal(startOf({ ...AWAY, mentionItems: [item(40)] }), 40);
   assert.equal(startOf({ ...AWAY, joined: false }), 130);
   assert.equal(startOf({}), undefined);
   assert.equal(missingStart(backFromLeave(), '#ops'), undefined);
@@ -70,20 +71,20 @@ test('a room opens at its first unread message or mention, which is loaded howev
 test('only what was on the screen is read', () => {
   const [first, commands] = arrivedAt(backFromLeave(), 99, 112);
   assert.deepEqual(commands, [{ do: 'mark-read', chat: '#ops', index: 112 }]);
-  assert.deepEqual([first.chats['#ops'].unread, calls(first)], [49, 1]);
+  assert.deepEqual([first.chats['#ops'].marker, calls(first)], [112, 1]);
   const [scrolled, more] = update(first, shown(113, 161));
   assert.deepEqual([scrolled.chats['#ops'].unread, calls(scrolled), more.length], [0, 0, 1]);
 });
 
 test('what a key or the scrollbar skips stays unread', () => {
   const [model, commands] = update(arrivedAt(backFromLeave(), 99, 112)[0], shown(150, 161));
-  assert.deepEqual([model.chats['#ops'].unread, calls(model), commands], [49, 1, []]);
+  assert.deepEqual([model.chats['#ops'].marker, calls(model), commands], [112, 1, []]);
 });
 
 test('writing at the end, or Esc, reads the room up to its first unseen mention', () => {
   const atEnd = (model) => after(model, { type: 'latest' }, shown(150, 161, { moved: true, atEnd: true }));
   const markers = (model, message) => update(model, message)[1].flatMap((command) => command.index ?? []);
-  const calm = after(atEnd(backFromLeave()), { type: 'unread', ...counts({ ...AWAY, mentions: 0 }) });
+  const calm = after(atEnd(backFromLeave()), { type: 'unread', ...counts({ ...AWAY, mentions: 0, mentionItems: [] }) });
   const writing = sent('hi', { chat: '#ops', who: 'ann' });
   for (const message of [writing, { type: 'catch-up' }]) {
     assert.deepEqual([markers(calm, message), markers(atEnd(backFromLeave()), message)], [[1000], [129]]);
@@ -104,8 +105,8 @@ test('no marker passes a mention right before the loaded messages', () => {
   assert.deepEqual(arrivedAt(model, 1002, 1002)[1], []);
 });
 
-test('no marker passes a mention that an edit has added above the screen', () => {
-  const edited = after(backFromLeave(), { type: 'unread', ...counts({ ...AWAY, marker: 140, firstMention: 130 }) });
+test('no marker passes a mention from before the reader joined', () => {
+  const edited = after(backFromLeave(), { type: 'unread', ...counts({ ...AWAY, marker: 140 }) });
   assert.deepEqual(arrivedAt(edited, 140, 150)[1], []);
 });
 
@@ -151,12 +152,12 @@ test('a flood of messages is not read before it was shown', () => {
   const [watching] = receive(signedIn({}), ['chat', line(1001)]);
   const flood = Array.from({ length: 50 }, (_, at) => ['chat', line(1002 + at)]);
   const [model] = receive(after(watching, shown(1001, 1001)), ...flood);
-  assert.equal(arrivedAt(model, 1040, 1051)[0].chats['#general'].unread, 45);
+  assert.equal(arrivedAt(model, 1040, 1051)[0].chats['#general'].unread, 50);
 });
 
 test('counts that lack the latest marker or the latest message are brought up to date', () => {
   const [read] = arrivedAt(backFromLeave(), 99, 135);
-  assert.equal(calls(after(read, { type: 'unread', ...counts(AWAY) })), 0);
+  assert.equal(calls(after(read, { type: 'unread', ...counts(AWAY), pending: [{ chat: '#ops', index: 135 }] })), 0);
   const [called] = receive(signedIn(AWAY), ['chat', inOps(1005, { cause: 'reply' })]);
   assert.equal(calls(after(called, { type: 'unread', ...counts(AWAY, { cursor: 1004 }) })), 2);
   const counted = after(called, { type: 'unread', ...counts({ ...AWAY, mentions: 2 }, { cursor: 1005 }) });
@@ -176,7 +177,7 @@ test('counts from before a marker of another device don’t make a room bold aga
 
 test('whatever may change a number asks the node', () => {
   for (const event of [
-    ['read', { room: 'ops', marker: 120 }],
+    ['read', { room: 'ops', marker: 120, back: true }],
     ['message_delete', { room: 'ops', message: 'm130' }],
     ['message_edit', { room: 'ops', message: 'm130', text: 'never mind' }],
     ['message_edit', { room: 'pets', message: 'm7', text: '@ann', cause: 'mention' }],

@@ -10,10 +10,11 @@ test('a line that arrives again appears once', () => {
 });
 
 test('messages on screen are marked as read, and all others are counted', () => {
-  const [model, commands] = receive(opened(), ['chat', line(3)], ['chat', line(4, { room: 'ops' })]);
+  const [arrived] = receive(opened(), ['chat', line(3)], ['chat', line(4, { room: 'ops' })]);
+  const [model, commands] = update(arrived, shown(1, 3));
   assert.equal(model.chats['#general'].unread, 0);
   assert.equal(model.chats['#ops'].unread, 1);
-  assert.deepEqual(commands, [{ do: 'mark-read', chat: '#general', conversationId: undefined, index: 3, seen: 3, calm: true }]);
+  assert.deepEqual(commands, [{ do: 'mark-read', chat: '#general', index: 3, calm: true }]);
 });
 
 test('messages that arrive while the page is hidden begin below a marker', () => {

@@ -39,12 +39,13 @@ test('a jump survives when its page has to be requested again', () => {
 
 test('a restored room gets the marker that nodes have refused meanwhile, but another room does not', () => {
   const reading = after(started(), { type: 'open', chat: '#ops' });
-  const [deleted] = receive(reading, ['chat', line(10, { room: 'ops' })], ['room_delete', { index: 11, room: 'ops' }]);
+  const read = after(receive(reading, ['chat', line(10, { room: 'ops' })])[0], shown(10, 10));
+  const [deleted] = receive(read, ['room_delete', { index: 11, room: 'ops' }]);
   const markers = (conversationId) =>
     receive(deleted, ['room_add', { index: 12, id: 'room 12', room: 'ops', conversationId }])[1].filter(
       (command) => command.do === 'mark-read',
     );
-  assert.deepEqual(markers(7), [{ do: 'mark-read', chat: '#ops', conversationId: 7, index: 10, seen: 0 }]);
+  assert.deepEqual(markers(7), [{ do: 'mark-read', chat: '#ops', conversationId: 7, index: 10 }]);
   assert.deepEqual(markers(5), []);
 });
 
@@ -53,13 +54,6 @@ test('a room is read under its new name if a later event of the same batch renam
   const renamed = ['room_change', { index: 11, room: 'sre', renamedFrom: 'ops' }];
   const [, commands] = receive(reading, ['room_change', { index: 10, room: 'ops' }], renamed);
   assert.equal(commands.find((command) => command.do === 'load').chat, '#sre');
-});
-
-test('after a rename, the counts decide whether a thread was read', () => {
-  const renamed = ['room_change', { index: 10, room: 'sre', renamedFrom: 'ops' }];
-  const [model] = receive({ ...started(), justRead: [8] }, renamed);
-  const threads = [{ root: 8, id: 'm8', room: 'sre', unread: 1, mentions: 0 }];
-  assert.deepEqual(after(model, { type: 'unread', ...counts(3), cursor: 10, threads }).unreadThreads, threads);
 });
 
 test('a guessed number of unread messages is corrected when a node confirms the marker', () => {

@@ -68,3 +68,18 @@ test('a marker for a conversation that has changed is dropped, and the page lear
   await settled();
   assert.deepEqual([changes, requests.length, markers.waiting.size], [1, 1, 0]);
 });
+
+test('a marker applies to counts until they include it, or a node has refused it', async () => {
+  const { markers, requests } = page();
+  let changes = 0;
+  markers.onChanged = () => changes++;
+  markers.add(READ, TOKEN);
+  markers.add({ ...READ, thread: 'm1' }, TOKEN);
+  assert.equal(markers.after(30).length, 2);
+  markers.send();
+  assert.equal(markers.after(30).length, 2);
+  requests[0].answer({ status: 200, data: { index: 30 } });
+  requests[1].answer({ status: 404, data: { code: 'unknown-thread' } });
+  await settled();
+  assert.deepEqual([markers.after(29).length, markers.after(30).length, changes], [1, 0, 1]);
+});

@@ -47,7 +47,9 @@ function browser() {
     async ask(method, path) {
       const messages = device.lines.filter(({ room }) => path.includes(`/${room}/`));
       device.reads++;
-      return { status: device.status, data: { messages, more: false, conversationId: device.conversationId } };
+      const { status, conversationId = path.includes('/ops/') ? 1 : undefined } = device;
+      await device.delay;
+      return { status, data: { messages, more: false, conversationId } };
     },
   };
 
@@ -331,6 +333,31 @@ test('a room is read again if the reader was out of it for a moment', async () =
   await page.tell(counts(5, false), counts(7, true));
   await device.pass(1000, 10);
   assert.ok(device.stored().includes('line 6'));
+});
+
+test('a room is read again if it was left and joined between two counts', async () => {
+  const { device, page } = await visited();
+  device.lines = [...device.lines, line(6, { room: 'ops' })];
+  await page.tell({ type: 'unread', cursor: 7, rooms: [{ room: 'ops', joined: true, joinIndex: 7 }], dms: [] });
+  await device.pass(1000, 10);
+  assert.ok(device.stored().includes('line 6'));
+});
+
+test('a late answer about a deleted room leaves the copy of the room that has taken its name', async () => {
+  const { device, page } = await visited();
+  let answer;
+  Object.assign(device, { status: 404, delay: new Promise((resolve) => (answer = resolve)) });
+  await page.receive(['room_add', { index: 5, id: 'c5', room: 'pets', user: 'ann', member: true, conversationId: 5 }]);
+  await device.pass(1000, 7);
+  await page.receive(
+    ['room_delete', { index: 6, room: 'pets' }],
+    ['room_change', { index: 7, room: 'pets', renamedFrom: 'ops', conversationId: 1 }],
+  );
+  await device.pass(1000, 3);
+  device.delay = new Promise(() => {});
+  answer();
+  await device.pass(1000, 4);
+  assert.ok(device.stored().includes('line 3'));
 });
 
 test("a lagging node's snapshot keeps the stored messages that are newer than it", () => {

@@ -11,7 +11,8 @@ const drafts = (model) => Object.values(model.panes).map(({ id, chat }) => draft
 
 test('each pane has its own position, and only one at its end reads new messages', () => {
   const scrolled = after(two('#ops'), { type: 'scrolled', atEnd: false });
-  const [model] = receive(scrolled, ['chat', line(3)], ['chat', line(4, { room: 'ops' })]);
+  const [arrived] = receive(scrolled, ['chat', line(3)], ['chat', line(4, { room: 'ops' })]);
+  const model = after(arrived, side(shown(4, 4)));
   assert.deepEqual([model.chats['#general'].unread, model.chats['#ops'].unread], [1, 0]);
   const jumped = after(model, side({ type: 'open', chat: '#ops', line: line(4) }), { type: 'latest' }, shown(1, 3));
   const { main, side: other } = jumped.panes;

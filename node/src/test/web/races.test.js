@@ -2,10 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Nodes } from './api/nodes.js';
 import { scrolledTo } from './reading/screen.js';
-import { MEMBER, after, line, opened, receive } from './sample.js';
+import { MEMBER, after, line, opened } from './sample.js';
 import { effects } from './state/effects.js';
 import { visitedRooms, withChat } from './state/model.js';
 import { withThread } from './state/panes.js';
+import { update } from './state/update.js';
 
 test('older messages come from a node that has them, also if the loaded ones are ahead of the stream', (t) => {
   const fetch = t.mock.method(globalThis, 'fetch', async () => Response.json({ root: line(1), messages: [] }));
@@ -35,11 +36,16 @@ test('a new stream includes a room until a node has stored that the reader joins
   assert.deepEqual(visitedRooms(after(joining, { type: 'preferred', chat: '#ops', index: 3 })), []);
 });
 
-test('a room is counted again if the loaded messages do not show that something is still unread', () => {
-  const past = { live: false, unread: 1, seenTo: 1, lines: [line(1), line(2, { user: 'ann' })] };
-  const model = withChat(opened({ me: MEMBER }), '#ops', { ...past, marker: 0 });
-  const [, commands] = receive(model, ['read', { index: 9, room: 'ops', marker: 1 }]);
-  assert.deepEqual(commands, [{ do: 'unread', own: true }]);
+test('a late page of older messages does not undo a jump to the end', () => {
+  const page = (place, first, length) => ({
+    type: 'page',
+    chat: '#general',
+    place,
+    lines: Array.from({ length }, (_, at) => line(first + at)),
+    more: true,
+  });
+  const atEnd = after(opened(), page('latest', 1000, 500), { type: 'latest' });
+  assert.deepEqual(update(atEnd, page('before', 900, 100))[1], [{ do: 'load', chat: '#general', latest: true }]);
 });
 
 test('messages that a flood has pushed out of memory were not on the screen', () => {

@@ -166,7 +166,7 @@ test('what is on the screen is read, also if older counts arrive afterwards', ()
   assert.deepEqual(tell({ ...model, visible: false }, shown(1, 3))[1], []);
   const [read, commands] = tell(model, shown(1, 3));
   assert.deepEqual(commands, [{ do: 'mark-read', chat: '#general', thread: 'm1', index: 3, calm: false }]);
-  const late = after(read, { type: 'unread', ...counts(3, { activity: 1, ...unreadThread() }) });
+  const late = after(read, { type: 'unread', pending: commands, ...counts(3, { activity: 1, ...unreadThread() }) });
   assert.deepEqual([hasNew(late, line(1)), late.unreadThreads, mentionsInAll(late)], [false, [], 0]);
   const markedElsewhere = after(
     late,
@@ -212,7 +212,7 @@ test('a room that its thread covers is not read', () => {
   const [beside] = receive(reading(member()), ['chat', line(3)]);
   const [covered] = receive(reading({ ...member(), narrow: true }), ['chat', line(3)]);
   assert.deepEqual(
-    [beside, covered].map((model) => model.chats['#general'].unread),
+    [beside, covered].map((model) => after(model, shown(1, 3)).chats['#general'].unread),
     [0, 1],
   );
 });

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { conversations, firstModel } from './state/model.js';
-import { AT, GUEST, MEMBER, after, kept, line, opened, receive, sent, snapshot, typed } from './sample.js';
+import { AT, GUEST, MEMBER, after, kept, line, opened, receive, sent, shown, snapshot, typed } from './sample.js';
 import { update } from './state/update.js';
 import { attachedTo, changed, changesIn, draftOf, obstacle } from './composer/writing.js';
 
@@ -166,7 +166,7 @@ test('files belong to the next message of their conversation, and an edited mess
 });
 
 test('a message whose files were ready late doesn’t move the conversation that is open now', () => {
-  const reading = after(opened({ me: MEMBER }, ['chat', line(3)]), { type: 'attach', chat: '#general', files: [{ id: 'f', name: 'f', type: 'a/b', size: 1 }] },
+  const reading = after(opened({ me: MEMBER }, ['chat', line(3)]), shown(1, 3), { type: 'attach', chat: '#general', files: [{ id: 'f', name: 'f', type: 'a/b', size: 1 }] },
     { type: 'open', chat: '#ops' }, { type: 'scrolled', atEnd: false });
   const [model] = receive(reading, ['chat', line(4)]);
   const late = after(model, sent('look', { who: 'ann' }));

@@ -10,7 +10,6 @@ import { chatOf, isLooking } from '../state/model.js';
 import { MAIN } from '../state/panes.js';
 import { hasNew, isFollowing, summaryOf } from '../threads/threads.js';
 import { READER, breaksThrough } from './node.js';
-import { ROWS } from './page.js';
 
 const notified = (commands) => commands.filter((command) => command.do === 'notify').map(({ index }) => index);
 
@@ -35,25 +34,25 @@ function checkMessage(referee, before, after, message, notifications) {
   const key = chatIn(before, message);
   const [old, now] = [chatOf(before, key), chatOf(after, key)];
   const isInRoom = Boolean(!thread || alsoInRoom);
-  const isNews = user !== READER && !deleted && !(isInRoom && index <= Math.max(old.marker, old.seenTo));
+  const isNews = user !== READER && !deleted && !(isInRoom && index <= old.marker);
   const isMention = cause && cause !== 'thread';
   const isOpen = before.panes[MAIN].chat === key;
   const isWatched = isLooking(before) && isOpen;
-  // For a reader at the end, a message is read on arrival, before it is painted.
-  const { atEnd, screen } = before.panes[MAIN];
-  const fits = !screen || now.lines.filter((line) => line.index > screen.to).length <= ROWS;
-  if (referee.isVisible() && isOpen && atEnd && fits && isInRoom && !isMention && !old.unread) referee.shown.add(index);
   const level = old.level ?? (from ? 'all' : 'mentions');
   const concerns = isNews && (cause || (level === 'all' && isInRoom && old.joined !== false));
   const notifies = concerns && !isSilenced(referee, before, old, index);
-  if (!notifies || !isWatched) assert.deepEqual(notifications, notifies ? [index] : [], `wrong notification: ${index}`);
+  assert.deepEqual(notifications, notifies ? [index] : [], `wrong notification: ${index}`);
   referee.count('notification', notifies && !isWatched);
   if (thread && !deleted) checkReply(before, after, message, user === READER);
   if (isInRoom) assert.ok(now.lastIndex >= index, `wrong order: of ${key} in the list`);
   if (isNews && cause) assert.equal(after.activityAt, index, 'stale Activity');
-  if (isWatched || index <= before.countedAt) return;
+  if (index <= before.countedAt) return;
   const adds = [isOpen || old.joined !== false, isMention].map((is) => (is && isNews && isInRoom ? 1 : 0));
-  assert.deepEqual([now.unread - old.unread, now.mentions - old.mentions], adds, `wrong count: after ${index}`);
+  assert.deepEqual(
+    [Number(now.unreadIndexes.includes(index)), now.mentions - old.mentions],
+    adds,
+    `wrong count: after ${index}`,
+  );
 }
 
 function checkReply(before, after, { index, root, cause }, isOwn) {

@@ -75,7 +75,7 @@ function readersChange() {
   return dice.pick([
     put(`${messages}/a${node.index}`, { text: 'mine', thread: dice.chance(0.5) ? message?.id : undefined }),
     reply && put(`${messages}/${message.id}/read-marker`, { index: reply.index }),
-    item && put(`/v1/activity/${item.index}/read`),
+    item && put(`/v1/activity/${item.index}/read?threads=${dice.chance(0.5)}`),
   ]);
 }
 

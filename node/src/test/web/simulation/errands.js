@@ -42,8 +42,14 @@ export async function runErrand({ page, network, referee, dice, calmDown, idle }
     );
     if (!referee.count('thread opened at unread', root)) return;
     const [first] = node.unreadIn(root);
+    const earlier = root.where.items.filter(
+      ({ read, message }) => !read && message?.root === root && !message.alsoInRoom && message.index < first.index,
+    );
     await perform({ type: 'open', chat: keyOf(root.where), thread: root.id });
-    assert.ok(root.marker >= first.index, 'wrong start: not at the first unread reply');
+    assert.ok(
+      earlier.length && node.listsIndexes ? earlier.some(({ read }) => read) : root.marker >= first.index,
+      'wrong start: not at the first unread reply',
+    );
   }
 
   async function followLink() {

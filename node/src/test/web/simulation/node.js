@@ -37,7 +37,8 @@ export class SimulatedNode {
   pausedUntil = '';
 
   /** @param {number} pageSize small pages make short conversations need several */
-  constructor(pageSize, hasQuietHours = false) {
+  constructor(pageSize, hasQuietHours = false, listsIndexes = true) {
+    this.listsIndexes = listsIndexes;
     this.hasQuietHours = hasQuietHours;
     this.pageSize = pageSize;
     this.direct = this.add({ id: 1, direct: true });
@@ -67,7 +68,7 @@ export class SimulatedNode {
     if (resource === 'read-markers') return this.readAll(body.index);
     if (rest[0] === 'pause') return this.prefer(this, { pausedUntil: body.until });
     if (resource === 'unread') return ok(this.unread());
-    if (resource === 'activity') return name ? this.readItem(Number(name)) : ok(this.activity(query));
+    if (resource === 'activity') return name ? this.readItem(Number(name), query) : ok(this.activity(query));
     if (resource === 'dms') return this.inConversation(user, method, this.direct, rest, body, query);
     if (resource !== 'rooms') return ok({});
     if (!name) return ok({ rooms: this.listed() });
@@ -229,7 +230,7 @@ export class SimulatedNode {
 
   edit(message, text) {
     const { cause } = message;
-    Object.assign(message, { text, editedAt: AT });
+    Object.assign(message, { text, editedAt: AT, unreportedAt: message.where.joined ? 0 : Date.now() });
     this.notify(message);
     if (message.root && message.cause) this.follow(message.root, this.index - 1);
     const answer = this.change('message_edit', message, message.user, {
@@ -297,13 +298,13 @@ export class SimulatedNode {
     return moves || passed.length ? this.emit('preferences') : ok({ index: this.index });
   }
 
-  readItem(index) {
+  readItem(index, { threads }) {
     const item = this.readable()
       .flatMap(({ items }) => items)
       .concat(this.reminded())
       .find((one) => one.index === index && !one.read);
     const root = this.threads().find((one) => this.lastNews(one)?.index === index && !this.lastNews(one).cause);
-    const moves = !item && root && index > root.marker;
+    const moves = !item && threads !== 'false' && root && index > root.marker;
     if (item) item.read = true;
     if (moves) root.marker = index;
     return item || moves ? this.emit('preferences') : ok({ index: this.index });
@@ -356,7 +357,9 @@ export class SimulatedNode {
   activity({ unread }) {
     const stored = this.readable().flatMap((where) =>
       where.items.map(({ index, read = false, message, cause = message.cause }) => ({
-        ...{ index, cause, read },
+        index,
+        cause,
+        read,
         message: message ? this.line(message) : { index, room: where.name, user: 'bob' },
       })),
     );
@@ -378,6 +381,7 @@ export class SimulatedNode {
     messages.filter((one) => one.index > Math.max(marker, since) && isInRoom(one) && isNews(one));
 
   indexes(messages, items) {
+    if (!this.listsIndexes) return {};
     const mentionItems = items
       .map(({ index, message }) => ({ index, messageIndex: message?.index }))
       .sort((a, b) => (a.messageIndex ?? a.index) - (b.messageIndex ?? b.index));
@@ -394,22 +398,33 @@ export class SimulatedNode {
     const shared = { level: where.level, conversationId: where.id, mentions: items.length, firstMention };
     Object.assign(shared, this.indexes(unread.slice(where.direct ? -MAX_UNREAD : -1), items));
     const lastIndex = where.messages.at(-1)?.index ?? 0;
-    if (where.direct) return { user: 'bob', lastIndex, unread: Math.min(unread.length, MAX_UNREAD), marker: where.marker, ...shared };
+    if (where.direct)
+      return Object.assign(shared, {
+        user: 'bob',
+        lastIndex,
+        unread: Math.min(unread.length, MAX_UNREAD),
+        marker: where.marker,
+      });
     const marker = Math.max(where.marker, unread.length ? unread[0].index - 1 : lastIndex);
     const room = { room: where.name, joined: where.joined, joinIndex: where.joinIndex };
-    return { ...room, unread: Math.min(1, unread.length), marker, ...shared };
+    return Object.assign(shared, room, { unread: Math.min(1, unread.length), marker });
+  }
+
+  /** Returns a list with the thread's entry, if something is unread there. */
+  threadCounts(root) {
+    const { where, index, id } = root;
+    const mentions = where.items.filter((one) => !one.read && one.message?.root === root && !one.message.alsoInRoom);
+    const replies = this.unreadIn(root).slice(-MAX_UNREAD);
+    const unread = Math.max(replies.length, mentions.length);
+    const place = where.direct ? { user: 'bob' } : { room: where.name };
+    return unread
+      ? [{ root: index, id, ...place, unread, mentions: mentions.length, ...this.indexes(replies, mentions) }]
+      : [];
   }
 
   unread() {
     const roots = this.readable().flatMap(({ messages }) => messages.filter(({ replies }) => replies.length));
-    const threads = roots.flatMap((root) => {
-      const { where, index, id } = root;
-      const mentions = where.items.filter((one) => !one.read && one.message?.root === root && !one.message.alsoInRoom);
-      const replies = this.unreadIn(root).slice(-MAX_UNREAD);
-const unread = Math.max(replies.length, mentions.length);
-      const place = where.direct ? { user: 'bob' } : { room: where.name };
-      return unread ? { root: index, id, ...place, unread, mentions: mentions.length, ...this.indexes(replies, mentions) } : [];
-    });
+    const threads = roots.flatMap((root) => this.threadCounts(root));
     return {
       cursor: this.index,
       rooms: this.readable().flatMap((where) => (where.direct ? [] : this.counts(where))),

@@ -33,13 +33,14 @@ export class Profile {
   items = new Map();
   isClosing = false;
 
-  read = async (...prefix) => [...this.items.values()].filter(([key]) => prefix.every((part, at) => key[at] === part));
+  read = async (...prefix) =>
+    structuredClone([...this.items.values()].filter(([key]) => prefix.every((part, at) => key[at] === part)));
 
   write = (items) => {
     if (this.isClosing) return new Promise(() => {});
     for (const [key, value] of items) {
       if (value === undefined) this.items.delete(String(key));
-      else this.items.set(String(key), [key, structuredClone(value)]);
+      else this.items.set(String(key), [key, value]);
     }
     return Promise.resolve(true);
   };
@@ -181,7 +182,9 @@ export class Page {
     const keyOf = ({ id }) => (id === MAIN ? main.visit : id);
     this.screens = new Map(views.map(({ pane }) => [keyOf(pane), this.screens.get(keyOf(pane)) ?? { top: 0 }]));
     return views.map(({ chat, pane }) => ({
-      ...{ chat, pane, screen: this.screens.get(keyOf(pane)) },
+      chat,
+      pane,
+      screen: this.screens.get(keyOf(pane)),
       tell: (message) => this.dispatch({ pane: pane.id, ...message }, pane.id === MAIN ? undefined : IN_THREAD),
     }));
   }

@@ -7,7 +7,7 @@ import { MAIN, openThread } from '../state/panes.js';
 import { hasNew, isFollowing, summaryOf } from '../threads/threads.js';
 import { checkEvents } from './arrivals.js';
 import { Deliveries, effectOf } from './deliveries.js';
-import { READER, keyOf } from './node.js';
+import { MAX_UNREAD, READER, keyOf } from './node.js';
 import { contentOf } from './writer.js';
 
 export class Referee {
@@ -97,11 +97,7 @@ export class Referee {
       for (const { index, read } of reminders)
         this.check(() => assert.ok(!read || this.opened.has(index), `read unseen: reminder ${index} by ${path}`));
       const passed = unread.filter(({ read }) => read);
-      // An edit can turn the item of a mention into that of its thread.
-      const skipped = replies.filter(
-        ({ index, root }) =>
-          index <= root.marker && !root.replies.some((one) => one.editedAt && path.includes(`/${one.index}/`)),
-      );
+      const skipped = replies.filter(({ index, root }) => index <= root.marker);
       const read = news.filter(({ index, where }) => index <= where.marker && !(index <= this.skippedTo.get(where)));
       this.count('mention read', passed.length);
       this.count('message read', read.length);
@@ -142,20 +138,20 @@ export class Referee {
         const first =
           pane.id !== MAIN
             ? root && this.node.unreadIn(root)[0]
-            : where.joined && !mentions.length && this.node.news(where)[0];
+            : where.joined && !mentions.some((item) => item.index < index) && this.node.news(where)[0];
         if (pane.id !== MAIN && root?.marker >= root?.replies.at(-1).index)
-          assert.ok(
-            message.editedAt || mentions.length || !hasNew(page.model, openThread(page.model).root),
+          assert.equal(
+            hasNew(page.model, openThread(page.model).root),
+            mentions.some((item) => item.message.root === root && !item.message.alsoInRoom),
             `not read: thread ${root.id}`,
           );
         assert.ok(first !== message, `not read: message ${index}`);
-        assert.ok(
-          root || message.editedAt || pane.id !== MAIN || !mentions.some((item) => item.message === message),
-          `not read: mention ${index}`,
-        );
+        assert.ok(!mentions.some((item) => item.message === message), `not read: mention ${index}`);
       }
     }
-    for (const index of page.links().filter((one) => this.node.messageAt(one).where.joined)) {
+    // The stream has no edits of other rooms, so a page polls for them each minute.
+    const isDue = (index) => Date.now() - (this.node.messageAt(index).unreportedAt ?? 0) > 65_000;
+    for (const index of page.links().filter(isDue)) {
       const { text } = this.node.find(index).data;
       assert.equal(page.model.quotes.get(index)?.line?.text || undefined, text, `stale message: link to ${index}`);
       this.count('forwarded message', text);
@@ -222,11 +218,7 @@ export class Referee {
     for (const line of lines.filter((one) => summaryOf(model, one).replies)) {
       const root = this.node.messageAt(line.index);
       if (root.following && isFollowing(model, line))
-        assert.equal(
-          hasNew(model, line),
-          this.node.unread().threads.some(({ id }) => id === root.id),
-          `wrong badges: thread ${root.id}`,
-        );
+        assert.equal(hasNew(model, line), this.node.threadCounts(root).length > 0, `wrong badges: thread ${root.id}`);
     }
   }
 
@@ -285,7 +277,8 @@ export class Referee {
         where,
         threads.filter(({ room }) => room === where.name),
       );
-    const sorted = (list) => list.map(({ root, unread, mentions }) => `${root} ${unread} ${mentions}`).sort();
+    const sorted = (list) =>
+      list.map(({ root, unread, mentions }) => `${root} ${Math.max(unread, mentions)} ${mentions}`).sort();
     assert.deepEqual(
       [calls(model), mentionsInAll(model), sorted(model.unreadThreads)],
       [title, activity, sorted(threads)],
@@ -307,7 +300,7 @@ export class Referee {
       `wrong settings: of ${key}`,
     );
     const { mentions, firstMention } = this.node.counts(where);
-    const unread = joined ? this.node.news(where).length : 0;
+    const unread = joined ? Math.min(MAX_UNREAD, this.node.news(where).length) : 0;
     const loud = level === 'muted' || level === 'nothing' ? 0 : unread;
     const number = threads.reduce(
       (sum, thread) => sum + (direct ? thread.unread : thread.mentions),

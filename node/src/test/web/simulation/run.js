@@ -99,12 +99,6 @@ async function simulate(seed, trace) {
     if (request) trace(request, network.commit(request));
   }
 
-  /** A page misses messages if another device leaves a room and it is joined again within seconds. */
-  function join() {
-    change(randomJoin);
-    return calmDown();
-  }
-
   async function step(action) {
     const before = storedCopy();
     await action();
@@ -155,7 +149,7 @@ async function simulate(seed, trace) {
     [0.3, reloadOffline, 'reloads'],
     [0.5, () => change(randomReminder), 'reminders'],
     [0.4, () => change(shortPause), 'pauses'],
-    [0.5, join, 'joins'],
+    [2, () => change(randomJoin), 'joins'],
     [0.3, idle, 'idleness'],
     [0.3, sleep, 'sleep'],
   ];

@@ -190,6 +190,9 @@ class ThreadsTest extends HttpTest {
 
     done(carl.put(THREAD + "/read-marker", index(second)));
     assertThat(unread(carl)).containsExactly("root 1 0");
+    assertThat(carl.get(OWN).json().at("/threads/0/unreadIndexes")).hasToString("[" + last + "]");
+    done(carl.put("/v1/activity/" + last + "/read?threads=false", ""));
+    assertThat(unread(carl)).containsExactly("root 1 0");
     done(carl.put("/v1/activity/" + last + "/read", ""));
     assertThat(unread(carl)).isEmpty();
     done(ann.put("/v1/read-markers", index(last)));

@@ -48,7 +48,7 @@ export const api = {
   markAllRead: (index) => put('/v1/read-markers', { index }),
   activity: (parameters) => get(`/v1/activity${query({ limit: 50, ...parameters })}`),
   threads: (parameters) => get(`/v1/threads${query({ limit: 50, ...parameters })}`),
-  readActivity: (index) => put(path`/v1/activity/${index}/read`),
+  readActivity: (index) => put(path`/v1/activity/${index}/read?threads=false`),
   message: (index) => get(path`/v1/messages/${index}`),
   pause: (until) => put('/v1/accounts/me/pause', { until }),
   endPause: () => remove('/v1/accounts/me/pause'),

@@ -28,6 +28,9 @@ const LONGEST_START = 1000;
  * @prop {number} seen              mentions from edits after this index stay unread
  */
 
+/** @param {Partial<Marker>} marker */
+const keyOf = ({ chat, thread, conversationId }) => `${chat}/${thread ?? conversationId}`;
+
 export class Markers {
   /** @param {import('../api/nodes.js').Nodes} nodes */
   constructor(nodes) {
@@ -35,12 +38,14 @@ export class Markers {
     /** By conversation and thread. @type {Map<string, Marker>} */
     this.waiting = new Map();
     /** @type {Set<Marker>} */ this.unanswered = new Set();
+    /** The latest stored ones, with the indexes of their log entries. @type {Map<string, Marker & {storedAt: number, at: number}>} */
+    this.stored = new Map();
     /** Whose markers they are. */
     this.token = '';
     /** @type {any} */ this.timer = 0;
     this.due = Infinity;
     /** @type {Promise<unknown>} */ this.sending = Promise.resolve();
-    /** A node has refused a marker, because its name leads to another conversation now. */
+    /** A node has refused a marker, so the page shows too little as unread. */
     this.onChanged = () => {};
     addEventListener('blur', () => this.send());
     addEventListener('pagehide', () => {
@@ -62,7 +67,7 @@ export class Markers {
   add({ chat, thread, index, conversationId, seen, calm = false }, token) {
     if (token !== this.token) this.send();
     this.token = token;
-    const key = `${chat}/${thread ?? conversationId}`;
+    const key = keyOf({ chat, thread, conversationId });
     const earlier = this.waiting.get(key) ?? { index, seen };
     this.waiting.set(key, { chat, thread, conversationId, index: Math.max(index, earlier.index), seen: Math.min(seen, earlier.seen) });
     const at = Date.now() + (calm ? LATER + SPREAD * Math.random() : SOON);
@@ -70,6 +75,13 @@ export class Markers {
     clearTimeout(this.timer);
     this.due = at;
     this.timer = setTimeout(() => this.send(), at - Date.now());
+  }
+
+  /** Returns the markers that a node's answer from this index lacks. @param {number} cursor */
+  after(cursor) {
+    // A restore from a backup shortens the log, so they also expire.
+    const stored = [...this.stored.values()].filter(({ storedAt, at }) => storedAt > cursor && Date.now() - at < LEFT_FOR);
+    return [...this.waiting.values(), ...this.unanswered, ...stored];
   }
 
   /** Waits until no marker of a conversation is waiting or on its way. @param {Key} chat */
@@ -100,7 +112,8 @@ export class Markers {
     // A node of 0.4.0 knows neither condition.
     if (answer.code === 'unknown-field') answer = await put();
     this.unanswered.delete(marker);
-    if (answer.code === 'conversation-changed') this.onChanged();
+    if (answer.ok) this.stored.set(keyOf(marker), { ...marker, storedAt: answer.data?.index, at: Date.now() });
+    if (answer.code === 'conversation-changed' || (thread && answer.status === 404)) this.onChanged();
     if (answer.passing && token === this.token) this.add({ ...marker, calm: true }, token);
   }
 }

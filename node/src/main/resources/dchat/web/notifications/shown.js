@@ -7,7 +7,6 @@
  * @typedef {{tag: string, chat?: Key, line?: {id: string, index: number}, thread?: string, reminder?: number}} Shown
  */
 
-import { readTo } from '../reading/counts.js';
 import { presentKey } from '../rooms/renaming.js';
 import { chatOf } from '../state/model.js';
 import { openThread } from '../state/panes.js';
@@ -45,5 +44,5 @@ export function isObsolete(model, { chat: key, line, thread, reminder }) {
   }
   // An edit can add a mention behind the read marker.
   if (chat.mentions || chat.edit || (model.me.token && !model.countedAt)) return false;
-  return line.index <= (chat.unread ? readTo(chat) : Math.max(model.cursor, model.countedAt));
+  return line.index <= (chat.unread ? chat.marker : Math.max(model.cursor, model.countedAt));
 }

@@ -138,7 +138,8 @@ export class Copier {
     if (this.isChanged && Math.abs(now - this.savedAt) >= SAVE_EVERY) this.save();
     if (this.isReading || Math.abs(now - this.restsSince) < REST) return;
     if (model.link.phase === 'offline' || model.link.phase === 'electing') return;
-    const isCurrent = (/** @type {Chat} */ { key }) => this.parts.get(key)?.isStale === false;
+    const isCurrent = (/** @type {Chat} */ { key, joinIndex }) =>
+      this.parts.get(key)?.isStale === false && this.parts.get(key)?.joinIndex === joinIndex;
     const readAt = (/** @type {Chat} */ { key }) => this.parts.get(key)?.readAt ?? 0;
     const isBehind = (/** @type {Chat} */ chat) =>
       chat.lastIndex > (this.parts.get(chat.key)?.lines.at(-1)?.index ?? 0);
@@ -157,15 +158,18 @@ export class Copier {
 
   /** @param {Chat} chat */
   async read(chat) {
-    const { key, kind, conversationId } = chat;
+    const { key, kind, conversationId, joinIndex } = chat;
     const { parts } = this;
     const readAt = Date.now();
     const page = (more = {}) => this.readPage(api.messages(key, { limit: MAX_LINES, ...more }));
     const all = await page();
     const isCrowded = all?.ok && all.data.more && all.data.messages.filter(isInRoom).length < MAX_LINES / 2;
     const inRoom = isCrowded ? await page({ threads: 'collapsed', before: all.data.messages[0].index }) : all;
-    if (!all || !inRoom) return;
-    const fresh = { since: all.since, readAt, at: readAt, isStale: false };
+    // The part under this key may be another room's by now.
+    if (!all || !inRoom || this.world.model().chats[key]?.conversationId !== conversationId) return;
+    // Saving moves a renamed room's part to its new key.
+    if (isOther(chat, parts.get(key) ?? {})) this.save();
+    const fresh = { since: all.since, joinIndex, readAt, at: readAt, isStale: false };
     if (inRoom.ok) {
       const lines = bounded(inLines([...inRoom.data.messages, ...all.data.messages]));
       // A name may pass to another room before either read.

@@ -5,6 +5,7 @@
  * @typedef {object} Part          the latest messages of a conversation, replies in threads included
  * @prop {Line[]} lines
  * @prop {number} [conversationId]
+ * @prop {number} [joinIndex]      that of the room when it was read
  * @prop {number} since            the position in the stream up to which events were applied
  * @prop {number} readAt           when it was last read from a node, or 0
  * @prop {number} at               when it was up to date

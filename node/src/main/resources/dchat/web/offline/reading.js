@@ -11,7 +11,7 @@
 import { missingStart, withStart } from '../reading/screen.js';
 import { followRenames } from '../rooms/renaming.js';
 import { isInRoom } from '../state/lines.js';
-import { chatOf, isShort, withChat, withoutLines } from '../state/model.js';
+import { NOTHING_UNREAD, chatOf, isShort, withChat, withoutLines } from '../state/model.js';
 import { MAIN, openThread, startAt, threadOf, withPane, withThread } from '../state/panes.js';
 import { update } from '../state/update.js';
 
@@ -20,7 +20,9 @@ const NEEDS_SNAPSHOT = /^(load|replies|find-room|find-quoted|unread)$/;
 /** Lists the stored conversations until the first snapshot replaces them. @param {Model} model @param {Copy} copy @returns {Model} */
 export function withCopy(model, copy) {
   const idle = { loading: false, saving: 0, newAfter: null };
-  const chats = Object.fromEntries(copy.chats.map((chat) => [chat.key, { ...withoutLines(chat), ...idle }]));
+  const chats = Object.fromEntries(
+    copy.chats.map((chat) => [chat.key, { ...NOTHING_UNREAD, ...withoutLines(chat), ...idle }]),
+  );
   const data = { ...copy.rest.data, ...model.data };
   const next = followRenames({ ...model, ...copy.rest, data, chats, copiedAt: copy.at, problem: '' });
   return next.panes[MAIN].start ? next : withStart(next, MAIN);

@@ -1,10 +1,12 @@
 // @ts-check
 /**
- * Unread messages and mentions. Nodes count them, and the page adds what has arrived or was read since. Guests' counts
- * exist only here. Pure.
+ * Keeps a conversation's unread sets: those of a node's last answer, changed by later events and by this page's markers.
+ * Guests' sets exist only here. Pure.
  *
+ * @import { StreamEvent } from '../api/stream.js'
+ * @import { Marker } from '../messages/markers.js'
  * @import { Key } from '../state/conversation.js'
- * @import { Chat, ChatState, Line, Model } from '../state/model.js'
+ * @import { Chat, Line, Model } from '../state/model.js'
  * @import { Command, Result } from '../state/update.js'
  */
 
@@ -14,34 +16,16 @@ import { presentKey } from '../rooms/renaming.js';
 import { directKey, roomKey } from '../state/conversation.js';
 import { eventsAfter } from '../state/journal.js';
 import { asLine, chatIn, isArrival, isInRoom, isRevision } from '../state/lines.js';
-import {
-  NOTHING_UNREAD,
-  chatOf,
-  isFollowed,
-  isOther,
-  isWatching,
-  newChat,
-  reloaded,
-  withChat,
-  withoutLines,
-} from '../state/model.js';
+import { chatOf, isFollowed, isOther, isWatching, newChat, reloaded, withChat, withoutLines } from '../state/model.js';
 import { isOpen, panesOn, withPane } from '../state/panes.js';
 import { withThreadCounts } from '../threads/threads.js';
-
-/** If more messages arrive between two paintings, some may never get on the screen. */
-const BURST = 5;
+import { MAX_UNREAD, isOriginal, setsIn, unreadAfter, unreadSets } from './unread.js';
 
 /** Asks a node for the counts after something that concerns only this account. */
 export const RECOUNT = { do: 'unread', own: true };
 
-/** Returns the index up to which nothing is unread. @param {Chat} chat */
-export const readTo = (chat) => Math.max(chat.marker, chat.seenTo, chat.firstUnread - 1);
-
 /** Whether no message between an index and the first loaded one is missing. @param {Chat} chat @param {number} index */
 export const covers = (chat, index) => !chat.older || (chat.lines[0]?.index ?? Infinity) <= index + 1;
-
-/** Whether a node has answered since the last event that may have added a mention. @param {Chat} chat */
-export const isCounted = (chat) => !chat.edit && !chat.added;
 
 /** Whether a message can be unread. @param {Model} model @param {Line} line */
 export const counts = (model, line) => line.user !== model.me?.name && !line.deleted && !line.imported;
@@ -54,45 +38,71 @@ export const reaches = (model, line) =>
     (!model.personal && line.room && model.me && mentions(line.text, model.me.name)),
   );
 
-/** @param {Model} model @param {Chat} chat @param {number} after @returns {Line[]} those that can be unread */
-const between = (model, chat, after, upTo = Infinity) =>
-  chat.lines.filter((line) => line.index > after && line.index <= upTo && counts(model, line));
-
-/** Counts among the loaded messages. @param {Model} model @param {Chat} chat @param {number} marker @returns {Partial<ChatState>} */
+/** Builds the sets from the loaded messages. @param {Model} model @param {Chat} chat @param {number} marker */
 export function countedHere(model, chat, marker) {
-  const unread = between(model, chat, marker);
-  const calling = unread.filter((line) => reaches(model, line));
-  return {
-    marker,
-    unread: unread.length,
-    firstUnread: 0,
-    ...(!model.personal && { mentions: calling.length, firstMention: calling[0]?.index ?? 0 }),
-  };
+  const lines = chat.lines.filter((line) => line.index > marker && counts(model, line));
+  const indexes = lines.map(({ index }) => index);
+  const items = model.personal ? chat.mentionItems : lines.filter((line) => reaches(model, line)).map(itemOf);
+  return { marker, ...unreadSets(indexes, items) };
 }
 
-/**
- * Returns the counts after the reader has read from one index to another.
- *
- * @param {Model} model @param {Chat} chat @param {number} after @param {number} upTo
- * @param {number[]} [noted] messages whose mentions were reported as read one by one
- */
-export function passed(model, chat, after, upTo, noted = []) {
-  const read = between(model, chat, after, upTo);
-  const left = between(model, chat, upTo).length;
-  const calling = read.filter(
-    (line) => reaches(model, line) && line.index >= chat.firstMention && !noted.includes(line.index),
-  );
-  const isExact = chat.live && covers(chat, upTo);
-  return {
-    unread: chat.unread && (isExact ? left : Math.max(1, left, chat.unread - read.length)),
-    mentions: Math.max(0, chat.mentions - calling.length),
-    estimated: chat.estimated || calling.length > 0,
-  };
+/** @param {Line} line */
+const itemOf = ({ index }) => ({ index, messageIndex: index });
+
+/** @param {Chat} chat @param {number} index @returns {Chat} */
+export const readUpTo = (chat, index) => ({
+  ...chat,
+  ...unreadAfter(chat, index),
+  marker: Math.max(index, chat.marker),
+});
+
+/** Applies a live or replayed event to the sets. @param {Model} model @param {Chat} chat @param {StreamEvent} event @returns {[Chat, Command[]]} */
+function applied(model, chat, event) {
+  const { index, marker, back } = event.data;
+  if (index <= model.countedAt) return [chat, []];
+  if (isArrival(event)) return [added(model, chat, asLine(event.data)), []];
+  if (isRevision(event)) return revised(model, chat, event.data);
+  if (event.type !== 'read') return [chat, []];
+  if (back) return [unreadAgain(model, chat, marker), [RECOUNT]];
+  const next = { ...readUpTo(chat, marker), seenTo: marker < chat.seenTo ? chat.seenTo : 0 };
+  return [next, chat.lacksIndexes || !next.mentionItems.every(isOriginal) ? [RECOUNT] : []];
 }
 
-/** Takes over an answer of /v1/unread. @param {Model} model @param {any} answer @returns {Result} */
+/** @param {Model} model @param {Chat} chat @param {Line} line @returns {Chat} */
+function added(model, chat, line) {
+  const { index } = line;
+  if (!isInRoom(line) || !counts(model, line) || index <= chat.marker) return chat;
+  const indexes = isFollowed(model, chat) ? [...chat.unreadIndexes.filter((one) => one !== index), index] : [];
+  const items = chat.mentionItems.filter((item) => item.index !== index);
+  const sets = unreadSets(indexes.slice(-MAX_UNREAD), reaches(model, line) ? [...items, itemOf(line)] : items);
+  return { ...chat, ...sets, marker: chat.unread ? chat.marker : index - 1 };
+}
+
+/** Applies an edit or a deletion. @param {Model} model @param {Chat} chat @param {any} event @returns {[Chat, Command[]]} */
+function revised(model, chat, { message, text }) {
+  const line = chat.lines.find(({ id }) => id === message);
+  if (!model.me?.token) return [line && chat.unread ? { ...chat, ...countedHere(model, chat, chat.marker) } : chat, []];
+  const deleted = text === undefined ? line?.index : 0;
+  // Older messages may be unread below the lowest index, so that one stays until a node has answered.
+  const isKnown =
+    deleted !== undefined && !chat.lacksIndexes && (deleted !== chat.unreadIndexes[0] || deleted === chat.marker + 1);
+  const indexes = chat.unreadIndexes.filter((index) => index !== deleted || !isKnown);
+  const items = chat.mentionItems.filter((item) => !deleted || item.messageIndex !== deleted);
+  const hasItems = chat.mentions + model.threadActivity + model.unreadThreads.length > 0;
+  const asks = hasItems || (deleted !== 0 && chat.unread >= (isKnown ? MAX_UNREAD : 1));
+  return [{ ...chat, ...unreadSets(indexes, items) }, asks ? [{ do: 'unread' }] : []];
+}
+
+/** @param {Model} model @param {Chat} chat @param {number} marker @returns {Chat} */
+function unreadAgain(model, chat, marker) {
+  const { unread, unreadIndexes, mentionItems } = countedHere(model, chat, marker);
+  const sets = unreadSets(unread ? unreadIndexes : [marker + 1], mentionItems);
+  return { ...chat, ...sets, marker, seenTo: 0, newAfter: marker };
+}
+
+/** Applies an answer of /v1/unread, and the `pending` markers that it lacks. @param {Model} model @param {any} answer @returns {Result} */
 export function withCounts(model, answer) {
-  const { cursor, rooms, dms, pausedUntil = '' } = answer;
+  const { cursor, rooms, dms, pausedUntil = '', pending = [] } = answer;
   if (cursor < model.countedAt) return [model, []];
   const later = eventsAfter(model, cursor);
   if (!later) return [model, [RECOUNT]];
@@ -126,21 +136,25 @@ export function withCounts(model, answer) {
     // The name has passed to another account, whose messages a page brings.
     if (chat.kind === 'direct' && isOther(chat, entry)) commands.push({ do: 'load', chat: chat.key, latest: true });
     const own = later.filter(({ data }) => (data.room || data.user || data.from) && chatIn(model, data) === chat.key);
-    // Only a node knows what a marker, an edit or a deletion does to its counts.
-    const hasCounts = entry.unread || entry.mentions || answer.threads?.length;
-    const isRead = own.some(({ type }) => type === 'read');
-    if (isRead || (hasCounts && own.some(isRevision))) commands.push({ do: 'unread', own: isRead });
-    if (isRead) continue;
-    const arrivals = own.filter(isArrival).map(({ data }) => asLine(data));
-    const counted = withEntry(next, chat, entry, cursor, arrivals);
-    if (chat.edit && chat.edit.at <= cursor) {
-      if (counted.mentions > chat.mentions) commands.push(...notification(next, counted, chat.edit.line, true));
+    let counted = withEntry(next, chat, entry, pending);
+    if (chat.edit && chat.edit.index <= cursor) {
+      const isNew =
+        counted.mentions > chat.mentions || counted.mentionItems.some(({ index }) => index === chat.edit?.index);
+      if (isNew) commands.push(...notification(next, counted, chat.edit, true));
       counted.edit = undefined;
     }
+    for (const event of own) {
+      const [after, more] = applied(next, counted, event);
+      counted = after;
+      commands.push(...more);
+    }
+    if (counted.unread && !chat.unread) counted.newAfter = counted.marker;
     // The stream has left out this room for a while.
-    const isStale = model.started && (counted.joined === false) !== (chat.joined === false);
+    const wasLeft =
+      (counted.joined === false && chat.joined !== false) || entry.joinIndex > (chat.joinIndex ?? Infinity);
+    const isStale = model.started && (wasLeft || (chat.joined === false && counted.joined));
     next.chats[chat.key] = isStale && !isOpen(model, chat.key) ? withoutLines(counted) : counted;
-    if (isStale && counted.joined === false && isOpen(model, chat.key) && (chat.lines.length || chat.loading)) {
+    if (isStale && wasLeft && isOpen(model, chat.key) && (chat.lines.length || chat.loading)) {
       const [emptied, loads] = reloaded(next, chat.key);
       next = emptied;
       commands.push(...loads);
@@ -149,115 +163,59 @@ export function withCounts(model, answer) {
   return [next, commands];
 }
 
-/** @param {Model} model @param {Chat} chat @param {any} entry @param {number} cursor @param {Line[]} arrivals since then @returns {Chat} */
-function withEntry(model, chat, entry, cursor, arrivals) {
-  const { unread = 0, marker = 0, joined, starred, level } = entry;
-  const { mentions = 0, firstMention = 0 } = model.personal ? entry : unread ? chat : {};
-  const stated = { ...chat, marker, firstUnread: 0, mentions, firstMention, unread: joined === false ? 0 : unread };
-  const later = arrivals.filter((line) => line.index > chat.seenTo && isInRoom(line) && counts(model, line));
-  const calling = model.personal ? later.filter((line) => reaches(model, line)) : [];
-  // The node doesn't have the latest marker yet.
-  const isAhead = chat.seenTo > marker;
-  const until = { ...stated, lines: chat.lines.filter(({ index }) => index <= cursor) };
-  const then = !isAhead ? stated : chat.seenTo >= cursor ? NOTHING_UNREAD : passed(model, until, marker, chat.seenTo);
-  const next = {
-    ...stated,
-    ...(chat.kind === 'direct' && { conversationId: chat.conversationId ?? entry.conversationId }),
+/** @param {Model} model @param {Chat} chat @param {any} entry @param {Marker[]} pending @returns {Chat} */
+function withEntry(model, chat, entry, pending) {
+  const { unread, marker = 0, joined, joinIndex = 0, starred, level, conversationId: id } = entry;
+  const { unreadIndexes, mentionItems } = setsIn(entry, Math.min(model.countedAt, model.cursor));
+  const isOwn = (/** @type {Marker} */ one) =>
+    !one.thread && (one.conversationId === undefined ? one.chat === chat.key : one.conversationId === id);
+  const seenTo = Math.max(0, ...pending.filter(isOwn).map(({ index }) => index));
+  const stated = {
+    ...chat,
+    ...unreadSets(joined === false ? [] : unreadIndexes, model.personal || !unread ? mentionItems : chat.mentionItems),
+    ...(chat.kind === 'direct' && { conversationId: chat.conversationId ?? id }),
     ...(!chat.saving && { joined, starred, level }),
-    unread: then.unread + later.length,
-    mentions: then.mentions + calling.length,
-    firstUnread: then.unread ? 0 : (later[0]?.index ?? 0),
-    firstMention: then.mentions ? firstMention : (calling[0]?.index ?? 0),
-    estimated: isAhead && mentions > 0,
+    joinIndex: joined ? joinIndex : undefined,
+    lacksIndexes: unread > 0 && !entry.unreadIndexes,
+    marker,
+    seenTo,
     added: false,
   };
-  return next.unread && !chat.unread ? { ...next, newAfter: readTo(next) } : next;
+  return seenTo ? readUpTo(stated, seenTo) : stated;
 }
 
-/** Counts a new message, or marks it as read if the reader is watching. @param {Model} before @param {Key} key @param {Line} line @returns {Result} */
+/** Adds a new message, and notifies of it. @param {Model} before @param {Key} key @param {Line} line @returns {Result} */
 export function withArrival(before, key, line) {
-  if (!counts(before, line)) return [before, []];
-  const { index } = line;
   const calls = reaches(before, line);
-  const model = calls ? { ...before, activityAt: index } : before;
+  const model = calls ? { ...before, activityAt: line.index } : before;
   const chat = chatOf(model, key);
-  // It was loaded and read before the stream brought it.
-  if (index <= Math.max(chat.marker, chat.seenTo)) return [model, []];
-  const isBurst = panesOn(model, key).some(
-    ({ screen }) => screen && (chat.lines.at(-BURST - 1)?.index ?? 0) > screen.to,
-  );
-  // A mention is read only once the timeline has shown it.
-  const isPlain = !calls && !chat.unread && !chat.mentions && isCounted(chat);
-  if (isWatching(model, key) && isPlain && !isBurst) {
-    const read = withChat(model, key, { seenTo: index });
-    // Commands run after all events that came together, and those may edit the message or pass the name on.
-    const marker = { do: 'mark-read', chat: key, conversationId: chat.conversationId, index, seen: index, calm: true };
-    return [{ ...read, marks: { ...read.marks, [key]: index } }, [marker]];
-  }
-  const commands = notification(model, chat, line, calls);
-  // A node has counted it, but what this page has subtracted since didn't allow for it.
-  const isKnown = index <= model.countedAt;
-  if (isKnown && (chat.seenTo > chat.marker || !chat.unread)) commands.push(RECOUNT);
-  if (isKnown && chat.unread) return [model, commands];
-  const change = {
-    ...(isFollowed(model, chat) && { unread: chat.unread + 1 }),
-    ...(!chat.unread && { firstUnread: index, newAfter: index - 1 }),
-    ...(calls && !isKnown && { mentions: chat.mentions + 1, firstMention: chat.mentions ? chat.firstMention : index }),
-  };
-  return [withChat(model, key, change), commands];
+  // It may have been loaded and read before the stream brought it.
+  if (!counts(model, line) || line.index <= chat.marker) return [model, []];
+  const next = line.index > model.countedAt ? added(model, chat, line) : chat;
+  const first = isWatching(model, key) && !calls ? { awaitsPaint: true } : { newAfter: line.index - 1 };
+  return [withChat(model, key, { ...next, ...(!chat.unread && first) }), notification(model, chat, line, calls)];
 }
 
-/** A marker has moved, on this device or another one. @param {Model} model @param {Key} key @param {any} event @returns {Result} */
-export function withMarker(model, key, { marker, back }) {
-  const chat = model.chats[key];
-  if (!chat) return [model, []];
-  if (back) return [withMarkerBack(model, key, marker), [RECOUNT]];
-  if (marker < chat.marker) {
-    // A resumed stream has only the last move, which may follow one that went back.
-    const seenTo = chat.seenTo > chat.marker ? chat.seenTo : 0;
-    return [withChat(model, key, { marker, seenTo }), [RECOUNT]];
-  }
-  // Without the messages after this page's own marker, their number was only a guess.
-  const wasCounted =
-    marker === readTo(chat) && !chat.live && covers(chat, marker) && between(model, chat, marker).length > 0;
-  const isKnown = marker < readTo(chat) || wasCounted || !chat.unread;
-  const isExact = chat.live && covers(chat, marker);
-  const change = !isKnown && isExact ? countedHere(model, chat, marker) : { marker };
-  const isOpenQuestion = (!isKnown && !isExact) || (model.personal && (chat.mentions > 0 || chat.estimated));
-  // Counts that are on their way may lack this marker.
-  const seenTo = Math.max(marker, chat.seenTo);
-  return [withChat(model, key, { ...change, seenTo }), isOpenQuestion ? [RECOUNT] : []];
-}
-
-/** Makes messages unread again. A pane that shows them must not read them at once. @param {Model} model @param {Key} key @param {number} marker */
-export function withMarkerBack(model, key, marker) {
-  const chat = chatOf(model, key);
-  const counted = countedHere(model, chat, marker);
-  const next = withChat(model, key, { ...counted, unread: counted.unread || 1, seenTo: 0, newAfter: marker });
-  const held = panesOn(model, key).reduce((rest, { id }) => withPane(rest, id, { held: true, noted: null }), next);
-  return { ...held, marks: { ...held.marks, [key]: marker } };
-}
-
-/** Corrects the counts after an edit or a deletion. @param {Model} model @param {Key} key @param {any} event @returns {Result} */
-export function withRevision(model, key, event) {
-  const chat = model.chats[key];
-  if (!chat) return [model, []];
-  const isDeleted = event.text === undefined;
-  const isExact = chat.live && covers(chat, readTo(chat));
-  const isLoaded = chat.lines.some(({ id }) => id === event.message);
-  const isCountable = isExact || (!model.me?.token && isLoaded);
-  const counted = chat.unread &&
-    !(event.index <= model.countedAt) &&
-    isCountable && { ...countedHere(model, chat, readTo(chat)), marker: chat.marker, firstUnread: chat.firstUnread };
+/** Applies a marker, an edit or a deletion from the stream. @param {Model} model @param {any} data @param {StreamEvent} event @returns {Result} */
+export function withChange(model, data, event) {
+  const key = chatIn(model, data);
+  if (!model.chats[key]) return [model, []];
+  const [chat, commands] = applied(model, model.chats[key], event);
+  const activityAt = data.cause || event.type.endsWith('delete') ? data.index : model.activityAt;
+  const next = withChat({ ...model, activityAt }, key, chat);
+  if (data.back) return [withHeld(next, key), commands];
+  if (!data.cause || data.cause === 'thread') return [next, commands];
   // Only the node knows whether the message has reached the reader before this edit.
-  const line = { ...event, id: event.message, user: event.from ?? event.user, member: true };
-  const edit = event.cause && event.cause !== 'thread' && { edit: { at: event.index, line } };
-  const inThreads = model.threadActivity + model.unreadThreads.length;
-  const isOpenQuestion =
-    edit || (model.personal && chat.mentions + inThreads > 0) || (isDeleted && chat.unread && !isCountable);
-  const next = withChat(model, key, { ...counted, ...edit });
-  return [
-    { ...next, activityAt: event.cause || isDeleted ? event.index : next.activityAt },
-    isOpenQuestion ? [{ do: 'unread' }] : [],
-  ];
+  const edit = { ...data, id: data.message, user: data.from ?? data.user, member: true };
+  return [withChat(next, key, { edit }), [{ do: 'unread' }]];
+}
+
+/** Makes messages unread again. @param {Model} model @param {Key} key @param {number} marker */
+export const withMarkerBack = (model, key, marker) =>
+  withHeld(withChat(model, key, unreadAgain(model, chatOf(model, key), marker)), key);
+
+/** Keeps the panes that show a conversation from reading it again at once. @param {Model} model @param {Key} key @returns {Model} */
+function withHeld(model, key) {
+  const held = panesOn(model, key).reduce((rest, { id }) => withPane(rest, id, { held: true, noted: null }), model);
+  return { ...held, marks: { ...held.marks, [key]: chatOf(model, key).marker } };
 }

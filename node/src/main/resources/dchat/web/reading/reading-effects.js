@@ -9,6 +9,7 @@
 import { api } from '../api/calls.js';
 import { OBSOLETE } from '../api/client.js';
 import { requests } from '../page/requests.js';
+import { presentKey } from '../rooms/renaming.js';
 import { keyIn } from '../state/conversation.js';
 
 /** Several events that change the counts often come together. */
@@ -41,7 +42,8 @@ export function readingEffects(world, spread) {
       due = Infinity;
       written = 0;
       const answer = model().me?.token ? await ask(api.unread(), { after }) : OBSOLETE;
-      if (answer.ok && before === changes) dispatch({ type: 'unread', ...answer.data });
+      if (answer.ok && before === changes)
+        dispatch({ type: 'unread', ...answer.data, pending: markers.after(answer.data.cursor) });
       else if (answer.passing) recount(RETRY + spread());
     }, delay);
   }
@@ -61,25 +63,36 @@ export function readingEffects(world, spread) {
     saving = saving.then(() => (token === model().me?.token ? save() : undefined)).catch(console.error);
   }
 
-  /** Returns the unread items of Activity in a conversation, back to an index. @param {Key} chat @param {number} oldest */
-  async function unreadItems(chat, oldest) {
-    /** @type {any[]} */ const items = [];
-    for (let more = true; more;) {
-      const { ok, data } = await ask(api.activity({ unread: true, before: items.at(-1)?.index }), {
-        after: model().cursor,
-      });
-      if (ok) items.push(...data.items);
-      more = ok && data.more && items.at(-1)?.index > oldest;
+  /**
+   * Reads the items of Activity about some messages, or all of a conversation. Older nodes list them only there.
+   *
+   * @param {{chat: Key, messages?: number[], upTo: number}} shown @param {number} [before]
+   * @returns {Promise<unknown>} whether it has to be tried again
+   */
+  async function readItems(shown, before) {
+    const { chat, messages, upTo } = shown;
+    const page = await ask(api.activity({ unread: true, before }), { after: model().cursor });
+    if (!page.ok) return page.passing;
+    for (const { index, cause, message } of page.data.items) {
+      const isHere = keyIn(message, model().me?.name) === presentKey(model(), chat);
+      // The item of a thread stands for all of its unread replies.
+      const isShown = messages ? cause !== 'thread' && messages.includes(message.index) : isHere;
+      if (cause === 'added' ? !isHere : cause === 'reminder' || !isShown || index > upTo) continue;
+      const outcome = await ask(api.readActivity(index), { key: key() });
+      changed(outcome);
+      if (outcome.passing) return true;
     }
-    return items.filter(({ cause, message }) => cause !== 'reminder' && keyIn(message, model().me?.name) === chat);
+    const last = page.data.items.at(-1)?.index;
+    const oldest = Math.min(model().chats[chat]?.firstMention ?? 0, ...(messages ?? [0]));
+    return page.data.more && last > oldest && readItems(shown, last);
   }
 
   return {
     unread: ({ own }) => recount(TOGETHER + (own ? 0 : spread())),
 
     'mark-read'(read) {
-      const { me, chats, cursor } = model();
-      if (me?.token) markers.add({ conversationId: chats[read.chat]?.conversationId, seen: cursor, ...read }, me.token);
+      const { me, chats } = model();
+      if (me?.token) markers.add({ conversationId: chats[read.chat]?.conversationId, seen: 0, ...read }, me.token);
     },
 
     'mark-unread': ({ chat, index }) =>
@@ -97,17 +110,13 @@ export function readingEffects(world, spread) {
         changed(outcome);
       }),
 
-    /** Marks the items about some messages as read, or all of a conversation up to an index. An item's index may be that of an edit. */
-    'read-items': ({ chat, messages, upTo }) => {
-      const oldest = model().chats[chat]?.firstMention ?? 0;
-      inTurn(async () => {
-        for (const { index, cause, message } of await unreadItems(chat, oldest)) {
-          // The item of a thread stands for all of its unread replies.
-          const isShown = cause === 'added' || (cause !== 'thread' && messages?.includes(message.index));
-          if (messages ? !isShown : index > upTo) continue;
-          changed(await ask(api.readActivity(index), { key: key() }));
-        }
-      });
+    'read-items'({ chat, messages }) {
+      const { me, cursor: upTo } = model();
+      async function attempt() {
+        if (me?.token === model().me?.token && (await readItems({ chat, messages, upTo })))
+          setTimeout(() => inTurn(attempt), RETRY);
+      }
+      inTurn(attempt);
     },
 
     /** Stores a setting with the account. If it is also kept in this browser, it can be tried again later. */

@@ -8,15 +8,16 @@
  * @import { Command, Result } from '../state/update.js'
  */
 
-import { NOTHING_UNREAD, chatOf, isLooking, withChat } from '../state/model.js';
+import { chatOf, isLooking, withChat } from '../state/model.js';
 import { panesOn, withPane } from '../state/panes.js';
-import { counts, covers, isCounted, passed, reaches, readTo, withMarkerBack } from './counts.js';
+import { counts, covers, reaches, readUpTo, withMarkerBack } from './counts.js';
+import { isOriginal, unreadAfter, unreadSets } from './unread.js';
 
 /** Turns a pane to the first mention, or to an earlier unread message. @param {Model} model @param {string} id @returns {Model} */
 export function withStart(model, id, onlyMentions = false) {
   const chat = chatOf(model, model.panes[id].chat);
-  const unread = chat.unread && !onlyMentions ? readTo(chat) + 1 : Infinity;
-  const index = Math.min(unread, (chat.mentions && chat.firstMention) || Infinity);
+  const unread = chat.unread && !onlyMentions ? chat.marker + 1 : Infinity;
+  const index = Math.min(unread, chat.firstMention || Infinity);
   if (index === Infinity) return model;
   return withPane(withNewLine(model, chat.key), id, {
     start: { index },
@@ -29,7 +30,7 @@ export function withStart(model, id, onlyMentions = false) {
 
 /** Puts the line "New" above what is unread now. @param {Model} model @param {Key} key */
 export const withNewLine = (model, key) =>
-  model.chats[key]?.unread ? withChat(model, key, { newAfter: readTo(model.chats[key]) }) : model;
+  model.chats[key]?.unread ? withChat(model, key, { newAfter: model.chats[key].marker }) : model;
 
 /** Returns the index around which messages have to be loaded before a conversation can open. @param {Model} model @param {Key} key */
 export function missingStart(model, key) {
@@ -41,22 +42,37 @@ export function missingStart(model, key) {
 
 /** Whether there are unread messages above what a pane has shown. @param {Model} model @param {Chat} chat @param {Pane} pane */
 export function hasSkipped(model, chat, { screen }) {
-  const read = readTo(chat);
+  const read = chat.marker;
   if (!chat.unread || !screen) return false;
-  // After an edit, a mention may be among the messages that were read.
-  const { firstMention } = chat;
-  const isMessage = !covers(chat, firstMention - 1) || chat.lines.some(({ index }) => index === firstMention);
-  if (model.personal && chat.mentions && !chat.estimated && firstMention < screen.from && isMessage) return true;
+  // A mention from before the reader joined lies below the marker.
+  if (chat.mentionItems.some((item) => item.index < screen.from && (isOriginal(item) || item.isPlaceholder)))
+    return true;
   if (screen.from <= read + 1) return false;
   const isSkipped = (/** @type {Chat['lines'][0]} */ line) =>
     line.index > read && line.index < screen.from && counts(model, line);
   return !covers(chat, read) || chat.lines.some(isSkipped);
 }
 
-/** Being added to a room counts as a mention, but is no message. @param {Chat} chat */
-const mayBeAdded = (chat) =>
-  chat.private ||
-  (chat.live && covers(chat, chat.firstMention - 1) && !chat.lines.some(({ index }) => index === chat.firstMention));
+/**
+ * Reads the items that a pane shows and no marker has read. Returns the pane's new `noted`, and the request.
+ *
+ * @param {Model} model @param {Chat} chat @param {Pick<Pane, 'screen' | 'noted'>} pane @returns {[number[], Command] | []}
+ */
+export function shownItems(model, chat, { screen, noted }) {
+  if (!model.personal || !chat.mentions || !screen) return [];
+  const shown = chat.lines.filter(
+    (line) => line.index >= screen.from && line.index <= screen.to && reaches(model, line),
+  );
+  const messages = shown.map(({ index }) => index);
+  const items = chat.mentionItems
+    .filter(({ index, messageIndex }) => !messageIndex || (index <= model.cursor && messages.includes(messageIndex)))
+    .flatMap(({ index, isPlaceholder }) => (isPlaceholder ? [index, ...messages] : index))
+    .filter((index) => !noted?.includes(index));
+  return items.length ? [[...(noted ?? []), ...new Set(items)], { do: 'read-items', chat: chat.key, messages }] : [];
+}
+
+/** @param {Model} model @param {Key} key @param {number} index */
+const withRead = (model, key, index) => withChat(model, key, { ...readUpTo(chatOf(model, key), index), seenTo: index });
 
 /** Marks as read what the reader sees now. @param {Model} model @returns {Result} */
 export function seen(model) {
@@ -65,33 +81,23 @@ export function seen(model) {
   for (const pane of isLooking(model) ? Object.values(model.panes) : []) {
     const chat = next.chats[pane.chat];
     if (!chat || !pane.screen || pane.held || pane.start) continue;
-    const { key } = chat;
-    const { from, to } = pane.screen;
-    const read = readTo(chat);
+    const { key, awaitsPaint } = chat;
+    const { to } = pane.screen;
     const isAtEnd = chat.live && to >= (chat.lines.at(-1)?.index ?? 0);
+    // No event reports that a message has expired.
+    const isExpired = isAtEnd && chat.unreadIndexes[0] <= model.cursor;
     // A marker stands for all messages before it, so it can't pass one that wasn't shown.
-    const moves = chat.unread > 0 && (to > read || isAtEnd) && isCounted(chat) && !hasSkipped(next, chat, pane);
+    const moves = chat.unread > 0 && (to > chat.marker || isExpired) && !chat.added && !hasSkipped(next, chat, pane);
     if (moves) {
-      next = withChat(next, key, {
-        ...passed(next, chat, read, to, pane.noted ?? []),
-        seenTo: Math.max(to, chat.seenTo),
-      });
-      commands.push({ do: 'mark-read', chat: key, index: to });
+      next = withRead(isExpired ? withChat(next, key, unreadAfter(chat, model.cursor)) : next, key, to);
+      commands.push({ do: 'mark-read', chat: key, index: to, ...(awaitsPaint && !chat.mentions && { calm: true }) });
     }
+    if (awaitsPaint && isAtEnd) next = withChat(withNewLine(next, key), key, { awaitsPaint: false });
     if ((moves || !chat.unread) && to > (next.marks[key] ?? 0)) next = { ...next, marks: { ...next.marks, [key]: to } };
-    if (!model.personal || !chat.mentions) continue;
-    // The marker doesn't reach a mention beyond it, before it, or in an edit.
-    const messages = chat.lines
-      .filter((line) => line.index >= from && line.index <= to && reaches(next, line))
-      .filter((line) => (!moves || line.index <= read || line.editedAt) && !pane.noted?.includes(line.index))
-      .filter(
-        (line) =>
-          line.index >= chat.firstMention && (line.index <= chat.marker || line.index > chat.seenTo || line.editedAt),
-      )
-      .map((line) => line.index);
-    if (!messages.length && (pane.noted || !mayBeAdded(chat))) continue;
-    next = withPane(next, pane.id, { noted: [...(pane.noted ?? []), ...messages] });
-    commands.push({ do: 'read-items', chat: key, messages });
+    const [noted, request] = shownItems(next, next.chats[key], pane);
+    if (!request) continue;
+    next = withPane(next, pane.id, { noted });
+    commands.push(request);
   }
   return [next, commands];
 }
@@ -121,8 +127,10 @@ export function scrolledTo(old, { atEnd = old.atEnd, shown, moved, started }, li
 
 /** @param {Model} model @param {Key} key @returns {Model} */
 function withAllRead(model, key) {
-  const estimated = chatOf(model, key).mentions > 0;
-  const next = withChat(model, key, { ...NOTHING_UNREAD, estimated, seenTo: model.cursor, newAfter: null });
+  const read = withRead(model, key, model.cursor);
+  const { unreadIndexes, mentionItems } = read.chats[key];
+  const later = mentionItems.filter(({ index }) => index > model.cursor);
+  const next = withChat(read, key, { ...unreadSets(unreadIndexes, later), newAfter: null });
   const released = panesOn(model, key).reduce((rest, { id }) => withPane(rest, id, { held: false }), next);
   return { ...released, marks: { ...released.marks, [key]: model.cursor } };
 }
@@ -134,11 +142,8 @@ export function caughtUp(model, pane) {
   const index = chat.mentions ? Math.min(model.cursor, chat.firstMention - 1) : model.cursor;
   if (model.fallback) return [model, []];
   // Until a node has answered, there may be mentions that aren't counted.
-  if (!chat.unread || chat.estimated || !isCounted(chat) || model.panes[pane].held || index <= readTo(chat))
-    return [model, []];
-  const next = chat.mentions
-    ? withChat(model, key, { ...passed(model, chat, readTo(chat), index), seenTo: index })
-    : withAllRead(model, key);
+  if (!chat.unread || chat.added || model.panes[pane].held || index <= chat.marker) return [model, []];
+  const next = chat.mentions ? withRead(model, key, index) : withAllRead(model, key);
   return [next, [{ do: 'mark-read', chat: key, index }]];
 }
 
@@ -148,7 +153,11 @@ export const READING = {
 
   scrolled(model, report) {
     const pane = model.panes[report.pane];
-    const position = scrolledTo(pane, report, chatOf(model, pane.chat).lines);
+    const position = scrolledTo(
+      pane,
+      { ...report, moved: report.moved || !isLooking(model) },
+      chatOf(model, pane.chat).lines,
+    );
     return seen(position ? withPane(model, report.pane, position) : model);
   },
 
@@ -175,7 +184,7 @@ export const READING = {
     withAllRead(model, chat),
     [
       { do: 'mark-read', chat, index: model.cursor },
-      ...(model.personal && chatOf(model, chat).mentions ? [{ do: 'read-items', chat, upTo: model.cursor }] : []),
+      ...(model.personal && chatOf(model, chat).mentions ? [{ do: 'read-items', chat }] : []),
     ],
   ],
 

@@ -38,7 +38,7 @@ export function UnreadBar({ model, actions, chat, pane }) {
 function toMention({ model, actions, chat, pane }) {
   const { mentions, firstMention } = chat;
   const { from = 0, to = Infinity } = pane.screen ?? {};
-  const isSeen = pane.noted?.includes(firstMention) || (chat.estimated && firstMention <= chat.seenTo);
+  const isSeen = pane.noted?.includes(chat.mentionItems[0]?.index);
   if (mentions && !isSeen && (firstMention < from || firstMention > to)) {
     const words = `${mentions} mention${mentions > 1 ? 's' : ''} ${firstMention > to ? '↓' : '↑'}`;
     return h('button', { onClick: () => actions.dispatch({ type: 'first-unread', mention: true }) }, words);

@@ -11,6 +11,7 @@
  */
 
 import { api } from '../api/calls.js';
+import { unreadSets } from '../reading/unread.js';
 import { GENERAL } from '../state/conversation.js';
 import { chatOf, defaultLevel, isFollowed, isMuted, withChat, withoutLines } from '../state/model.js';
 
@@ -40,7 +41,13 @@ export function withLocalSaved(result) {
     // Leaving a private room would end the access to it, which hiding it never did.
     next = chat.private
       ? saved(next, key, { level }, api.setLevel(key, level), 'closed')
-      : saved(next, key, { joined: false, starred: false, unread: 0 }, api.setJoined(chat.name, false), 'closed');
+      : saved(
+          next,
+          key,
+          { joined: false, starred: false, ...unreadSets([], chat.mentionItems) },
+          api.setJoined(chat.name, false),
+          'closed',
+        );
   }
   return next;
 }

@@ -4,7 +4,7 @@
 import { MOST_LINES, MOST_LINES_IN_BACKGROUND, aboutRoom, chatOf, isFollowed, newChat, numberOf, reloaded, withChat, withoutThreads } from './model.js';
 import { quotesAfter } from '../messages/quotes.js';
 import { roleWords } from '../messages/text.js';
-import { RECOUNT, countedHere, withArrival, withCounts, withMarker, withRevision } from '../reading/counts.js';
+import { RECOUNT, countedHere, withArrival, withChange, withCounts } from '../reading/counts.js';
 import { withStart } from '../reading/screen.js';
 import { joined, withLocalSaved } from '../rooms/preferences.js';
 import { goneWords, hasText, lost, placed } from '../composer/writing.js';
@@ -68,8 +68,7 @@ const HANDLERS = {
     const key = roomKey(room);
     if (!renamedFrom && archived === undefined) return recounted(changedRoom(model, key));
     const [freed, earlier] = renamedFrom ? withNameFreed(model, room, renamedFrom) : [model, []];
-    // A thread's marker may have been refused under the former name, so only the next counts know what is read.
-    const named = renamedFrom ? withRenamed({ ...freed, justRead: [] }, renamedFrom, room) : model;
+    const named = renamedFrom ? withRenamed(freed, renamedFrom, room) : model;
     // A node that was ahead of the stream may have denied that there is a room with the former name.
     if (renamedFrom && (named.chats[key]?.gone || !named.chats[key])) {
       const [found, commands] = /** @type {Result} */ (HANDLERS.room_add(named, { id: 'room ', room, conversationId }, event));
@@ -79,8 +78,7 @@ const HANDLERS = {
     const [current, loads] = renamedFrom && named.chats[key].loading ? reloaded(named, key) : [named, []];
     // So has a marker. After this index, the name and what was read under it may belong to another room.
     const markers = renamedFrom ? unconfirmed(chatOf(current, key), index) : [];
-    const read = markers.length ? withChat(current, key, { seenTo: markers[0].index }) : current;
-    const next = archived === undefined ? read : withArchived(read, key, archived);
+    const next = archived === undefined ? current : withArchived(current, key, archived);
     return [next, [...earlier, ...loads, ...markers, { do: 'rooms' }, ...(model.personal || archived === false ? [{ do: 'unread' }] : [])]];
   },
   room_delete: (model, { room }) => recounted([lost(model, roomKey(room), goneWords(roomKey(room))), []]),
@@ -94,9 +92,9 @@ const HANDLERS = {
   dm_edit: revised,
   dm_reaction_add: withLines,
   dm_reaction_delete: withLines,
-  read: (model, event) => withMarker(model, chatIn(model, event), event),
+  read: withChange,
   preferences: (model, { index }) => [{ ...model, preferencesAt: index }, [RECOUNT]],
-  reminder: (model, event) => [{ ...model, justRead: [] }, [{ do: 'remind', ...event }, RECOUNT]],
+  reminder: (model, event) => [model, [{ do: 'remind', ...event }, RECOUNT]],
   typing(model, event) {
     const user = event.from ?? event.user;
     const key = chatIn(model, event);
@@ -120,9 +118,9 @@ const HANDLERS = {
   'session-ended': (model, { detail }) => [model, [{ do: 'end-session', detail }]],
 };
 
-/** Sends a marker again that no node has confirmed. Which edits the reader knew then is forgotten. @param {Chat} chat @param {number} upTo */
-const unconfirmed = ({ key, conversationId, marker, seenTo }, upTo) =>
-  (seenTo > marker ? [{ do: 'mark-read', chat: key, conversationId, index: Math.min(seenTo, upTo), seen: 0 }] : []);
+/** Sends a marker again that no node has confirmed. @param {Chat} chat @param {number} upTo */
+const unconfirmed = ({ key, conversationId, seenTo }, upTo) =>
+  (seenTo ? [{ do: 'mark-read', chat: key, conversationId, index: Math.min(seenTo, upTo) }] : []);
 
 /** Roles and groups decide who may post in some rooms. @param {Model} model */
 const rights = (model) => (Object.values(model.chats).some((chat) => chat.mayPost !== undefined) ? [{ do: 'rooms' }] : []);
@@ -289,10 +287,8 @@ function withHit(model, key, id, text) {
   return { ...model, search: { ...model.search, found } };
 }
 
-/** A message was edited or deleted. @param {Model} before @param {any} data @param {StreamEvent} event */
-function revised(before, data, event) {
-  // A marker leaves a mention unread that an edit adds, and the event doesn't name the thread.
-  const model = data.cause ? { ...before, justRead: [] } : before;
+/** A message was edited or deleted. @param {Model} model @param {any} data @param {StreamEvent} event */
+function revised(model, data, event) {
   const key = chatIn(model, data);
-  return withRevision(withRevisedLines(withSummary(withHit(model, key, data.message, data.text), data.root), data, event), key, data);
+  return withChange(withRevisedLines(withSummary(withHit(model, key, data.message, data.text), data.root), data, event), data, event);
 }

@@ -29,7 +29,7 @@
  * @prop {import('../files/files.js').SharedFile[]} [files]
  *
  * @import { Conversation, Key } from './conversation.js'
- * @typedef {Conversation & ChatState} Chat
+ * @typedef {Conversation & ChatState & import('../reading/unread.js').Unread} Chat
  *
  * @typedef {object} ChatState    what the page knows about a conversation
  * @prop {string} topic
@@ -38,14 +38,12 @@
  * @prop {boolean} live           it reaches up to now
  * @prop {boolean} loading
  * @prop {boolean} [copied]      only in views: the lines come from the offline copy
- * @prop {number} unread          for a room, it only matters whether this is 0
- * @prop {number} mentions        unread items of Activity
- * @prop {number} firstMention    the index of the oldest one's message
- * @prop {number} firstUnread     the index of the first unread message if it arrived on this page, otherwise 0
- * @prop {number} marker          the last message that was read, as the nodes know it
- * @prop {number} seenTo          the same on this page, which may be ahead
- * @prop {boolean} estimated      the page has lowered the mentions without a node's answer
- * @prop {{at: number, line: Line}} [edit]   notifies if the next counts show that it has added a mention
+ * @prop {number} marker          no message up to this index is unread
+ * @prop {number} seenTo          this page's marker until a node confirms it, otherwise 0
+ * @prop {boolean} [lacksIndexes] an older node has sent only the number of unread messages
+ * @prop {boolean} [awaitsPaint]  the unread messages arrived while the reader was watching
+ * @prop {number} [joinIndex]     where the reader last joined
+ * @prop {Line} [edit]            notifies if the next counts show that it has added a mention
  * @prop {boolean} [added]       the room has appeared, and the next counts may bring earlier mentions or unread messages
  * @prop {boolean} [joined]
  * @prop {boolean} [starred]
@@ -118,6 +116,7 @@
 import { GENERAL, conversationOf, keyIn } from './conversation.js';
 import { MAIN, chatOfDraft, isOpen, newPane, newThread, openThread, panesOn, withPane, withThread } from './panes.js';
 import { api } from '../api/calls.js';
+import { unreadSets } from '../reading/unread.js';
 
 /** How many lines the open conversation keeps, and how many all others; the rest is read again when needed. */
 export const MOST_LINES = 500;
@@ -128,7 +127,6 @@ const NO_SEARCH = { text: '', found: null, more: null, busy: false, problem: '' 
 const NO_THREADS = {
   /** By the index of the root. @type {ReadonlyMap<number, import('../threads/threads.js').Known>} */ threads: new Map(),
   /** The followed threads with unread replies. @type {import('../threads/threads.js').UnreadThread[]} */ unreadThreads: [],
-  /** Roots of threads that this page has read to the end, until a node knows that. @type {number[]} */ justRead: [],
   /** The unread items of Activity that count in no conversation: those in threads, and reminders. */ threadActivity: 0,
   /** Up to where everything was marked as read on this page. */ allReadTo: 0,
 };
@@ -208,7 +206,7 @@ export const aboutRoom = ({ conversationId, topic, owner, private: closed, slowM
 /** Whether a node means another conversation by the name of one here. @param {Chat} chat @param {{conversationId?: number}} stated */
 export const isOther = (chat, { conversationId = chat.conversationId }) => (chat.conversationId ?? conversationId) !== conversationId;
 
-export const NOTHING_UNREAD = { unread: 0, mentions: 0, firstMention: 0, firstUnread: 0 };
+export const NOTHING_UNREAD = unreadSets([], []);
 
 /** @param {Key} key @returns {Chat} */
 export const newChat = (key) => ({
@@ -221,7 +219,6 @@ export const newChat = (key) => ({
   ...NOTHING_UNREAD,
   marker: 0,
   seenTo: 0,
-  estimated: false,
   saving: 0,
   newAfter: null,
   typing: {},
@@ -264,7 +261,7 @@ export function reloaded(model, key) {
 /** @param {Model} model @param {Key} key @returns {Chat} */
 export const chatOf = (model, key) => model.chats[key] ?? newChat(key);
 
-/** @param {Model} model @param {Key} key @param {Partial<ChatState>} change @returns {Model} */
+/** @param {Model} model @param {Key} key @param {Partial<Chat>} change @returns {Model} */
 export const withChat = (model, key, change) => ({
   ...model,
   chats: { ...model.chats, [key]: { ...chatOf(model, key), ...change } },
@@ -313,15 +310,18 @@ export const threadsCalling = (model, chat) =>
   model.unreadThreads.filter((thread) => numberIn(thread) > 0 && keyIn(thread, model.me?.name) === chat.key);
 
 /** @param {import('../threads/threads.js').UnreadThread} thread */
-export const numberIn = ({ room, unread, mentions }) => (room ? mentions : unread);
+export const numberIn = ({ room, unread, mentions }) => (room ? mentions : Math.max(unread, mentions));
+
+/** A badge would flash for each message that is about to be painted. @param {Model} model @param {Chat} chat */
+const unreadIn = (model, chat) => (chat.awaitsPaint && isWatching(model, chat.key) ? 0 : chat.unread);
 
 /** Only mentions and direct messages get a number, those in threads too. @param {Model} model @param {Chat} chat */
 export const numberOf = (model, chat) => threadsCalling(model, chat).reduce((sum, thread) => sum + numberIn(thread),
-  chat.kind === 'room' || isMuted(model, chat) ? chat.mentions : Math.max(chat.unread, chat.mentions));
+  chat.kind === 'room' || isMuted(model, chat) ? chat.mentions : Math.max(unreadIn(model, chat), chat.mentions));
 
 /** @param {Model} model @param {Chat} chat */
 export const isBold = (model, chat) =>
-  numberOf(model, chat) > 0 || (chat.unread > 0 && isJoined(model, chat) && !isMuted(model, chat));
+  numberOf(model, chat) > 0 || (unreadIn(model, chat) > 0 && isJoined(model, chat) && !isMuted(model, chat));
 
 const BY_NAME = new Intl.Collator(undefined, { numeric: true });
 
@@ -355,9 +355,6 @@ export function isLooking(model, thread) {
   const isLeaving = model.linked && model.me?.token;
   return visible && !isLeaving && !isCovered && (!open?.covers || open.id === thread);
 }
-
-/** @param {Model} model */
-export const isPageSeen = (model) => isLooking(model, openThread(model)?.id);
 
 /** Whether the reader sees the newest line of a conversation. @param {Model} model @param {Key} key */
 export const isWatching = (model, key) =>

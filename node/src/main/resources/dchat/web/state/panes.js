@@ -14,7 +14,7 @@
  * @prop {{from: number, to: number} | null} screen   the messages that were on the screen since the last jump
  * @prop {{start?: Pane['start'], top: number, atEnd: boolean} | null} inCopy   the position in the offline copy, and the start that led there
  * @prop {boolean} held                 messages were marked as unread, so showing them doesn't read them
- * @prop {number[] | null} noted        messages whose mentions were reported as read
+ * @prop {number[] | null} noted        the items of Activity that were reported as read
  * @prop {boolean} called               the conversation had a number when it was opened
  * @prop {Thread | null} thread         the thread beside it, which closes when the pane turns to another conversation
  *

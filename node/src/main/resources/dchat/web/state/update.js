@@ -138,14 +138,14 @@ const HANDLERS = {
     if (isOther(old, page)) {
       if (old.kind === 'room') return model;
       // Nodes have refused the markers with the former id.
-      const [next, commands] = reloaded(withChat(known, chat, { seenTo: 0 }), chat);
+      const [next, commands] = reloaded(known, chat);
       return [next, [...commands, RECOUNT]];
     }
     const changed = withoutKnown(withChat(known, chat, { ...withPage(old, place, lines, more), loading: false }), lines);
     // What a pane has shown isn't next to these lines.
     const replaced = place === 'latest' || place === 'around' ? panesOn(model, chat) : [];
     // A reader at the end stays there. Page by page, a busy room would never be caught up with.
-    const behind = place === 'after' && more && panesOn(model, chat).some((pane) => pane.atEnd);
+    const behind = place !== 'around' && !changed.chats[chat].live && panesOn(model, chat).some((pane) => pane.atEnd);
     return [replaced.reduce((rest, { id }) => withPane(rest, id, { screen: null }), changed), behind ? [{ do: 'load', chat, latest: true }] : []];
   },
 

@@ -8,13 +8,14 @@
  * @import { Result } from '../state/update.js'
  */
 
-import { counts, covers, reaches } from '../reading/counts.js';
-import { READING, hasSkipped, scrolledTo } from '../reading/screen.js';
+import { counts, covers } from '../reading/counts.js';
+import { READING, hasSkipped, scrolledTo, shownItems } from '../reading/screen.js';
+import { unreadSets } from '../reading/unread.js';
 import { withoutKnown } from '../state/events.js';
 import { replayed } from '../state/lines.js';
-import { NOTHING_UNREAD, chatOf, isPageSeen, reloaded, withPage } from '../state/model.js';
+import { NOTHING_UNREAD, chatOf, isLooking, reloaded, withPage } from '../state/model.js';
 import { MAIN, draftKey, newPane, openThread, threadPane, withThread } from '../state/panes.js';
-import { hasNew, isFollowing, summaryOf, withKnown, withSummary } from './threads.js';
+import { hasNew, isFollowing, summaryOf, withKnown, withSummary, withoutRead } from './threads.js';
 
 /** Returns a thread as a timeline and a composer need it. @param {Model} model @param {Thread} thread @returns {{chat: Chat, pane: Pane}} */
 export function viewOf(model, thread) {
@@ -28,7 +29,6 @@ export function viewOf(model, thread) {
     loading,
     marker,
     newAfter,
-    seenTo: 0,
     copied: thread.copied,
     typing: thread.typing ?? {},
   };
@@ -46,26 +46,21 @@ export function viewOf(model, thread) {
 export function markerIn(model, { root, marker = 0, messages, more }) {
   const { readTo = 0 } = model.threads.get(root.index) ?? {};
   // This page's marker may be ahead, unless another device has marked replies as unread.
-  const isListed = model.unreadThreads.some((one) => one.root === root.index);
-  const read = Math.max(marker, isListed ? 0 : readTo);
+  const listed = model.unreadThreads.find((one) => one.root === root.index);
+  const read = listed ? Math.min(marker, (listed.firstMention || Infinity) - 1) : Math.max(marker, readTo);
   const isKnown = Boolean(read || root.following);
   const skipped = !isKnown && more ? (messages.at(-1)?.index ?? 0) - 1 : 0;
   return { marker: Math.max(read, skipped, root.index), isKnown };
 }
 
 /** @param {Model} model @param {Thread} thread @param {number} index of the last reply that was read @returns {Result} */
-function withRead(model, { id, root }, index) {
+function withRead(model, { id, root }, index, more = {}) {
   if (!root) return [model, []];
-  const isAll = index >= (summaryOf(model, root).lastReply ?? 0);
   const next = withKnown(withThread(model, { marker: index }), root.index, { readTo: index });
-  const counted = isAll && {
-    unreadThreads: model.unreadThreads.filter((one) => one.root !== root.index),
-    justRead: [...model.justRead.filter((other) => other !== root.index), root.index],
-  };
   const isUrgent = isFollowing(model, root) || model.threadActivity > 0;
   return [
-    { ...next, ...counted },
-    [{ do: 'mark-read', chat: model.panes[MAIN].chat, thread: id, index, calm: !isUrgent }],
+    { ...next, unreadThreads: withoutRead(model.unreadThreads, { thread: id, index }) },
+    [{ do: 'mark-read', chat: model.panes[MAIN].chat, thread: id, index, calm: !isUrgent, ...more }],
   ];
 }
 
@@ -127,20 +122,22 @@ const HANDLERS = {
 
   /** As in a conversation, only what was on the screen is read, and a marker can't pass what wasn't. */
   scrolled(before, old, report) {
-    const position = scrolledTo(old, report, old.lines);
+    const position = scrolledTo(old, { ...report, moved: report.moved || !isLooking(before, old.id) }, old.lines);
     const model = position ? withThread(before, position) : before;
     const thread = { ...old, ...position };
     const { chat, pane } = viewOf(model, thread);
-    if (!thread.root || !thread.screen || thread.held || thread.start || !isPageSeen(model)) return model;
+    if (!thread.root || !thread.screen || thread.held || thread.start || !isLooking(model, thread.id)) return model;
     const { root, screen } = thread;
     // The reader's own replies need no marker.
     const moves = screen.to > thread.marker && !hasSkipped(model, chat, pane) && (chat.unread || hasNew(model, root));
     const [next, commands] = moves ? withRead(model, thread, screen.to) : [model, []];
     // A mention in the root counts for the conversation, which the thread may cover.
-    const isCalled = model.personal && chatOf(model, chat.key).mentions > 0 && reaches(model, root);
-    if (!isCalled || thread.noted || screen.from > root.index) return [next, commands];
-    const messages = [root.index];
-    return [withThread(next, { noted: messages }), [...commands, { do: 'read-items', chat: chat.key, messages }]];
+    const mentionItems = [
+      ...chatOf(next, chat.key).mentionItems.filter((item) => item.messageIndex ?? item.isPlaceholder),
+      ...(next.unreadThreads.find(({ id }) => id === thread.id)?.mentionItems ?? []),
+    ];
+    const [noted, request] = shownItems(next, { ...chat, ...unreadSets([], mentionItems) }, thread);
+    return request ? [withThread(next, { noted }), [...commands, request]] : [next, commands];
   },
 
   latest: (model, thread) => [
@@ -161,19 +158,18 @@ const HANDLERS = {
   'mark-read'(model, thread) {
     const last = thread.root && summaryOf(model, thread.root).lastReply;
     const next = withThread(model, { held: false, newAfter: null });
-    return last && last > thread.marker ? withRead(next, thread, last) : next;
+    return last && last > thread.marker ? withRead(next, thread, last, { seen: model.cursor }) : next;
   },
 
   'mark-unread'(model, { root }, message) {
     const { chat, line } = message;
     if (!root || !line.thread || line.alsoInRoom) return READING['mark-unread'](model, message);
     const marker = line.index - 1;
-    const next = withKnown(withThread(model, { marker, newAfter: marker, held: true }), root.index, {
+    const next = withKnown(withThread(model, { marker, newAfter: marker, held: true, noted: null }), root.index, {
       readTo: marker,
       following: true,
     });
-    const justRead = model.justRead.filter((other) => other !== root.index);
-    return [{ ...next, justRead }, [{ do: 'mark-unread', chat, index: line.index }]];
+    return [next, [{ do: 'mark-unread', chat, index: line.index }]];
   },
 
   /** Nodes count a thread as read when the reader leaves it. */

@@ -16,6 +16,7 @@ import { UnreadList } from '../page/unread-list.js';
 import { h } from '../preact.js';
 import { conversationOf, keyIn } from '../state/conversation.js';
 import { summaryParts } from './summary.js';
+import { hasNew } from './threads.js';
 
 /** @param {Props} props */
 export function ThreadsPanel({ model, actions }) {
@@ -42,7 +43,7 @@ export function ThreadsPanel({ model, actions }) {
 /** @param {Entry} entry @param {Model} model @param {any} actions */
 function row({ root, unread, mentions }, model, actions) {
   const chat = conversationOf(keyIn(root, model.me?.name));
-  const isFresh = unread > 0 && !model.justRead.includes(root.index);
+  const isFresh = unread > 0 && (hasNew(model, root) || !model.threads.get(root.index)?.readTo);
   return h(
     'button',
     { class: isFresh ? 'item fresh' : 'item', onClick: () => actions.jump(root, root.id) },

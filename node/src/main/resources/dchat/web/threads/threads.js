@@ -18,7 +18,7 @@
  * @prop {number} [readTo]        the last reply that was read on this page
  * @prop {number} [leftAt]        the last reply when the reader stopped following on this page
  *
- * @typedef {{root: number, id: string, room?: string, user?: string, unread: number, mentions: number}} UnreadThread
+ * @typedef {{root: number, id: string, room?: string, user?: string} & import('../reading/unread.js').Unread} UnreadThread
  *
  * @import { Key } from '../state/conversation.js'
  * @import { Line, Model } from '../state/model.js'
@@ -27,6 +27,7 @@
 
 import { notification } from '../notifications/levels.js';
 import { counts, reaches } from '../reading/counts.js';
+import { setsIn, unreadAfter } from '../reading/unread.js';
 import { MOST_LINES, chatOf } from '../state/model.js';
 import { MAIN, newThread, openThread, withPane, withThread } from '../state/panes.js';
 
@@ -74,18 +75,20 @@ export function hasNew(model, root) {
   return Math.min(lastReply, Math.max(newest, (root.newReplies && root.lastReply) || 0)) > read;
 }
 
-/** Takes over the threads of an answer of /v1/unread. @param {Model} model @param {any} answer @returns {Model} */
-export function withThreadCounts(model, { rooms, dms, threads = [], activity = 0 }) {
-  /** @type {UnreadThread[]} */ const listed = threads;
-  // The node doesn't have their markers yet.
-  const justRead = model.justRead.filter((root) => listed.some((one) => one.root === root));
+/** Applies a marker to its thread. @param {UnreadThread[]} threads @param {{thread?: string, index: number}} marker */
+export const withoutRead = (threads, { thread, index }) =>
+  threads
+    .map((one) => (one.id === thread ? { ...one, ...unreadAfter(one, index) } : one))
+    .filter((one) => one.unread || one.mentions);
+
+/** Applies the threads of an answer of /v1/unread. @param {Model} model @param {any} answer @returns {Model} */
+export function withThreadCounts(model, { cursor, rooms, dms, threads = [], activity = 0, pending = [] }) {
+  const listed = threads.map((/** @type {any} */ one) => ({ ...one, ...setsIn(one, cursor) }));
+  const unreadThreads = pending.reduce(withoutRead, listed);
   const rest = [...rooms, ...dms].reduce((sum, { mentions = 0 }) => sum - mentions, activity);
-  return {
-    ...model,
-    justRead,
-    unreadThreads: listed.filter(({ root }) => !justRead.includes(root)),
-    threadActivity: Math.max(0, justRead.length ? Math.min(rest, model.threadActivity) : rest),
-  };
+  // Activity would flash for a reply that was read on arrival.
+  const most = unreadThreads.length < listed.length ? model.threadActivity : rest;
+  return { ...model, unreadThreads, threadActivity: Math.max(0, Math.min(rest, most)) };
 }
 
 /** Opens a thread of the main pane's conversation, perhaps at a reply. @param {Model} model @param {string} id @param {{id: string, index: number} | null} [reply] @returns {Result} */
@@ -110,11 +113,7 @@ export function withReply([before, earlier], key, line) {
     ...(isNews && { newest: index }),
     ...(follows && { following: true }),
   });
-  const model = {
-    ...noted,
-    ...(isNews && { justRead: noted.justRead.filter((other) => other !== root.index) }),
-    ...((cause || follows) && { activityAt: index }),
-  };
+  const model = cause || follows ? { ...noted, activityAt: index } : noted;
   // After @here, everybody's page asks, so these requests are spread.
   const commands = [...earlier, ...(cause || follows ? [{ do: 'unread', own: follows }] : [])];
   if (!line.alsoInRoom && isNews && (cause || reaches(model, line))) {

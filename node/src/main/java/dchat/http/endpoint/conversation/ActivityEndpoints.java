@@ -59,6 +59,14 @@ public final class ActivityEndpoints extends Endpoint {
   }
 
   private HttpResponse markRead(Request request, Caller member, String index) {
+    if (!request.parameters("threads").flag("threads", true)) {
+      await(consensus.awaitLatest());
+      long item = index(index);
+      if (query(() -> history.activity(member.id(), item + 1, 1, true)).items().stream()
+          .anyMatch(found -> found.index() == item && "thread".equals(found.cause()))) {
+        return Json.response(Json.object().put("index", services.chat().get().appliedIndex()));
+      }
+    }
     var command = new AttentionCommand.ReadActivity(member.session(), index(index));
     return proposals.submit(request, command, index, Responses::ok);
   }

@@ -1,0 +1,41 @@
+// @ts-check
+/**
+ * The sets of unread messages and mentions in a conversation or thread. Pure.
+ *
+ * @typedef {object} Item          an unread item of Activity
+ * @prop {number} index            of the message, or of the edit that added the mention
+ * @prop {number} [messageIndex]   absent if the reader was added to the room, and in a placeholder
+ * @prop {boolean} [isPlaceholder] a node has counted it without listing it
+ *
+ * @typedef {ReturnType<typeof unreadSets>} Unread
+ */
+
+export const MAX_UNREAD = 100;
+
+/** @param {Item} item */
+export const positionOf = (item) => item.messageIndex ?? item.index;
+
+/** A marker reads only these items. An edit may have come after its message was shown. @param {Item} item */
+export const isOriginal = (item) => item.index === item.messageIndex;
+
+/** @param {number[]} unreadIndexes the newest ones, ascending @param {Item[]} mentionItems in the order of messages */
+export const unreadSets = (unreadIndexes, mentionItems) => ({
+  unreadIndexes,
+  mentionItems,
+  unread: unreadIndexes.length,
+  mentions: mentionItems.length,
+  firstMention: mentionItems.length && positionOf(mentionItems[0]),
+});
+
+/** Reads an entry of /v1/unread. Nodes before 0.7.0 send only numbers. @param {any} entry @param {number} cursor */
+export function setsIn({ unread = 0, unreadIndexes, mentions = 0, mentionItems = [], firstMention = 0 }, cursor) {
+  const rest = Array(mentions - mentionItems.length).fill({ index: firstMention, isPlaceholder: true });
+  return unreadSets(unreadIndexes ?? Array(mentionItems.length ? 0 : unread).fill(cursor), [...mentionItems, ...rest]);
+}
+
+/** @param {Unread} sets @param {number} marker */
+export const unreadAfter = ({ unreadIndexes, mentionItems }, marker) =>
+  unreadSets(
+    unreadIndexes.filter((index) => index > marker),
+    mentionItems.filter((item) => item.index > marker || !isOriginal(item)),
+  );

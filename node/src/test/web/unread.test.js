@@ -1,0 +1,79 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { MEMBER, after, line, opened, receive, shown, snapshot } from './sample.js';
+import { calls, isBold } from './state/model.js';
+import { update } from './state/update.js';
+import { IN_THREAD, markerIn } from './threads/replies.js';
+
+const counts = (room, more) => ({
+  type: 'unread',
+  cursor: 9,
+  rooms: [{ room: 'general', joined: true, marker: 2, ...room }],
+  dms: [],
+  ...more,
+});
+const lines = [line(2, { cause: 'mention' }), line(5), line(7)];
+const started = (room, more) => opened({ me: MEMBER }, snapshot({ cursor: 9, lines, unread: counts(room, more) }));
+const general = (model) => model.chats['#general'];
+const asks = ([, commands]) => commands.some((command) => command.do === 'unread');
+const deletion = (index, message) => ['message_delete', { index, room: 'general', message }];
+const EDITED = { mentions: 1, mentionItems: [{ index: 8, messageIndex: 2 }] };
+
+test('a marker of another device lowers a badge without loaded messages or a request', () => {
+  const model = started({}, { dms: [{ user: 'bob', unread: 3, unreadIndexes: [3, 4, 6] }] });
+  const result = receive(model, ['read', { index: 10, user: 'bob', marker: 4 }]);
+  assert.deepEqual([calls(result[0]), asks(result)], [1, false]);
+});
+
+test('the number of an older node stays until it has answered again', () => {
+  const model = started({}, { dms: [{ user: 'bob', unread: 3 }] });
+  const result = receive(model, ['read', { index: 10, user: 'bob', marker: 4 }]);
+  assert.deepEqual([calls(result[0]), asks(result)], [3, true]);
+});
+
+test('mentions beyond the listed ones count, too', () => {
+  assert.equal(calls(started({ ...EDITED, mentions: 150, firstMention: 2 })), 150);
+});
+
+test('a deleted mention loses its badge at once, also if events repeat or older counts arrive', () => {
+  const events = [
+    ['chat', line(10, { cause: 'mention' })],
+    ['chat', line(11, { cause: 'mention' })],
+    deletion(12, 'm10'),
+  ];
+  const [model] = receive(started(), ...events.flatMap((event) => [event, event]));
+  assert.deepEqual([model, after(model, counts())].map(calls), [1, 1]);
+});
+
+test('deleting the newest unread message does not hide the older ones', () => {
+  const result = receive(started({ unread: 1, unreadIndexes: [7] }), deletion(10, 'm7'), ['chat', line(11)]);
+  assert.deepEqual([general(result[0]).marker, asks(result)], [2, true]);
+});
+
+test('a message that arrives before the reader is neither read nor bold until it is painted', () => {
+  const [model, commands] = receive(started({ marker: 7 }), ['chat', line(10)], ['chat', line(11)]);
+  assert.deepEqual([commands, isBold(model, general(model))], [[], false]);
+  const [tall, markers] = update(model, shown(11, 11, { moved: true }));
+  assert.deepEqual([markers, isBold(tall, general(tall)), general(tall).newAfter], [[], true, 9]);
+});
+
+test('a mention from an edit outlasts a marker, and is read when it is shown', () => {
+  const model = started({ unread: 1, unreadIndexes: [7], ...EDITED });
+  const read = after(model, shown(5, 7, { started: model.panes.main.start }));
+  assert.deepEqual([general(read).unread, calls(read)], [0, 1]);
+  assert.deepEqual(update(read, shown(2, 7))[1], [{ do: 'read-items', chat: '#general', messages: [2] }]);
+});
+
+test('a thread that was read opens at a mention from an edit, and reads it', () => {
+  const listed = started({}, { threads: [{ root: 1, id: 'm1', room: 'general', unread: 1, ...EDITED }] });
+  const page = { type: 'page', place: 'latest', root: line(1), lines, marker: 7 };
+  assert.equal(markerIn(listed, page).marker, 1);
+  const tell = (model, message) => update(model, { pane: 'thread/m1', ...message }, IN_THREAD);
+  const [open] = tell(after(listed, { type: 'thread', thread: 'm1' }), page);
+  assert.deepEqual(tell(open, shown(1, 7))[1], [{ do: 'read-items', chat: '#general', messages: [2] }]);
+});
+
+test('a room is loaded again if it was left and joined between two counts', () => {
+  const [model, commands] = update(started(), counts({ joinIndex: 12 }, { cursor: 12 }));
+  assert.deepEqual([general(model).lines, commands], [[], [{ do: 'open', chat: '#general' }]]);
+});
