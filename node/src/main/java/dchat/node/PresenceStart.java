@@ -8,6 +8,7 @@ import dchat.presence.PresenceExchange;
 import dchat.presence.PresenceSystem;
 import dchat.raft.PeerConnections;
 import dchat.raft.cluster.RaftStatus;
+import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -30,7 +31,7 @@ final class PresenceStart {
       Supplier<RaftStatus> status,
       PeerConnections connections,
       Function<Config, ActorSystemSetup> systemSetup) {
-    Presence presence = new Presence();
+    Presence presence = new Presence(InstantSource.system());
     PeerReports reports = new PeerReports();
     var address =
         new PresenceSystem.Address(

@@ -1,6 +1,9 @@
 package dchat.presence;
 
 import dchat.raft.cluster.NodeId;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,25 +12,33 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
- * Knows who is online or typing on all nodes, and which nodes Pekko Cluster can reach. While this
- * node isn't part of the cluster, it knows only its own connections. Thread-safe.
+ * Knows who is online, idle or typing on all nodes, and which nodes Pekko Cluster can reach. While
+ * this node isn't part of the cluster, it knows only its own connections. Thread-safe.
  */
 public final class Presence {
+  private static final Duration IDLE_AFTER = Duration.ofMinutes(5);
 
   /**
    * The state of the cluster.
    *
    * @param nodes its members; empty until this node has joined it
    * @param connected accounts connected to the other nodes
+   * @param used accounts whose use was recently reported to the other nodes
    */
-  record View(Map<NodeId, NodeState> nodes, Set<Long> connected) {
-    static final View NOT_JOINED = new View(Map.of(), Set.of());
+  record View(Map<NodeId, NodeState> nodes, Set<Long> connected, Set<Long> used) {
+    static final View NOT_JOINED = new View(Map.of(), Set.of(), Set.of());
   }
 
+  private final InstantSource clock;
+  private final Map<Long, Long> usedAtMillis = new ConcurrentHashMap<>();
   private final Map<Long, Integer> here = new ConcurrentHashMap<>();
   private final Set<Consumer<Typing>> readers = ConcurrentHashMap.newKeySet();
   private volatile View view = View.NOT_JOINED;
   private volatile Consumer<Typing> otherNodes = typing -> {};
+
+  public Presence(InstantSource clock) {
+    this.clock = clock;
+  }
 
   /**
    * Records a connection.
@@ -49,6 +60,24 @@ public final class Presence {
   /** Returns the accounts that are connected to this node. */
   Set<Long> connectedHere() {
     return new TreeSet<>(here.keySet());
+  }
+
+  /** Records that a person is using a client. A frozen one couldn't report the opposite. */
+  public void use(long account) {
+    usedAtMillis.put(account, clock.millis());
+  }
+
+  /** Returns whether no node has had a recent report of use for this account. */
+  public boolean isIdle(long account) {
+    return !isUsedHere(account) && !view.used().contains(account);
+  }
+
+  List<Long> usedHere() {
+    return usedAtMillis.keySet().stream().filter(this::isUsedHere).sorted().toList();
+  }
+
+  private boolean isUsedHere(long account) {
+    return usedAtMillis.getOrDefault(account, 0L) > clock.millis() - IDLE_AFTER.toMillis();
   }
 
   /** Returns the state of a node in Pekko Cluster, or empty while this node hasn't joined it. */

@@ -70,8 +70,13 @@ final class PresenceActor extends AbstractMatchingBehavior<PresenceActor.Command
   /** Sent between nodes. */
   record Notice(String node, Typing typing) implements Command {}
 
-  /** The accounts connected to one node. Shared between nodes. */
-  record Online(List<Long> accounts) {}
+  /** The accounts connected to one node, and those in use. Shared between nodes. */
+  record Online(List<Long> accounts, List<Long> used) {
+    /** Earlier versions don't know who is idle. */
+    Online {
+      used = used == null ? accounts : used;
+    }
+  }
 
   private record Publish(Typing typing) implements Command {}
 
@@ -255,7 +260,9 @@ final class PresenceActor extends AbstractMatchingBehavior<PresenceActor.Command
    */
   private void share() {
     Online here =
-        new Online(setup.presence().connectedHere().stream().limit(MAX_ACCOUNTS).toList());
+        new Online(
+            setup.presence().connectedHere().stream().limit(MAX_ACCOUNTS).toList(),
+            setup.presence().usedHere().stream().limit(MAX_ACCOUNTS).toList());
     if (!here.equals(online.get(setup.self().value()))) {
       update(map -> map.put(uniqueAddress, setup.self().value(), here));
     }
@@ -290,6 +297,7 @@ final class PresenceActor extends AbstractMatchingBehavior<PresenceActor.Command
     }
     Map<NodeId, NodeState> nodes = new HashMap<>();
     Set<Long> connected = new HashSet<>();
+    Set<Long> used = new HashSet<>();
     ClusterEvent.CurrentClusterState state = cluster.state();
     for (var member : state.getMembers()) {
       nodeOf(member)
@@ -297,13 +305,16 @@ final class PresenceActor extends AbstractMatchingBehavior<PresenceActor.Command
               node -> {
                 NodeState now = stateOf(member, state.getUnreachable().contains(member));
                 nodes.merge(node, now, (one, other) -> one.compareTo(other) < 0 ? one : other);
-                if (now == NodeState.UP && !node.equals(setup.self())) {
-                  connected.addAll(
-                      online.getOrDefault(node.value(), new Online(List.of())).accounts());
+                Online there = online.get(node.value());
+                if (there != null && now == NodeState.UP && !node.equals(setup.self())) {
+                  connected.addAll(there.accounts());
+                  used.addAll(there.used());
                 }
               });
     }
-    setup.presence().update(new Presence.View(Map.copyOf(nodes), Set.copyOf(connected)));
+    setup
+        .presence()
+        .update(new Presence.View(Map.copyOf(nodes), Set.copyOf(connected), Set.copyOf(used)));
   }
 
   private static Optional<NodeId> nodeOf(org.apache.pekko.cluster.Member member) {

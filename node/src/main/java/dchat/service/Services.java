@@ -6,6 +6,7 @@ import dchat.chat.command.ChatCommand;
 import dchat.chat.command.Conversation;
 import dchat.chat.command.LogCommand;
 import dchat.chat.command.Policy;
+import dchat.chat.command.Role;
 import dchat.chat.conversation.Room;
 import dchat.chat.event.PublicHistory;
 import dchat.chat.file.CheckedFiles;
@@ -122,6 +123,11 @@ public record Services(
   /** Returns the roles, bans and webhooks after the last applied batch. */
   public Moderation moderation() {
     return chat.get().moderation();
+  }
+
+  /** Returns whether nobody has used the account lately. Bots need no person, so they never are. */
+  public boolean isIdle(long account) {
+    return presence.isIdle(account) && moderation().role(account) != Role.BOT;
   }
 
   /** Returns the names of all groups, in lower case. Cheap. */

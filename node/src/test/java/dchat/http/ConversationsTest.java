@@ -420,6 +420,22 @@ class ConversationsTest extends HttpTest {
   }
 
   @Test
+  void a_connected_member_is_idle_five_minutes_after_the_last_sign_of_use() throws Exception {
+    try (EventReader stream = eventsOf(bob, "/v1/events")) {
+      next(stream, "snapshot");
+      for (String sign : List.of("POST /v1/users/active", "PUT /v1/dms/ann/typing")) {
+        assertThat(bob.ask(sign.split(" ")[0], sign.split(" ")[1], "").status()).isEqualTo(204);
+        node.nowMillis += 4 * 60_000;
+        assertThat(bob.get("/v1/users/active").json().path("idle")).hasToString("[]");
+        node.nowMillis += 2 * 60_000;
+        JsonNode active = node.get("/v1/users/active").json();
+        assertThat(active.path("idle")).hasToString("[\"bob\"]");
+        assertThat(active.path("connected")).hasToString("[\"bob\"]");
+      }
+    }
+  }
+
+  @Test
   void the_list_that_a_crowd_shares_is_not_for_those_who_may_not_read() throws Exception {
     for (long account = 1; account <= 200; account++) {
       node.presence.enter(account);

@@ -138,7 +138,7 @@ final class HttpFixture implements AutoCloseable {
   final ChatStateMachine chat;
   final EventFeed<ByteString> feed;
   final SearchIndex search;
-  final Presence presence = new Presence();
+  final Presence presence = new Presence(() -> Instant.ofEpochMilli(nowMillis));
   final RecordingMeter meter = new RecordingMeter();
   final HttpServer server;
 

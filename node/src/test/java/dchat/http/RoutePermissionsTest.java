@@ -179,6 +179,7 @@ class RoutePermissionsTest extends HttpTest {
       PATCH /v1/rooms/{room} {"default":false} | 401 403 403 200 200 403 403 401 401
       GET /v1/messages/1 | 404 404 404 404 404 404 403 401 401
       GET /v1/unread | 401 200 200 200 200 200 403 401 401
+      POST /v1/users/active | 401 204 204 204 204 204 403 401 401
       GET /v1/users/active | 200 200 200 200 200 200 403 401 401
       GET /v1/search?q=hello | 200 200 200 200 200 200 403 401 401
       GET /v1/people | 200 200 200 200 200 200 403 401 401

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -55,9 +56,13 @@ class PresenceSystemTest {
   }
 
   @Test
-  void every_node_knows_who_is_online_on_any_node() {
+  void every_node_knows_who_is_online_or_idle_on_any_node() {
     Runnable leave = nodes.get(1).presence().enter(7);
     await(() -> nodes.stream().allMatch(node -> node.presence().connected().equals(Set.of(7L))));
+
+    assertThat(nodes).allMatch(node -> node.presence().isIdle(7));
+    nodes.get(2).presence().use(7);
+    await(() -> nodes.stream().noneMatch(node -> node.presence().isIdle(7)));
 
     leave.run();
     await(() -> nodes.stream().allMatch(node -> node.presence().connected().isEmpty()));
@@ -116,7 +121,7 @@ class PresenceSystemTest {
               new NodeId("d"),
               busy.getLocalPort(),
               new PeerReports(),
-              new Presence(),
+              new Presence(InstantSource.system()),
               config -> {
                 attempts.incrementAndGet();
                 return setup(config);
@@ -153,7 +158,7 @@ class PresenceSystemTest {
     NodeId id = new NodeId(name);
     int port = FreePorts.one();
     PeerReports reports = new PeerReports();
-    Presence presence = new Presence();
+    Presence presence = new Presence(InstantSource.system());
     return new Node(
         id,
         "127.0.0.1:" + port,

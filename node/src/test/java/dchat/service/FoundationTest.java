@@ -14,6 +14,7 @@ import dchat.chat.moderation.Moderation;
 import dchat.presence.Presence;
 import dchat.raft.RaftActor;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,7 +50,7 @@ class FoundationTest {
                   new ChatView(
                       0, 0, Map.of(), new Moderation(Optional.empty(), Map.of(), Map.of())),
               new Accounts(),
-              new Presence()));
+              new Presence(InstantSource.system())));
 
   @AfterAll
   static void stop() {

@@ -21,6 +21,7 @@ import dchat.chat.message.ConversationHistory;
 import dchat.presence.Presence;
 import dchat.service.MentionResolver;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -179,7 +180,7 @@ class ActivityPropertyTest {
   }
 
   private void write(Message message, Function<String, LogCommand> command) {
-    var presence = new Presence();
+    var presence = new Presence(InstantSource.system());
     Set<String> connected =
         PEOPLE.stream().filter(person -> random.nextBoolean()).collect(Collectors.toSet());
     connected.forEach(person -> presence.enter(people.account(person)));

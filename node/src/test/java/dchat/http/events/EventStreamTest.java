@@ -21,6 +21,7 @@ import dchat.storage.DataFolder;
 import dchat.storage.NewData;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -88,7 +89,7 @@ class EventStreamTest {
   void a_slow_reader_whose_session_ends_gets_the_reason_instead_of_later_events() throws Exception {
     try (DataFolder data = NewData.in(folder)) {
       EventFeed<ByteString> feed = feed(data);
-      var presence = new Presence();
+      var presence = new Presence(InstantSource.system());
       var end = new CompletableFuture<Problem>();
       var client = new SlowClient();
       Source.fromGraph(stream(feed, presence, end))
@@ -122,7 +123,7 @@ class EventStreamTest {
   void held_notices_arrive_before_the_next_message() throws Exception {
     try (DataFolder data = NewData.in(folder)) {
       EventFeed<ByteString> feed = feed(data);
-      var presence = new Presence();
+      var presence = new Presence(InstantSource.system());
       var client = new SlowClient();
       Source.fromGraph(stream(feed, presence, new CompletableFuture<>()))
           .runWith(Sink.fromSubscriber(client), KIT.system());

@@ -41,7 +41,7 @@ public final class AccountText {
   /** Says when somebody was last here. */
   public static String lastUse(Account account) {
     return account.online()
-        ? "here now"
+        ? (account.idle() ? "idle" : "here now")
         : account
             .lastUsed()
             .map(at -> "last here " + Formats.day(at))

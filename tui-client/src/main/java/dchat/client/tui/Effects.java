@@ -58,6 +58,8 @@ final class Effects implements AutoCloseable {
   /** How long the end of the chat waits for read markers. */
   private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(2);
 
+  private static final Duration REPORT_USE_EVERY = Duration.ofMinutes(1);
+
   private final ChatSession session;
   private final ClusterClient client;
   private final Consumer<Msg> post;
@@ -69,6 +71,8 @@ final class Effects implements AutoCloseable {
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
   private final ExecutorService queries = Executors.newVirtualThreadPerTaskExecutor();
   private final AtomicBoolean polling = new AtomicBoolean();
+  private final AtomicBoolean used = new AtomicBoolean(true);
+  private long nextReportNanos = System.nanoTime();
   private final Map<String, Thread> sending = new ConcurrentHashMap<>();
   private volatile CompletableFuture<Void> passwordChange = CompletableFuture.completedFuture(null);
 
@@ -184,6 +188,9 @@ final class Effects implements AutoCloseable {
    * are shown or sent.
    */
   Step apply(Update update, Model model, Msg msg) {
+    if (msg instanceof Msg.Pressed || msg instanceof Msg.Pasted) {
+      used.set(true);
+    }
     Step step = update.apply(model, msg);
     for (Cmd command : step.commands()) {
       if (command instanceof Cmd.Recall(String name)) {
@@ -350,6 +357,11 @@ final class Effects implements AutoCloseable {
   private void poll() {
     try {
       post.accept(new Msg.Polled(client.surveyAll(POLL_PATIENCE)));
+      boolean isDue = System.nanoTime() - nextReportNanos >= 0;
+      if (isDue && client.session().isPresent() && used.getAndSet(false)) {
+        nextReportNanos = System.nanoTime() + REPORT_USE_EVERY.toNanos();
+        client.library().reportUse();
+      }
       client.library().people().answer().map(Msg.PeopleCame::new).ifPresent(post);
     } finally {
       polling.set(false);

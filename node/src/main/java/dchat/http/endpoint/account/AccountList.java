@@ -89,6 +89,9 @@ final class AccountList {
       }
       json.put("createdAt", Json.time(account.createdAtMillis()));
       json.put("online", connected.contains(account.id()));
+      if (connected.contains(account.id()) && services.isIdle(account.id())) {
+        json.put("idle", true);
+      }
       OptionalLong used = account.sessions().stream().mapToLong(Session::usedAtMillis).max();
       json.put("lastUsed", used.isPresent() ? Json.time(used.getAsLong()) : null);
       ArrayNode restricted = json.putArray("restrictions");

@@ -206,6 +206,7 @@ public final class ConversationEndpoints extends ConversationResource {
   /** Any node accepts a notice that someone is typing. Nothing is stored, and it may get lost. */
   private HttpResponse type(Request request, Optional<Caller> reader, Kind kind, String name) {
     request.parameters();
+    Caller.idOf(reader).ifPresent(services.presence()::use);
     Supplier<Conversation> conversation = named(kind, name, reader);
     if (kind == Kind.ROOM) {
       var fields = await(request.optionalFields("user", "thread"));

@@ -2,6 +2,7 @@ package dchat.http.endpoint.conversation;
 
 import static org.apache.pekko.http.javadsl.server.Directives.concat;
 import static org.apache.pekko.http.javadsl.server.Directives.get;
+import static org.apache.pekko.http.javadsl.server.Directives.post;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,7 +34,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.server.Route;
 
 /** {@code /v1/users/active} and {@code /v1/search}: finds people and messages. */
@@ -64,7 +67,11 @@ public final class SearchEndpoints extends Endpoint {
   public Route routes() {
     return concat(
         api.resource(
-            "/v1/users/active", () -> get(() -> asReader((request, reader) -> active(request)))),
+            "/v1/users/active",
+            () ->
+                concat(
+                    get(() -> asReader((request, reader) -> active(request))),
+                    post(() -> asMember(this::reportUse)))),
         api.resource("/v1/search", () -> get(() -> asReader(this::search))));
   }
 
@@ -73,15 +80,25 @@ public final class SearchEndpoints extends Endpoint {
     return isCrowded ? await(activeCrowd.get()) : activeUsers();
   }
 
+  private HttpResponse reportUse(Request request, Caller member) {
+    request.parameters();
+    services.presence().use(member.id());
+    return HttpResponse.create().withStatus(StatusCodes.NO_CONTENT);
+  }
+
+  private Stream<String> names(Stream<Long> accounts) {
+    return accounts
+        .flatMap(id -> services.accounts().withId(id).stream())
+        .map(Account::name)
+        .sorted();
+  }
+
   private HttpResponse activeUsers() {
     Set<Long> connected = services.presence().connected();
     isCrowded = connected.size() >= CROWD;
     ObjectNode body = Json.object();
-    connected.stream()
-        .flatMap(id -> services.accounts().withId(id).stream())
-        .map(Account::name)
-        .sorted()
-        .forEach(body.putArray("connected")::add);
+    names(connected.stream()).forEach(body.putArray("connected")::add);
+    names(connected.stream().filter(services::isIdle)).forEach(body.putArray("idle")::add);
     ArrayNode spoke = body.putArray("spoke");
     long since = services.clock().millis() - ACTIVE_FOR.toMillis();
     for (ActiveUsers.Speaker speaker : services.activeUsers().since(since)) {

@@ -24,6 +24,7 @@ public final class AccountCalls {
       String displayName,
       String role,
       boolean online,
+      boolean idle,
       boolean deactivated,
       Optional<Instant> lastUsed,
       List<ModerationCalls.Active> restrictions,

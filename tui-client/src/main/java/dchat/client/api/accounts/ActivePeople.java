@@ -9,10 +9,12 @@ import java.util.Set;
  * Who is online.
  *
  * @param connected signed-in users connected to any node
+ * @param idle those of them who haven't used a client lately
  * @param spoke users who have posted in the last minutes, and when
  * @param guests users without an account
  */
-public record ActivePeople(List<String> connected, Map<String, Instant> spoke, Set<String> guests) {
+public record ActivePeople(
+    List<String> connected, Set<String> idle, Map<String, Instant> spoke, Set<String> guests) {
   public ActivePeople {
     guests = Set.copyOf(guests);
     connected = List.copyOf(connected);

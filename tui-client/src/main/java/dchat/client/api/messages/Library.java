@@ -134,6 +134,11 @@ public final class Library {
     cluster.askAnyNode(request.as(cluster.session()));
   }
 
+  /** Reports that a person is using this client. Ignores failures. */
+  public void reportUse() {
+    cluster.askAnyNode(new Request("POST", "/v1/users/active").as(cluster.session()));
+  }
+
   /** Returns who is online. */
   public Outcome<ActivePeople> people() {
     return ask("/v1/users/active", "connected").map(Reply::body).map(Json::people);

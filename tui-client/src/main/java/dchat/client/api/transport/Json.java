@@ -215,7 +215,8 @@ public final class Json {
         guests.add(user);
       }
     }
-    return new ActivePeople(texts(node.path("connected")), spoke, guests);
+    return new ActivePeople(
+        texts(node.path("connected")), Set.copyOf(texts(node.path("idle"))), spoke, guests);
   }
 
   public static Map<String, DisplayName> displayNames(JsonNode node) {

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  *
  * @param lastSpoke by user, by the cluster's clock
  * @param guests authors without an account
- * @param connected signed-in users who are connected, by the nodes' last report
+ * @param connected signed-in users who are connected, and whether they are idle
  * @param skew how far the cluster's clock is ahead of this machine's
  * @param typing who is typing where
  * @param names what people are called
@@ -27,7 +27,7 @@ import java.util.TreeSet;
 public record Presence(
     Map<String, Instant> lastSpoke,
     Set<String> guests,
-    Set<String> connected,
+    Map<String, Boolean> connected,
     Duration skew,
     Typing typing,
     DisplayNames names,
@@ -45,7 +45,7 @@ public record Presence(
       new Presence(
           Map.of(),
           Set.of(),
-          Set.of(),
+          Map.of(),
           Duration.ZERO,
           Typing.NOBODY,
           DisplayNames.NONE,
@@ -54,16 +54,21 @@ public record Presence(
   public Presence {
     lastSpoke = Map.copyOf(lastSpoke);
     guests = Set.copyOf(guests);
-    connected = Set.copyOf(connected);
+    connected = Map.copyOf(connected);
   }
 
   /**
    * A person.
    *
-   * @param here whether they are signed in somewhere, or posted a moment ago
+   * @param here whether they are using a client, or posted a moment ago
    * @param ago time since their last message, if within five minutes
    */
   public record Active(String user, boolean guest, boolean here, Optional<Duration> ago) {
+    /** Whether they are merely connected. */
+    public boolean isIdle() {
+      return !here && ago.isEmpty();
+    }
+
     /** The name as it is shown. */
     public String label() {
       return guest ? Line.guest(user) : user;
@@ -73,7 +78,7 @@ public record Presence(
   /** Returns people who are or were recently here, most recent author first. */
   List<Active> active(Instant now) {
     Instant there = now.plus(skew);
-    Set<String> users = new HashSet<>(connected);
+    Set<String> users = new HashSet<>(connected.keySet());
     lastSpoke.forEach(
         (user, at) -> {
           if (at.isAfter(there.minus(ACTIVE_FOR))) {
@@ -96,8 +101,8 @@ public record Presence(
             .filter(d -> d.compareTo(ACTIVE_FOR) < 0)
             .map(d -> d.isNegative() ? Duration.ZERO : d);
     boolean lately = ago.filter(d -> d.compareTo(HERE_FOR) < 0).isPresent();
-    boolean signedIn = connected.contains(user);
-    return new Active(user, guests.contains(user) && !signedIn, signedIn || lately, ago);
+    boolean here = lately || !connected.getOrDefault(user, true);
+    return new Active(user, guests.contains(user) && !connected.containsKey(user), here, ago);
   }
 
   /** Updates the difference of the clocks from an event that has just happened. */
@@ -146,9 +151,9 @@ public record Presence(
 
   /** Applies a report of the nodes. People seen posting here stay. */
   public Presence with(ActivePeople told) {
-    Presence merged =
-        new Presence(
-            lastSpoke, guests, Set.copyOf(told.connected()), skew, typing, names, mentionable);
+    Map<String, Boolean> online = new HashMap<>();
+    told.connected().forEach(user -> online.put(user, told.idle().contains(user)));
+    Presence merged = new Presence(lastSpoke, guests, online, skew, typing, names, mentionable);
     for (Map.Entry<String, Instant> speaker : told.spoke().entrySet()) {
       String user = speaker.getKey();
       merged = merged.spoke(user, told.guests().contains(user), speaker.getValue());
@@ -159,7 +164,7 @@ public record Presence(
   /** Returns all known people, for completion. */
   List<String> people() {
     TreeSet<String> people = new TreeSet<>(lastSpoke.keySet());
-    people.addAll(connected);
+    people.addAll(connected.keySet());
     people.addAll(mentionable.statuses().keySet());
     people.addAll(names.byAccount().keySet());
     return List.copyOf(people);

@@ -129,7 +129,8 @@ final class Rooms {
   static String who(Model model) {
     List<Presence.Active> active = model.chat().active(model.now());
     String here = names(model, active.stream().filter(Presence.Active::here).toList());
-    String before = names(model, active.stream().filter(a -> !a.here()).toList());
+    String before = names(model, active.stream().filter(a -> !a.here() && !a.isIdle()).toList());
+    String idle = names(model, active.stream().filter(Presence.Active::isIdle).toList());
     String group =
         model.chat().current().isGroup()
             ? "in this group: you, "
@@ -137,7 +138,9 @@ final class Rooms {
                 + "; "
             : "";
     String now = group + (here.isEmpty() ? "nobody is here" : "here: " + here);
-    return before.isEmpty() ? now : now + "; posted in the last five minutes: " + before;
+    return now
+        + (before.isEmpty() ? "" : "; posted in the last five minutes: " + before)
+        + (idle.isEmpty() ? "" : "; idle: " + idle);
   }
 
   private static String names(Model model, List<Presence.Active> people) {

@@ -120,7 +120,8 @@ public final class View {
             ? chat.displayNames().label(chat.current(), layout.columns() * 3 / 5)
             : chat.displayNames().label(chat.current());
     int at = canvas.put(0, 1, number + ":" + label, Tone.BAR) + 3;
-    String active = chat.active(model.now()).size() + " active ";
+    String active =
+        chat.active(model.now()).stream().filter(one -> !one.isIdle()).count() + " active ";
     String corner = !hint.isEmpty() ? hint : layout.isNarrow() ? active : "F1 help   " + active;
     int end =
         canvas.putBefore(0, layout.columns(), corner, hint.isEmpty() ? Tone.BAR : Tone.BAR_WARNING)

@@ -259,7 +259,10 @@ class DirectMessagesTest {
     c.send(
         new Msg.PeopleCame(
             new ActivePeople(
-                List.of("carol"), Map.of("dave", c.model.now().minusSeconds(30)), Set.of())));
+                List.of("carol"),
+                Set.of(),
+                Map.of("dave", c.model.now().minusSeconds(30)),
+                Set.of())));
     c.enter("/who");
     assertThat(Rooms.who(c.model))
         .isEqualTo("here: dave, carol; posted in the last five minutes: bob (2 min ago)");

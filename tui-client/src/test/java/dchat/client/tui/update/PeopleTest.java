@@ -35,7 +35,7 @@ class PeopleTest {
         new DisplayNames(Map.of("omar.h", new DisplayName("Omar Haddad", false))),
         new Mentionable(
             Map.of("omar.h", new Status("on call", Optional.empty())), Optional.empty()));
-    c.send(new Msg.PeopleCame(new ActivePeople(List.of("omar.h"), Map.of(), Set.of())));
+    c.send(new Msg.PeopleCame(new ActivePeople(List.of("omar.h"), Set.of(), Map.of(), Set.of())));
   }
 
   private <T> void answer(Call<T> call, String json) {
@@ -61,6 +61,20 @@ class PeopleTest {
     makePrivate();
     assertThat(c.screen()).contains("2:#ops   PRIVATE").containsPattern("2 #ops +priv");
     assertThat(c.enter("/buffer 1").screen()).doesNotContain("PRIVATE");
+  }
+
+  @Test
+  void somebody_who_is_idle_is_not_here() {
+    c.send(
+        new Msg.PeopleCame(
+            new ActivePeople(List.of("bob", "zoe"), Set.of("zoe"), Map.of(), Set.of())));
+    assertThat(c.enter("/who").screen()).contains("here: bob; idle: zoe");
+    assertThat(c.screen()).contains("1 active");
+    c.enter("/whois zoe");
+    answer(
+        "/v1/accounts",
+        "{'names':['zoe'],'accounts':[{'name':'zoe','role':'member','online':true,'idle':true}]}");
+    assertThat(c.screen()).contains("@zoe: member, idle");
   }
 
   @Test

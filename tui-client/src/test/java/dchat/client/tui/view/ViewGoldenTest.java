@@ -105,6 +105,7 @@ class ViewGoldenTest {
         new Msg.PeopleCame(
             new ActivePeople(
                 List.of("ann", "carol"),
+                Set.of(),
                 Map.of("dave", c.model.now().minusSeconds(240)),
                 Set.of("dave"))));
     c.enter("/dm bob")
