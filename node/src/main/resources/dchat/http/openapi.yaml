@@ -2708,6 +2708,14 @@ paths:
           description: The users
           content: {application/json: {schema: {$ref: "#/components/schemas/Active"}}}
         default: {$ref: "#/components/responses/Problem"}
+    post:
+      operationId: reportUse
+      summary: Report that you are using a client
+      description: "Send it to any node after input, at most once a minute. An account is idle after five minutes without this or a typing notice. Bots are never idle."
+      security: [{session: []}]
+      responses:
+        "204": {description: "Noted, but not stored"}
+        default: {$ref: "#/components/responses/Problem"}
   /v1/search:
     get:
       operationId: search
@@ -3679,6 +3687,7 @@ components:
         deactivated: {type: boolean, description: missing for active accounts}
         twoFactor: {type: boolean, description: "only for owners, and missing without a second factor"}
         online: {type: boolean}
+        idle: {type: boolean, description: "online, but not in use; missing otherwise"}
         lastUsed:
           type: [string, "null"]
           format: date-time
@@ -3976,6 +3985,7 @@ components:
       required: [connected, spoke]
       properties:
         connected: {type: array, description: accounts that are online, items: {type: string}}
+        idle: {type: array, description: those of them that are not in use, items: {type: string}}
         spoke:
           type: array
           description: who has posted recently
