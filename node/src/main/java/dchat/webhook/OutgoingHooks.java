@@ -142,7 +142,7 @@ public final class OutgoingHooks {
     }
     return client
         .send(URI.create(target.url()), ProgramCall.of(hook, target, message))
-        .thenApply(body -> text(body, message.room()));
+        .thenApplyAsync(body -> text(body, message.room()), blocking);
   }
 
   /** Reads an answer like a message that the program sends by itself. */
